@@ -37,7 +37,7 @@ public final class Preparation {
         Path archive = distribution.classArchive(ClusterProcesses.MASTER);
         if (!isCurrent(archive)) {
             Files.deleteIfExists(archive);
-            progress.step("class archive of the master (one training run)", () -> new Training(distribution).run());
+            progress.step("class archive of the master (one warm-up run)", () -> new MasterWarmUp(distribution).run());
             Files.writeString(madeFor(archive), options());
         }
     }
@@ -73,7 +73,7 @@ public final class Preparation {
                 distribution.classPath(),
                 "org.nakhoda.dist.Nakhoda",
                 "prepare",
-                "--rehearse"));
+                "--warm-up"));
         Command.Result result = Command.run(Duration.ofMinutes(2), command);
         return result.ok() && Files.exists(archive) ? "made" : "not made: " + result.output();
     }

@@ -5,8 +5,8 @@ import java.util.concurrent.Callable;
 import org.nakhoda.api.settings.Setting;
 import org.nakhoda.dist.cluster.Distribution;
 import org.nakhoda.dist.cluster.Failure;
+import org.nakhoda.dist.cluster.LauncherWarmUp;
 import org.nakhoda.dist.cluster.Preparation;
-import org.nakhoda.dist.cluster.Rehearsal;
 import org.nakhoda.dist.cluster.RequiredPackages;
 import org.nakhoda.dist.progress.Progress;
 import picocli.CommandLine.Command;
@@ -17,16 +17,16 @@ import picocli.CommandLine.Option;
         hidden = true,
         description = "Makes what starts quickly later: unpacked server, images, class archives. The build calls it.")
 final class PrepareCommand implements Callable<Integer> {
-    @Option(names = "--rehearse", hidden = true, description = "only do once what every command does")
-    private boolean rehearse;
+    @Option(names = "--warm-up", hidden = true, description = "only do once what every command does")
+    private boolean warmUp;
 
     @Option(names = "--host-packages", hidden = true, description = "install what a node needs, where that is possible")
     private boolean hostPackages;
 
     @Override
     public Integer call() throws Exception {
-        if (rehearse) {
-            Rehearsal.run();
+        if (warmUp) {
+            LauncherWarmUp.run();
             return 0;
         }
         try (Progress progress = Progress.onStandardOutput()) {

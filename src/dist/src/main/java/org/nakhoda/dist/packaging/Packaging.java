@@ -21,7 +21,7 @@ import org.nakhoda.dist.progress.Progress;
 public final class Packaging {
     private static final Duration PATIENCE = Duration.ofMinutes(20);
     /** What preparing leaves behind that is of this machine. */
-    private static final List<String> OF_THIS_MACHINE = List.of("images", "training.log", "prepare.lock");
+    private static final List<String> OF_THIS_MACHINE = List.of("images", "warm-up.log", "prepare.lock");
 
     private final Distribution build;
     private final Architecture architecture;

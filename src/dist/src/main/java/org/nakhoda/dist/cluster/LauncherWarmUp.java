@@ -21,11 +21,11 @@ import org.nakhoda.dist.settings.SettingsResolver;
  * Walks through what every command and the supervisor do, in a folder of its own and against a server that is not there, so
  * that the classes for it can be archived.
  */
-public final class Rehearsal {
-    private Rehearsal() {}
+public final class LauncherWarmUp {
+    private LauncherWarmUp() {}
 
     public static void run() throws Exception {
-        Path data = Files.createTempDirectory("nakhoda-rehearsal");
+        Path data = Files.createTempDirectory("nakhoda-warm-up");
         try (Progress progress = new Progress(System.err, false)) {
             Layout layout = new Layout(data);
             new SettingsResolver(System.getenv(), Machine.current()).resolve(Map.of(), Optional.empty());
@@ -33,7 +33,7 @@ public final class Rehearsal {
                     "data-dir",
                     data.toString(),
                     "node-name",
-                    "rehearsal",
+                    "warm-up",
                     "node-address",
                     "127.0.0.1",
                     "api-port",

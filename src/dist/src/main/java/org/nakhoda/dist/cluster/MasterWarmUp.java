@@ -24,12 +24,12 @@ import org.nakhoda.dist.settings.SettingsFile;
  * One run of a master in a folder of its own, so that Java can keep the classes that it loaded. Later starts take a third
  * less processor time. Without an archive everything works, only slower, so that a run that fails is said and no more.
  */
-final class Training {
+final class MasterWarmUp {
     private static final Duration PATIENCE = Duration.ofMinutes(4);
 
     private final Distribution distribution;
 
-    Training(Distribution distribution) {
+    MasterWarmUp(Distribution distribution) {
         this.distribution = distribution;
     }
 
@@ -37,7 +37,7 @@ final class Training {
     String run() throws Exception {
         Path archive = distribution.classArchive(ClusterProcesses.MASTER);
         Files.createDirectories(archive.getParent());
-        Path data = Files.createTempDirectory("nakhoda-training");
+        Path data = Files.createTempDirectory("nakhoda-warm-up");
         // the database's user must pass through
         data.toFile().setExecutable(true, false);
         data.toFile().setReadable(true, false);
@@ -47,7 +47,7 @@ final class Training {
             Layout layout = new Layout(data);
             prepare(layout, settings);
             Path temporary = archive.resolveSibling("." + archive.getFileName() + ".new");
-            Path log = distribution.root().resolve("training.log");
+            Path log = distribution.root().resolve("warm-up.log");
             master = start(settings, temporary, log);
             boolean ready = awaitReady(master, settings, layout);
             master.destroy();
@@ -70,7 +70,7 @@ final class Training {
     private static Settings settings(Path data) {
         return Settings.of(Map.of(
                 "data-dir", data.toString(),
-                "node-name", "training",
+                "node-name", "warm-up",
                 "node-address", "127.0.0.1",
                 "api-address", "127.0.0.1",
                 "api-port", Integer.toString(FreePorts.on("127.0.0.1")),
@@ -108,7 +108,7 @@ final class Training {
                 && process.isPresent()
                 && process.get().alive()) {
             if (api.ready()) {
-                new Exercise(ApiProbe.localServer(settings.apiAddress(), settings.apiPort()), layout.pki()).run();
+                new WarmUpRequests(ApiProbe.localServer(settings.apiAddress(), settings.apiPort()), layout.pki()).run();
                 return true;
             }
             Thread.sleep(100);

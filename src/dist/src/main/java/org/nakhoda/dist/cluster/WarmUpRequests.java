@@ -15,7 +15,7 @@ import java.util.function.IntFunction;
  * What clients ask of a server every day, asked a few thousand times: what the server learns from it about its own code goes
  * into the class archive, from 25 on with the profiles by which the compiler judges, so that a new server is soon fast.
  */
-final class Exercise {
+final class WarmUpRequests {
     private static final int IN_FLIGHT = 32;
     private static final Duration PATIENCE = Duration.ofSeconds(30);
     private static final String CONFIG_MAPS = "/api/v1/namespaces/default/configmaps";
@@ -26,7 +26,7 @@ final class Exercise {
     private final HttpClient client;
     private final Semaphore free = new Semaphore(IN_FLIGHT);
 
-    Exercise(URI server, Path pki) throws IOException, GeneralSecurityException {
+    WarmUpRequests(URI server, Path pki) throws IOException, GeneralSecurityException {
         this.server = server;
         this.client = HttpClient.newBuilder()
                 .sslContext(ApiProbe.sslContext(pki))

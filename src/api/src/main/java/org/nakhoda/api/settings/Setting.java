@@ -63,6 +63,22 @@ public enum Setting {
     MASTER_HEAP(
             "master-heap", "auto", "the master's maximum Java heap; auto is a 22nd of the memory, and 768m at least"),
     MASTER_JAVA_OPTIONS("master-java-options", "", "further options of the master's Java, separated by spaces"),
+    ENCRYPTION_PROVIDER_CONFIG(
+            "encryption-provider-config", "", "file with an EncryptionConfiguration: what is encrypted at rest"),
+    AUDIT_POLICY_FILE("audit-policy-file", "", "file with the audit Policy; nothing is audited unless set"),
+    AUDIT_LOG_PATH("audit-log-path", "", "file that audit events are written to; - for the master's own log"),
+    AUDIT_LOG_MODE("audit-log-mode", "blocking", "whether requests wait for it: batch, blocking or blocking-strict"),
+    AUDIT_LOG_MAXSIZE("audit-log-maxsize", "100", "megabytes at which the audit log is rotated; 0 for never"),
+    AUDIT_LOG_MAXAGE("audit-log-maxage", "366", "days for which rotated audit logs are kept; 0 for ever"),
+    AUDIT_LOG_MAXBACKUP("audit-log-maxbackup", "100", "how many rotated audit logs are kept; 0 for all"),
+    AUDIT_LOG_COMPRESS("audit-log-compress", "false", "compress rotated audit logs with gzip"),
+    AUDIT_WEBHOOK_CONFIG_FILE("audit-webhook-config-file", "", "kubeconfig of a server that is sent audit events"),
+    AUDIT_WEBHOOK_BATCH_BUFFER_SIZE(
+            "audit-webhook-batch-buffer-size", "10000", "how many events may wait for the audit webhook"),
+    AUDIT_WEBHOOK_BATCH_MAX_SIZE("audit-webhook-batch-max-size", "400", "how many audit events are sent at once"),
+    AUDIT_WEBHOOK_BATCH_MAX_WAIT("audit-webhook-batch-max-wait", "30s", "how long an audit event waits for others"),
+    AUDIT_WEBHOOK_INITIAL_BACKOFF(
+            "audit-webhook-initial-backoff", "10s", "the first pause before audit events are sent again"),
     LOG_LEVEL("log-level", "INFO", "DEBUG, INFO, WARN or ERROR");
 
     private final String key;

@@ -3,6 +3,7 @@ package org.nakhoda.api.settings;
 import java.net.URI;
 import java.net.URISyntaxException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -10,6 +11,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
+import org.nakhoda.api.apiextensions.FormattedDuration;
 import org.nakhoda.api.validation.Addresses;
 
 /**
@@ -23,6 +25,7 @@ import org.nakhoda.api.validation.Addresses;
  * @param balancerAddresses where LoadBalancer services get their addresses; an empty list stands for the nodes' own, and
  *     nothing for none
  * @param cgroupRoot empty for the machine's own
+ * @param encryptionProviderConfig a file with Kubernetes' EncryptionConfiguration
  */
 public record Settings(
         Path dataDir,
@@ -50,6 +53,8 @@ public record Settings(
         boolean embeddedComponents,
         String masterHeap,
         List<String> masterJavaOptions,
+        Optional<Path> encryptionProviderConfig,
+        AuditSettings audit,
         String logLevel) {
 
     public static final String FILE_PROPERTY = "nakhoda.settings";
@@ -133,7 +138,7 @@ public record Settings(
     }
 
     /** Reads each setting and remembers what is wrong with it. */
-    private static final class Reader {
+    static final class Reader {
         private final Map<String, String> values = new TreeMap<>();
         private final List<String> faults = new ArrayList<>();
 
@@ -183,6 +188,8 @@ public record Settings(
                     flag(Setting.EMBEDDED_COMPONENTS),
                     matching(Setting.MASTER_HEAP, HEAP, "auto, or a number with m or g, such as 768m"),
                     javaOptions(),
+                    file(Setting.ENCRYPTION_PROVIDER_CONFIG),
+                    AuditSettings.read(this, faults),
                     oneOf(Setting.LOG_LEVEL, Set.of("DEBUG", "INFO", "WARN", "ERROR")));
             if (settings.worker() && settings.controlPlaneOnly()) {
                 faults.add("control-plane-only: a worker, which has a master-url, has no control plane");
@@ -193,8 +200,29 @@ public record Settings(
             return settings;
         }
 
-        private String text(Setting setting) {
+        String text(Setting setting) {
             return values.get(setting.key());
+        }
+
+        /** Absolute, for the processes that read it have other working folders. */
+        Optional<Path> file(Setting setting) {
+            String value = text(setting);
+            return value.isEmpty()
+                    ? Optional.empty()
+                    : Optional.of(Path.of(value).toAbsolutePath());
+        }
+
+        Duration duration(Setting setting) {
+            try {
+                long millis = FormattedDuration.parse(text(setting)).toMillis();
+                if (millis > 0) {
+                    return Duration.ofMillis(millis);
+                }
+            } catch (IllegalArgumentException e) {
+                // said below
+            }
+            faults.add(setting.key() + ": \"" + text(setting) + "\" is not a duration of 1ms or more, such as 30s");
+            return Duration.ZERO;
         }
 
         private String required(Setting setting) {
@@ -235,7 +263,7 @@ public record Settings(
             return name;
         }
 
-        private String oneOf(Setting setting, Set<String> allowed) {
+        String oneOf(Setting setting, Set<String> allowed) {
             String value = text(setting);
             if (!allowed.contains(value)) {
                 faults.add(setting.key() + ": \"" + value + "\" is none of " + String.join(", ", allowed));
@@ -243,11 +271,11 @@ public record Settings(
             return value;
         }
 
-        private boolean flag(Setting setting) {
+        boolean flag(Setting setting) {
             return oneOf(setting, Set.of("true", "false")).equals("true");
         }
 
-        private int number(Setting setting, int least, int most) {
+        int number(Setting setting, int least, int most) {
             String value = text(setting);
             try {
                 int number = Integer.parseInt(value);

@@ -52,6 +52,11 @@ class SettingsTest {
                 "cluster-cidr | 10.1.0.0/16,fd00::/72 | node-cidr-mask-ipv6: 64 is shorter",
                 "cluster-cidr | 10.1.0.0/16,fd00::/40 | node-cidr-mask-ipv6: 64 is more than 16 bits longer",
                 "service-cidr | 10.96.0.0/16,fd00:0:0:7::/112 | overlaps cluster-cidr fd00::/56",
+                "audit-policy-file | policy.yaml | set audit-log-path or audit-webhook-config-file",
+                "audit-log-path | - | audit-policy-file: is missing",
+                "audit-log-mode | strict | audit-log-mode: \"strict\" is none of",
+                "audit-webhook-batch-max-wait | 30 | \"30\" is not a duration",
+                "audit-webhook-initial-backoff | -1s | \"-1s\" is not a duration",
                 "node-address | 10.0.0.1,10.0.0.2 | node-address: beside an IPv4 address",
                 "node-address | fd00::1,10.0.0.1 | node-address: beside an IPv4 address"
             })

@@ -5,6 +5,7 @@ import java.io.Reader;
 import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -12,6 +13,7 @@ import java.util.Optional;
 import java.util.Properties;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import org.nakhoda.api.settings.AuditSettings;
 import org.nakhoda.api.settings.Setting;
 import org.nakhoda.api.settings.Settings;
 import org.nakhoda.dist.host.PrivateFiles;
@@ -101,6 +103,8 @@ public final class SettingsFile {
     }
 
     private static String value(Setting setting, Settings s) {
+        AuditSettings.Log log = s.audit().log();
+        AuditSettings.Webhook webhook = s.audit().webhook();
         return switch (setting) {
             case DATA_DIR -> s.dataDir().toString();
             case NODE_NAME -> s.nodeName();
@@ -127,7 +131,7 @@ public final class SettingsFile {
                 s.externalDatabase().map(Settings.Database::user).orElse("");
             case DATABASE_PASSWORD ->
                 s.externalDatabase().map(Settings.Database::password).orElse("");
-            case CRI_SOCKET -> s.criSocket().map(Path::toString).orElse("");
+            case CRI_SOCKET -> text(s.criSocket());
             case CNI_BIN_DIR -> s.cniBinDir().toString();
             case CGROUP_ROOT -> s.cgroupRoot();
             case MASTER_URL -> s.masterUrl().map(Object::toString).orElse("");
@@ -135,8 +139,29 @@ public final class SettingsFile {
             case EMBEDDED_COMPONENTS -> Boolean.toString(s.embeddedComponents());
             case MASTER_HEAP -> s.masterHeap();
             case MASTER_JAVA_OPTIONS -> String.join(" ", s.masterJavaOptions());
+            case ENCRYPTION_PROVIDER_CONFIG -> text(s.encryptionProviderConfig());
+            case AUDIT_POLICY_FILE -> text(s.audit().policyFile());
+            case AUDIT_LOG_PATH -> text(log.path());
+            case AUDIT_LOG_MODE -> log.mode().text();
+            case AUDIT_LOG_MAXSIZE -> Integer.toString(log.maxMegabytes());
+            case AUDIT_LOG_MAXAGE -> Long.toString(log.maxAge().toDays());
+            case AUDIT_LOG_MAXBACKUP -> Integer.toString(log.maxBackups());
+            case AUDIT_LOG_COMPRESS -> Boolean.toString(log.compress());
+            case AUDIT_WEBHOOK_CONFIG_FILE -> text(webhook.configFile());
+            case AUDIT_WEBHOOK_BATCH_BUFFER_SIZE -> Integer.toString(webhook.bufferSize());
+            case AUDIT_WEBHOOK_BATCH_MAX_SIZE -> Integer.toString(webhook.batchSize());
+            case AUDIT_WEBHOOK_BATCH_MAX_WAIT -> text(webhook.batchWait());
+            case AUDIT_WEBHOOK_INITIAL_BACKOFF -> text(webhook.initialBackoff());
             case LOG_LEVEL -> s.logLevel();
         };
+    }
+
+    private static String text(Optional<Path> file) {
+        return file.map(Path::toString).orElse("");
+    }
+
+    private static String text(Duration duration) {
+        return duration.toMillisPart() == 0 ? duration.toSeconds() + "s" : duration.toMillis() + "ms";
     }
 
     private static String balancerAddresses(Settings settings) {

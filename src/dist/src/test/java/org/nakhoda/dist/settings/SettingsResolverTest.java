@@ -105,6 +105,24 @@ class SettingsResolverTest {
     }
 
     @Test
+    void theMastersFilesAreFoundFromWhereTheyWereNamed() {
+        Map<Setting, String> flags = Map.of(
+                Setting.ENCRYPTION_PROVIDER_CONFIG, "keys.yaml",
+                Setting.AUDIT_POLICY_FILE, "policy.yaml",
+                Setting.AUDIT_LOG_PATH, "-",
+                Setting.AUDIT_LOG_MODE, "blocking-strict",
+                Setting.AUDIT_WEBHOOK_BATCH_MAX_WAIT, "1m0.5s");
+        Path here = Path.of("").toAbsolutePath();
+
+        Settings settings = resolver(Map.of()).resolve(flags, Optional.empty());
+
+        assertThat(settings.encryptionProviderConfig()).contains(here.resolve("keys.yaml"));
+        assertThat(settings.audit().policyFile()).contains(here.resolve("policy.yaml"));
+        assertThat(settings.audit().log().path()).contains(Path.of("-"));
+        assertThat(SettingsFile.with(settings, Map.of())).isEqualTo(settings);
+    }
+
+    @Test
     void whereLoadBalancersGetTheirAddressesIsAChoice() {
         assertThat(balancer("nodes")).contains(List.of());
         assertThat(balancer("none")).isEmpty();

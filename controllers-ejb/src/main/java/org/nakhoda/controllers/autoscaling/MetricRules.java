@@ -12,7 +12,7 @@ import org.nakhoda.controllers.scale.GoText;
 
 /** What each kind of metric makes of its reading. */
 final class MetricRules {
-    private record Verdict(int replicas, MetricValueStatus current) {}
+    private record Demand(int replicas, MetricValueStatus current) {}
 
     private MetricRules() {}
 
@@ -30,29 +30,29 @@ final class MetricRules {
     private static Proposal ofResource(MetricSpec spec, Reading reading, Workload workload) throws Unmeasurable {
         String resource = spec.getResource().getName();
         MetricTarget target = spec.getResource().getTarget();
-        Verdict verdict = use(resource, "", target, reading, workload);
+        Demand demand = use(resource, "", target, reading, workload);
         MetricStatus status = status(spec)
                 .withNewResource()
                 .withName(resource)
-                .withCurrent(verdict.current)
+                .withCurrent(demand.current)
                 .endResource()
                 .build();
-        return proposal(verdict, name(resource, " resource", target), status);
+        return proposal(demand, name(resource, " resource", target), status);
     }
 
     private static Proposal ofContainer(MetricSpec spec, Reading reading, Workload workload) throws Unmeasurable {
         String resource = spec.getContainerResource().getName();
         String container = spec.getContainerResource().getContainer();
         MetricTarget target = spec.getContainerResource().getTarget();
-        Verdict verdict = use(resource, container, target, reading, workload);
+        Demand demand = use(resource, container, target, reading, workload);
         MetricStatus status = status(spec)
                 .withNewContainerResource()
                 .withName(resource)
                 .withContainer(container)
-                .withCurrent(verdict.current)
+                .withCurrent(demand.current)
                 .endContainerResource()
                 .build();
-        return proposal(verdict, name(resource, " container resource", target), status);
+        return proposal(demand, name(resource, " container resource", target), status);
     }
 
     private static String name(String resource, String source, MetricTarget target) {
@@ -61,7 +61,7 @@ final class MetricRules {
                 : resource + " resource";
     }
 
-    private static Verdict use(
+    private static Demand use(
             String resource, String container, MetricTarget target, Reading reading, Workload workload)
             throws Unmeasurable {
         // that no pod is ready yet comes before what their containers lack
@@ -76,7 +76,7 @@ final class MetricRules {
             throw noTarget();
         }
         PodDemand demand = PodDemand.of(workload, groups, gauge);
-        return new Verdict(
+        return new Demand(
                 demand.replicas(),
                 new MetricValueStatusBuilder()
                         .withAverageUtilization(demand.level().utilization())
@@ -108,16 +108,16 @@ final class MetricRules {
     }
 
     private static Proposal ofObject(MetricSpec spec, Reading reading, Workload workload) throws Unmeasurable {
-        Verdict verdict = total(spec.getObject().getTarget(), reading, workload);
+        Demand demand = total(spec.getObject().getTarget(), reading, workload);
         MetricStatus status = status(spec)
                 .withNewObject()
                 .withDescribedObject(spec.getObject().getDescribedObject())
                 .withMetric(spec.getObject().getMetric())
-                .withCurrent(verdict.current)
+                .withCurrent(demand.current)
                 .endObject()
                 .build();
         return proposal(
-                verdict,
+                demand,
                 spec.getObject().getTarget().getAverageValue() == null
                         ? spec.getObject().getDescribedObject().getKind() + " metric "
                                 + spec.getObject().getMetric().getName()
@@ -126,24 +126,24 @@ final class MetricRules {
     }
 
     private static Proposal ofExternal(MetricSpec spec, Reading reading, Workload workload) throws Unmeasurable {
-        Verdict verdict = total(spec.getExternal().getTarget(), reading, workload);
+        Demand demand = total(spec.getExternal().getTarget(), reading, workload);
         MetricStatus status = status(spec)
                 .withNewExternal()
                 .withMetric(spec.getExternal().getMetric())
-                .withCurrent(verdict.current)
+                .withCurrent(demand.current)
                 .endExternal()
                 .build();
-        return proposal(verdict, external(spec.getExternal().getMetric()), status);
+        return proposal(demand, external(spec.getExternal().getMetric()), status);
     }
 
     private static String external(MetricIdentifier metric) {
         return "external metric " + metric.getName() + "(" + GoText.of(metric.getSelector()) + ")";
     }
 
-    private static Verdict total(MetricTarget target, Reading reading, Workload workload) throws Unmeasurable {
+    private static Demand total(MetricTarget target, Reading reading, Workload workload) throws Unmeasurable {
         if (target.getAverageValue() != null) {
             TotalDemand demand = TotalDemand.ofAverage(workload, reading.total(), Milli.of(target.getAverageValue()));
-            return new Verdict(
+            return new Demand(
                     demand.replicas(),
                     new MetricValueStatusBuilder()
                             .withAverageValue(Milli.quantity(demand.shown()))
@@ -153,7 +153,7 @@ final class MetricRules {
             throw noTarget();
         }
         TotalDemand demand = TotalDemand.ofValue(workload, reading.total(), Milli.of(target.getValue()));
-        return new Verdict(
+        return new Demand(
                 demand.replicas(),
                 new MetricValueStatusBuilder()
                         .withValue(Milli.quantity(demand.shown()))
@@ -164,7 +164,7 @@ final class MetricRules {
         return new MetricStatusBuilder().withType(spec.getType());
     }
 
-    private static Proposal proposal(Verdict verdict, String metric, MetricStatus status) {
-        return new Proposal(verdict.replicas, metric, status, Optional.empty());
+    private static Proposal proposal(Demand demand, String metric, MetricStatus status) {
+        return new Proposal(demand.replicas, metric, status, Optional.empty());
     }
 }

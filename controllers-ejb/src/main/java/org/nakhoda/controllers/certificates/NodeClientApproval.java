@@ -26,14 +26,14 @@ import org.nakhoda.controllers.ControllerContext;
 public final class NodeClientApproval implements Reconciler<ObjectName> {
     private final Lister<CertificateSigningRequest> requests;
     private final KubernetesClient client;
-    private final Verdicts verdicts;
+    private final RequestStatuses statuses;
     private final InstantSource clock;
 
     private NodeClientApproval(
             Lister<CertificateSigningRequest> requests, KubernetesClient client, InstantSource clock) {
         this.requests = requests;
         this.client = client;
-        this.verdicts = new Verdicts(client);
+        this.statuses = new RequestStatuses(client);
         this.clock = clock;
     }
 
@@ -49,7 +49,7 @@ public final class NodeClientApproval implements Reconciler<ObjectName> {
     @Override
     public Result reconcile(ObjectName key) {
         Optional<CertificateSigningRequest> found = requests.get(key);
-        if (found.isEmpty() || !Verdicts.isOpen(found.get(), Signer.NODE_CLIENT)) {
+        if (found.isEmpty() || !RequestStatuses.isOpen(found.get(), Signer.NODE_CLIENT)) {
             return Result.done();
         }
         CertificateSigningRequest request = found.get();
@@ -91,6 +91,6 @@ public final class NodeClientApproval implements Reconciler<ObjectName> {
     }
 
     private void approve(CertificateSigningRequest request, String message) {
-        verdicts.add(request, "approval", "Approved", "AutoApproved", message, clock.instant());
+        statuses.add(request, "approval", "Approved", "AutoApproved", message, clock.instant());
     }
 }

@@ -32,14 +32,17 @@ public final class NodeServingApproval implements Reconciler<ObjectName> {
 
     private final Lister<CertificateSigningRequest> requests;
     private final Lister<Node> nodes;
-    private final Verdicts verdicts;
+    private final RequestStatuses statuses;
     private final InstantSource clock;
 
     private NodeServingApproval(
-            Lister<CertificateSigningRequest> requests, Lister<Node> nodes, Verdicts verdicts, InstantSource clock) {
+            Lister<CertificateSigningRequest> requests,
+            Lister<Node> nodes,
+            RequestStatuses statuses,
+            InstantSource clock) {
         this.requests = requests;
         this.nodes = nodes;
-        this.verdicts = verdicts;
+        this.statuses = statuses;
         this.clock = clock;
     }
 
@@ -51,7 +54,7 @@ public final class NodeServingApproval implements Reconciler<ObjectName> {
                         new NodeServingApproval(
                                 requests,
                                 nodes,
-                                new Verdicts(context.clientFor(SigningController.ACCOUNT)),
+                                new RequestStatuses(context.clientFor(SigningController.ACCOUNT)),
                                 context.clock()))
                 .fedBy(Feed.of(requests))
                 .fedBy(Feed.lookedUp(nodes))
@@ -61,7 +64,7 @@ public final class NodeServingApproval implements Reconciler<ObjectName> {
     @Override
     public Result reconcile(ObjectName key) {
         Optional<CertificateSigningRequest> found = requests.get(key);
-        if (found.isEmpty() || !Verdicts.isOpen(found.get(), Signer.NODE_SERVING)) {
+        if (found.isEmpty() || !RequestStatuses.isOpen(found.get(), Signer.NODE_SERVING)) {
             return Result.done();
         }
         CertificateSigningRequest request = found.get();
@@ -81,7 +84,7 @@ public final class NodeServingApproval implements Reconciler<ObjectName> {
         }
         String node = spec.getUsername().substring(NODE_USER.length());
         if (addresses(nodes.get(ObjectName.clusterScoped(node))).containsAll(names)) {
-            verdicts.add(
+            statuses.add(
                     request,
                     "approval",
                     "Approved",

@@ -67,7 +67,7 @@ public final class RequestCleanup implements Reconciler<ObjectName> {
 
     /** When a request is of no use any more. */
     static Instant end(CertificateSigningRequest request) {
-        boolean signed = !Verdicts.certificate(request).isEmpty();
+        boolean signed = !RequestStatuses.certificate(request).isEmpty();
         Optional<Instant> over = verdict(request, "Failed")
                 .or(() -> verdict(request, "Denied"))
                 .or(() -> verdict(request, "Approved").filter(approval -> signed))
@@ -75,13 +75,13 @@ public final class RequestCleanup implements Reconciler<ObjectName> {
         Instant end = over.orElseGet(() -> verdict(request, "Approved")
                 .orElseGet(() -> Instant.parse(request.getMetadata().getCreationTimestamp()))
                 .plus(WITHOUT_CERTIFICATE));
-        return expiry(Verdicts.certificate(request))
+        return expiry(RequestStatuses.certificate(request))
                 .filter(expiry -> expiry.isBefore(end))
                 .orElse(end);
     }
 
     private static Optional<Instant> verdict(CertificateSigningRequest request, String type) {
-        return Verdicts.find(request, type)
+        return RequestStatuses.find(request, type)
                 .map(CertificateSigningRequestCondition::getLastUpdateTime)
                 .flatMap(Timestamps::parse);
     }

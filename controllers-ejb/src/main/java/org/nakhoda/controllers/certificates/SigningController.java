@@ -24,17 +24,17 @@ public final class SigningController implements Reconciler<ObjectName> {
     static final String ACCOUNT = "certificate-controller";
 
     private final Lister<CertificateSigningRequest> requests;
-    private final Verdicts verdicts;
+    private final RequestStatuses statuses;
     private final ClusterAuthority authority;
     private final InstantSource clock;
 
     private SigningController(
             Lister<CertificateSigningRequest> requests,
-            Verdicts verdicts,
+            RequestStatuses statuses,
             ClusterAuthority authority,
             InstantSource clock) {
         this.requests = requests;
-        this.verdicts = verdicts;
+        this.statuses = statuses;
         this.authority = authority;
         this.clock = clock;
     }
@@ -44,7 +44,7 @@ public final class SigningController implements Reconciler<ObjectName> {
         return context.runner(
                         "certificate-signing",
                         new SigningController(
-                                requests, new Verdicts(context.clientFor(ACCOUNT)), authority, context.clock()))
+                                requests, new RequestStatuses(context.clientFor(ACCOUNT)), authority, context.clock()))
                 .fedBy(Feed.of(requests))
                 .build();
     }
@@ -72,20 +72,20 @@ public final class SigningController implements Reconciler<ObjectName> {
             refusal = Optional.of(String.valueOf(e.getMessage()));
         }
         if (refusal.isPresent()) {
-            verdicts.add(request, "status", "Failed", "SignerValidationFailure", refusal.get(), clock.instant());
+            statuses.add(request, "status", "Failed", "SignerValidationFailure", refusal.get(), clock.instant());
             return Result.done();
         }
         Integer seconds = spec.getExpirationSeconds();
         Duration lifetime = seconds == null ? Duration.ofDays(365) : Duration.ofSeconds(seconds);
         String pem = authority.sign(wanted, usages, lifetime, clock.instant());
-        verdicts.signed(request, Base64.getEncoder().encodeToString(pem.getBytes(StandardCharsets.US_ASCII)));
+        statuses.signed(request, Base64.getEncoder().encodeToString(pem.getBytes(StandardCharsets.US_ASCII)));
         return Result.done();
     }
 
     private static boolean isToBeSigned(CertificateSigningRequest request) {
-        return Verdicts.has(request, "Approved")
-                && !Verdicts.has(request, "Denied")
-                && !Verdicts.has(request, "Failed")
-                && Verdicts.certificate(request).isEmpty();
+        return RequestStatuses.has(request, "Approved")
+                && !RequestStatuses.has(request, "Denied")
+                && !RequestStatuses.has(request, "Failed")
+                && RequestStatuses.certificate(request).isEmpty();
     }
 }

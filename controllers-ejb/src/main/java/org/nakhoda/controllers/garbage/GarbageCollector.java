@@ -24,8 +24,8 @@ import org.nakhoda.client.write.Deletion;
 import org.nakhoda.client.write.RawObjects;
 import org.nakhoda.controllers.ControllerContext;
 import org.nakhoda.controllers.discovery.ServedResource;
+import org.nakhoda.controllers.garbage.Disposal.OwnerState;
 import org.nakhoda.controllers.garbage.OwnerGraph.Node;
-import org.nakhoda.controllers.garbage.Verdict.OwnerState;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -112,10 +112,10 @@ public final class GarbageCollector implements Reconciler<String>, AutoCloseable
                         .isPresent())
                 .forEach(owner -> tellOfForeignOwner(node, owner));
         List<Node> dependents = graph.dependentsOf(node.uid());
-        Verdict verdict = Verdict.of(object, owner -> state(object, owner), !dependents.isEmpty());
-        if (verdict instanceof Verdict.Forget forget) {
+        Disposal disposal = Disposal.of(object, owner -> state(object, owner), !dependents.isEmpty());
+        if (disposal instanceof Disposal.Forget forget) {
             changeOwners(node.path(), object, owner -> !forget.owners().contains(owner));
-        } else if (verdict instanceof Verdict.Delete delete) {
+        } else if (disposal instanceof Disposal.Delete delete) {
             if (delete.propagation() == Deletion.Propagation.FOREGROUND
                     && dependents.stream().anyMatch(Node::waitsForDependents)) {
                 // two that wait for each other would wait for ever

@@ -13,7 +13,7 @@ import org.nakhoda.client.informer.ObjectMetadata.Owner;
 import org.nakhoda.client.queue.ObjectName;
 import org.nakhoda.client.write.Deletion.Propagation;
 import org.nakhoda.controllers.discovery.ServedResource;
-import org.nakhoda.controllers.garbage.Verdict.OwnerState;
+import org.nakhoda.controllers.garbage.Disposal.OwnerState;
 
 class OwnerGraphTest {
     private static final ServedResource SETS =
@@ -86,42 +86,42 @@ class OwnerGraphTest {
         assertThat(seen(SETS, object("set", true, List.of(Finalizers.ORPHAN)))).containsExactly("set");
     }
 
-    private static Verdict verdict(ObjectMetadata object, Map<String, OwnerState> states, boolean hasDependents) {
-        return Verdict.of(object, reference -> states.get(reference.uid()), hasDependents);
+    private static Disposal disposal(ObjectMetadata object, Map<String, OwnerState> states, boolean hasDependents) {
+        return Disposal.of(object, reference -> states.get(reference.uid()), hasDependents);
     }
 
     @Test
     void anObjectStaysWhileOneOwnerLives() {
         ObjectMetadata pod = object("pod", false, List.of(), owner("a", true), owner("b", true));
 
-        assertThat(verdict(pod, Map.of("a", OwnerState.ALIVE, "b", OwnerState.ALIVE), false))
-                .isEqualTo(new Verdict.Keep());
-        assertThat(verdict(pod, Map.of("a", OwnerState.ALIVE, "b", OwnerState.ABSENT), false))
-                .isEqualTo(new Verdict.Forget(List.of(owner("b", true))));
-        assertThat(verdict(pod, Map.of("a", OwnerState.ABSENT, "b", OwnerState.ABSENT), false))
-                .isEqualTo(new Verdict.Delete(Propagation.BACKGROUND));
+        assertThat(disposal(pod, Map.of("a", OwnerState.ALIVE, "b", OwnerState.ALIVE), false))
+                .isEqualTo(new Disposal.Keep());
+        assertThat(disposal(pod, Map.of("a", OwnerState.ALIVE, "b", OwnerState.ABSENT), false))
+                .isEqualTo(new Disposal.Forget(List.of(owner("b", true))));
+        assertThat(disposal(pod, Map.of("a", OwnerState.ABSENT, "b", OwnerState.ABSENT), false))
+                .isEqualTo(new Disposal.Delete(Propagation.BACKGROUND));
     }
 
     @Test
     void anOwnerThatWaitsPassesItsWayOfDeletionOn() {
         ObjectMetadata set = object("set", false, List.of(), owner("deployment", true));
 
-        assertThat(verdict(set, Map.of("deployment", OwnerState.WAITING), true))
-                .isEqualTo(new Verdict.Delete(Propagation.FOREGROUND));
-        assertThat(verdict(set, Map.of("deployment", OwnerState.WAITING), false))
-                .isEqualTo(new Verdict.Delete(Propagation.BACKGROUND));
+        assertThat(disposal(set, Map.of("deployment", OwnerState.WAITING), true))
+                .isEqualTo(new Disposal.Delete(Propagation.FOREGROUND));
+        assertThat(disposal(set, Map.of("deployment", OwnerState.WAITING), false))
+                .isEqualTo(new Disposal.Delete(Propagation.BACKGROUND));
     }
 
     @Test
     void anObjectWithoutOwnersIsNobodysBusiness() {
-        assertThat(verdict(object("free", false, List.of()), Map.of(), true)).isEqualTo(new Verdict.Keep());
+        assertThat(disposal(object("free", false, List.of()), Map.of(), true)).isEqualTo(new Disposal.Keep());
     }
 
     @Test
     void aFinalizerThatWasAskedForBeforeDecidesTheWay() {
         ObjectMetadata set = object("set", false, List.of(Finalizers.ORPHAN), owner("deployment", true));
 
-        assertThat(verdict(set, Map.of("deployment", OwnerState.ABSENT), true))
-                .isEqualTo(new Verdict.Delete(Propagation.ORPHAN));
+        assertThat(disposal(set, Map.of("deployment", OwnerState.ABSENT), true))
+                .isEqualTo(new Disposal.Delete(Propagation.ORPHAN));
     }
 }

@@ -29,14 +29,14 @@ final class ContainerProbes {
 
     /** What a probe is for. */
     enum Kind {
-        STARTUP("Startup", ProbeState.Verdict.UNKNOWN),
-        LIVENESS("Liveness", ProbeState.Verdict.PASSED),
-        READINESS("Readiness", ProbeState.Verdict.FAILED);
+        STARTUP("Startup", ProbeState.Health.UNKNOWN),
+        LIVENESS("Liveness", ProbeState.Health.PASSED),
+        READINESS("Readiness", ProbeState.Health.FAILED);
 
         private final String title;
-        private final ProbeState.Verdict initial;
+        private final ProbeState.Health initial;
 
-        Kind(String title, ProbeState.Verdict initial) {
+        Kind(String title, ProbeState.Health initial) {
             this.title = title;
             this.initial = initial;
         }
@@ -96,7 +96,7 @@ final class ContainerProbes {
                 states.put(
                         kind,
                         new ProbeState(
-                                passedBefore ? ProbeState.Verdict.PASSED : kind.initial,
+                                passedBefore ? ProbeState.Health.PASSED : kind.initial,
                                 orElse(probe.getSuccessThreshold(), 1),
                                 orElse(probe.getFailureThreshold(), 3)));
             }
@@ -186,15 +186,15 @@ final class ContainerProbes {
             means.events.warning(
                     pod, container.getName(), "Unhealthy", kind.title + " probe failed: " + result.message());
         }
-        ProbeState.Verdict verdict;
+        ProbeState.Health health;
         boolean different;
         synchronized (lock) {
             ProbeState state = states.get(kind);
             different = state.record(result.success());
-            verdict = state.verdict();
+            health = state.health();
         }
-        boolean startupPassed = kind == Kind.STARTUP && verdict == ProbeState.Verdict.PASSED;
-        boolean doomed = kind != Kind.READINESS && verdict == ProbeState.Verdict.FAILED;
+        boolean startupPassed = kind == Kind.STARTUP && health == ProbeState.Health.PASSED;
+        boolean doomed = kind != Kind.READINESS && health == ProbeState.Health.FAILED;
         if (startupPassed) {
             startLasting();
         }
@@ -204,19 +204,19 @@ final class ContainerProbes {
         return startupPassed || doomed;
     }
 
-    boolean is(Kind kind, ProbeState.Verdict verdict) {
+    boolean is(Kind kind, ProbeState.Health health) {
         synchronized (lock) {
             ProbeState state = states.get(kind);
-            return state != null && state.verdict() == verdict;
+            return state != null && state.health() == health;
         }
     }
 
     boolean started() {
-        return !probes.containsKey(Kind.STARTUP) || is(Kind.STARTUP, ProbeState.Verdict.PASSED);
+        return !probes.containsKey(Kind.STARTUP) || is(Kind.STARTUP, ProbeState.Health.PASSED);
     }
 
     boolean ready() {
-        return started() && (!probes.containsKey(Kind.READINESS) || is(Kind.READINESS, ProbeState.Verdict.PASSED));
+        return started() && (!probes.containsKey(Kind.READINESS) || is(Kind.READINESS, ProbeState.Health.PASSED));
     }
 
     /** The container is being stopped: whether it is alive is no question any more, whether it serves still is. */

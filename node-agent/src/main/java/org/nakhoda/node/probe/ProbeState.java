@@ -1,12 +1,12 @@
 package org.nakhoda.node.probe;
 
 /**
- * What one probe says after what it has seen so far: a verdict changes only when as many results in a row speak for it as
+ * What one probe says after what it has seen so far: the health changes only when as many results in a row speak for it as
  * its threshold asks for. Not thread-safe.
  */
 final class ProbeState {
     /** What the results speak for. */
-    enum Verdict {
+    enum Health {
         UNKNOWN,
         PASSED,
         FAILED
@@ -14,30 +14,30 @@ final class ProbeState {
 
     private final int successThreshold;
     private final int failureThreshold;
-    private Verdict verdict;
+    private Health health;
     private boolean lastSuccess;
     private int inARow;
 
-    ProbeState(Verdict initial, int successThreshold, int failureThreshold) {
-        this.verdict = initial;
+    ProbeState(Health initial, int successThreshold, int failureThreshold) {
+        this.health = initial;
         this.successThreshold = successThreshold;
         this.failureThreshold = failureThreshold;
     }
 
-    Verdict verdict() {
-        return verdict;
+    Health health() {
+        return health;
     }
 
-    /** @return whether the verdict has changed */
+    /** @return whether the health has changed */
     boolean record(boolean success) {
         inARow = success == lastSuccess ? inARow + 1 : 1;
         lastSuccess = success;
         if (inARow < (success ? successThreshold : failureThreshold)) {
             return false;
         }
-        Verdict now = success ? Verdict.PASSED : Verdict.FAILED;
-        boolean changed = verdict != now;
-        verdict = now;
+        Health now = success ? Health.PASSED : Health.FAILED;
+        boolean changed = health != now;
+        health = now;
         return changed;
     }
 }

@@ -115,13 +115,13 @@ public final class Probes implements ProbeVerdicts {
     @Override
     public boolean startupFailed(String containerId) {
         ContainerProbes probes = byContainer.get(containerId);
-        return probes != null && probes.is(ContainerProbes.Kind.STARTUP, ProbeState.Verdict.FAILED);
+        return probes != null && probes.is(ContainerProbes.Kind.STARTUP, ProbeState.Health.FAILED);
     }
 
     @Override
     public boolean livenessFailed(String containerId) {
         ContainerProbes probes = byContainer.get(containerId);
-        return probes != null && probes.is(ContainerProbes.Kind.LIVENESS, ProbeState.Verdict.FAILED);
+        return probes != null && probes.is(ContainerProbes.Kind.LIVENESS, ProbeState.Health.FAILED);
     }
 
     @Override

@@ -8,7 +8,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 class ProbeStateTest {
     @ParameterizedTest(name = "from {0} with thresholds {1}/{2}, {3} gives {4}")
     @CsvSource({
-        // initial, successes needed, failures needed, results, verdict, how often it changed
+        // initial, successes needed, failures needed, results, health, how often it changed
         "FAILED,  1, 3, +,      PASSED,  1",
         "FAILED,  2, 3, +,      FAILED,  0",
         "FAILED,  2, 3, ++,     PASSED,  1",
@@ -21,19 +21,19 @@ class ProbeStateTest {
         "UNKNOWN, 1, 3, -+,     PASSED,  1",
         "PASSED,  1, 1, ----,   FAILED,  1",
     })
-    void aVerdictChangesAfterAsManyResultsInARowAsItsThresholdAsksFor(
-            ProbeState.Verdict initial,
+    void theHealthChangesAfterAsManyResultsInARowAsItsThresholdAsksFor(
+            ProbeState.Health initial,
             int successes,
             int failures,
             String results,
-            ProbeState.Verdict end,
+            ProbeState.Health end,
             int changes) {
         ProbeState state = new ProbeState(initial, successes, failures);
 
         long changed =
                 results.chars().filter(result -> state.record(result == '+')).count();
 
-        assertThat(state.verdict()).isEqualTo(end);
+        assertThat(state.health()).isEqualTo(end);
         assertThat(changed).isEqualTo(changes);
     }
 }

@@ -12,16 +12,16 @@ public interface FilterPlugin extends Plugin {
     /** Judges nodes for one pod in one cycle. */
     @FunctionalInterface
     interface NodeFilter {
-        NodeFilter SKIP = node -> Verdict.FITS;
+        NodeFilter SKIP = node -> Feasibility.FITS;
 
-        Verdict filter(NodeInfo node);
+        Feasibility filter(NodeInfo node);
     }
 
     /** A pre-filter's answer when no node can help: the reason lies with the pod, and no node is looked at. */
     record Refusal(String reason) implements NodeFilter {
         @Override
-        public Verdict filter(NodeInfo node) {
-            return Verdict.unresolvable(reason);
+        public Feasibility filter(NodeInfo node) {
+            return Feasibility.unresolvable(reason);
         }
     }
 }

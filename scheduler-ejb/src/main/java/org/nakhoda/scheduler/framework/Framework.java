@@ -73,7 +73,7 @@ public final class Framework {
 
     private static Rejection firstRejection(NodeInfo node, List<NodeFilter> filters, List<String> names) {
         for (int i = 0; i < filters.size(); i++) {
-            if (filters.get(i).filter(node) instanceof Verdict.Rejected rejected) {
+            if (filters.get(i).filter(node) instanceof Feasibility.Rejected rejected) {
                 return new Rejection(node.name(), names.get(i), rejected.reasons(), rejected.unresolvable());
             }
         }

@@ -6,9 +6,9 @@ import java.util.List;
 import java.util.Map;
 import org.nakhoda.client.pod.NodeChoice;
 import org.nakhoda.scheduler.framework.ClusterEvent;
+import org.nakhoda.scheduler.framework.Feasibility;
 import org.nakhoda.scheduler.framework.FilterPlugin;
 import org.nakhoda.scheduler.framework.ScorePlugin;
-import org.nakhoda.scheduler.framework.Verdict;
 import org.nakhoda.scheduler.snapshot.NodeInfo;
 import org.nakhoda.scheduler.snapshot.PodInfo;
 import org.nakhoda.scheduler.snapshot.Snapshot;
@@ -29,8 +29,8 @@ public final class NodeAffinity implements FilterPlugin, ScorePlugin {
             return NodeFilter.SKIP;
         }
         return node -> NodeChoice.allows(spec, node.name(), node.labels())
-                ? Verdict.FITS
-                : Verdict.unresolvable("node(s) didn't match Pod's node affinity/selector");
+                ? Feasibility.FITS
+                : Feasibility.unresolvable("node(s) didn't match Pod's node affinity/selector");
     }
 
     @Override

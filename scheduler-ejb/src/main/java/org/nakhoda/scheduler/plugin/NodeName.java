@@ -1,8 +1,8 @@
 package org.nakhoda.scheduler.plugin;
 
 import org.nakhoda.scheduler.framework.ClusterEvent;
+import org.nakhoda.scheduler.framework.Feasibility;
 import org.nakhoda.scheduler.framework.FilterPlugin;
-import org.nakhoda.scheduler.framework.Verdict;
 import org.nakhoda.scheduler.snapshot.PodInfo;
 import org.nakhoda.scheduler.snapshot.Snapshot;
 
@@ -20,8 +20,8 @@ public final class NodeName implements FilterPlugin {
             return NodeFilter.SKIP;
         }
         return node -> node.name().equals(wanted)
-                ? Verdict.FITS
-                : Verdict.unresolvable("node(s) didn't match the requested node name");
+                ? Feasibility.FITS
+                : Feasibility.unresolvable("node(s) didn't match the requested node name");
     }
 
     @Override

@@ -1,8 +1,8 @@
 package org.nakhoda.scheduler.plugin;
 
 import org.nakhoda.scheduler.framework.ClusterEvent;
+import org.nakhoda.scheduler.framework.Feasibility;
 import org.nakhoda.scheduler.framework.FilterPlugin;
-import org.nakhoda.scheduler.framework.Verdict;
 import org.nakhoda.scheduler.snapshot.PodInfo;
 import org.nakhoda.scheduler.snapshot.Snapshot;
 
@@ -19,8 +19,8 @@ public final class NodePorts implements FilterPlugin {
             return NodeFilter.SKIP;
         }
         return node -> pod.hostPorts().stream().anyMatch(node::portConflict)
-                ? Verdict.rejected("node(s) didn't have free ports for the requested pod ports")
-                : Verdict.FITS;
+                ? Feasibility.rejected("node(s) didn't have free ports for the requested pod ports")
+                : Feasibility.FITS;
     }
 
     @Override

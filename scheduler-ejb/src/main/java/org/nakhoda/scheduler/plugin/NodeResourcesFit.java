@@ -4,9 +4,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import org.nakhoda.scheduler.framework.ClusterEvent;
+import org.nakhoda.scheduler.framework.Feasibility;
 import org.nakhoda.scheduler.framework.FilterPlugin;
 import org.nakhoda.scheduler.framework.ScorePlugin;
-import org.nakhoda.scheduler.framework.Verdict;
 import org.nakhoda.scheduler.snapshot.NodeInfo;
 import org.nakhoda.scheduler.snapshot.PodInfo;
 import org.nakhoda.scheduler.snapshot.Resources;
@@ -25,8 +25,8 @@ public final class NodeResourcesFit implements FilterPlugin, ScorePlugin {
         return node -> {
             List<String> lacking = lacking(wanted, node);
             return lacking.isEmpty()
-                    ? Verdict.FITS
-                    : new Verdict.Rejected(lacking, neverFits(wanted, node.allocatable()));
+                    ? Feasibility.FITS
+                    : new Feasibility.Rejected(lacking, neverFits(wanted, node.allocatable()));
         };
     }
 

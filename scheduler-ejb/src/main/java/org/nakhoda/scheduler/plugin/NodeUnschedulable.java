@@ -4,8 +4,8 @@ import io.fabric8.kubernetes.api.model.Taint;
 import io.fabric8.kubernetes.api.model.TaintBuilder;
 import org.nakhoda.client.pod.Tolerations;
 import org.nakhoda.scheduler.framework.ClusterEvent;
+import org.nakhoda.scheduler.framework.Feasibility;
 import org.nakhoda.scheduler.framework.FilterPlugin;
-import org.nakhoda.scheduler.framework.Verdict;
 import org.nakhoda.scheduler.snapshot.PodInfo;
 import org.nakhoda.scheduler.snapshot.Snapshot;
 
@@ -24,8 +24,9 @@ public final class NodeUnschedulable implements FilterPlugin {
     @Override
     public NodeFilter preFilter(PodInfo pod, Snapshot snapshot) {
         boolean tolerated = Tolerations.tolerate(pod.tolerations(), CORDON);
-        return node ->
-                node.unschedulable() && !tolerated ? Verdict.unresolvable("node(s) were unschedulable") : Verdict.FITS;
+        return node -> node.unschedulable() && !tolerated
+                ? Feasibility.unresolvable("node(s) were unschedulable")
+                : Feasibility.FITS;
     }
 
     @Override

@@ -5,9 +5,9 @@ import io.fabric8.kubernetes.api.model.Toleration;
 import java.util.List;
 import org.nakhoda.client.pod.Tolerations;
 import org.nakhoda.scheduler.framework.ClusterEvent;
+import org.nakhoda.scheduler.framework.Feasibility;
 import org.nakhoda.scheduler.framework.FilterPlugin;
 import org.nakhoda.scheduler.framework.ScorePlugin;
-import org.nakhoda.scheduler.framework.Verdict;
 import org.nakhoda.scheduler.snapshot.NodeInfo;
 import org.nakhoda.scheduler.snapshot.PodInfo;
 import org.nakhoda.scheduler.snapshot.Snapshot;
@@ -26,11 +26,11 @@ public final class TaintToleration implements FilterPlugin, ScorePlugin {
                 boolean hard = !Tolerations.PREFER_NO_SCHEDULE.equals(taint.getEffect());
                 if (hard && !Tolerations.tolerate(pod.tolerations(), taint)) {
                     String value = taint.getValue() == null ? "" : taint.getValue();
-                    return Verdict.unresolvable(
+                    return Feasibility.unresolvable(
                             "node(s) had untolerated taint {" + taint.getKey() + ": " + value + "}");
                 }
             }
-            return Verdict.FITS;
+            return Feasibility.FITS;
         };
     }
 

@@ -11,7 +11,7 @@ import java.util.Optional;
 import org.nakhoda.client.volume.StorageClasses;
 import org.nakhoda.client.volume.VolumeMarks;
 import org.nakhoda.client.volume.VolumeMatch;
-import org.nakhoda.scheduler.framework.Verdict;
+import org.nakhoda.scheduler.framework.Feasibility;
 
 /**
  * What a pod's claims ask of its node.
@@ -50,7 +50,7 @@ record VolumeNeeds(
         return Optional.of(new VolumeNeeds(bound, missing, open, open.isEmpty() ? List.of() : storage.volumes()));
     }
 
-    Verdict verdict(String node, Map<String, String> labels) {
+    Feasibility verdict(String node, Map<String, String> labels) {
         List<String> reasons = new ArrayList<>();
         if (missing) {
             reasons.add("node(s) unavailable due to one or more pvc(s) bound to non-existent pv(s)");
@@ -61,7 +61,7 @@ record VolumeNeeds(
         if (choose(node, labels).isEmpty()) {
             reasons.add("node(s) didn't find available persistent volumes to bind");
         }
-        return reasons.isEmpty() ? Verdict.FITS : Verdict.unresolvable(reasons.toArray(String[]::new));
+        return reasons.isEmpty() ? Feasibility.FITS : Feasibility.unresolvable(reasons.toArray(String[]::new));
     }
 
     /** Whether a node reaches the volumes that the pod has already. */

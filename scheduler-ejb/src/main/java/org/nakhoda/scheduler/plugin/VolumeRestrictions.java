@@ -7,14 +7,14 @@ import java.util.stream.Collectors;
 import org.nakhoda.client.queue.ObjectName;
 import org.nakhoda.client.volume.PodClaims;
 import org.nakhoda.scheduler.framework.ClusterEvent;
+import org.nakhoda.scheduler.framework.Feasibility;
 import org.nakhoda.scheduler.framework.FilterPlugin;
-import org.nakhoda.scheduler.framework.Verdict;
 import org.nakhoda.scheduler.snapshot.PodInfo;
 import org.nakhoda.scheduler.snapshot.Snapshot;
 
 /** Keeps a claim of access mode ReadWriteOncePod to one pod of the whole cluster. */
 public final class VolumeRestrictions implements FilterPlugin {
-    private static final Verdict IN_USE = Verdict.rejected(
+    private static final Feasibility IN_USE = Feasibility.rejected(
             "node(s) unavailable due to PersistentVolumeClaim with ReadWriteOncePod access mode already"
                     + " in-use by another pod");
 

@@ -8,15 +8,15 @@ import org.nakhoda.client.informer.ObjectMetadata.Owner;
 import org.nakhoda.client.write.Deletion.Propagation;
 
 /** What is to become of an object with owners. Decided from the owners' states alone. */
-sealed interface Verdict {
+sealed interface Disposal {
     /** It has an owner that lives. */
-    record Keep() implements Verdict {}
+    record Keep() implements Disposal {}
 
     /** It has an owner that lives; others are gone or wait for it, and are to be forgotten. */
-    record Forget(List<Owner> owners) implements Verdict {}
+    record Forget(List<Owner> owners) implements Disposal {}
 
     /** It has no owner that lives. */
-    record Delete(Propagation propagation) implements Verdict {}
+    record Delete(Propagation propagation) implements Disposal {}
 
     /** How an owner stands. */
     enum OwnerState {
@@ -28,7 +28,7 @@ sealed interface Verdict {
     }
 
     /** @param hasDependents whether something is owned by the object itself */
-    static Verdict of(ObjectMetadata object, Function<Owner, OwnerState> state, boolean hasDependents) {
+    static Disposal of(ObjectMetadata object, Function<Owner, OwnerState> state, boolean hasDependents) {
         List<Owner> lost = new ArrayList<>();
         boolean alive = false;
         boolean awaited = false;

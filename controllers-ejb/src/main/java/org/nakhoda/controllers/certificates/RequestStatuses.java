@@ -15,10 +15,10 @@ import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /** What has been decided about a request for a certificate, and how that is written. */
-final class Verdicts {
+final class RequestStatuses {
     private final RawObjects objects;
 
-    Verdicts(KubernetesClient client) {
+    RequestStatuses(KubernetesClient client) {
         this.objects = new RawObjects(client);
     }
 

@@ -1,5 +1,6 @@
 package org.nakhoda.apiserver.registry;
 
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.function.Consumer;
 import org.nakhoda.api.catalogue.Catalogue;
@@ -47,8 +48,18 @@ final class Commits {
      * @throws StoreException if there is no outcome to report
      */
     Outcome commit(ResourceType type, Write write) {
+        return await(type, submit(write));
+    }
+
+    /** Does not wait: writes that queue up meanwhile share a transaction. {@link #await} has to follow. */
+    CompletableFuture<Outcome> submit(Write write) {
+        return store.commit(write);
+    }
+
+    /** The second half of {@link #commit}. */
+    Outcome await(ResourceType type, CompletableFuture<Outcome> submitted) {
         try {
-            Outcome outcome = store.commit(write).join();
+            Outcome outcome = submitted.join();
             if (type.conversion() != null && outcome instanceof Outcome.Committed committed) {
                 catalogue.storage(type.storageResource()); // so that a kind that was declared anew is known to be
                 type.conversion().stored(committed.object().revision());

@@ -1,6 +1,8 @@
 package org.nakhoda.apiserver.registry;
 
 import java.time.Clock;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import org.nakhoda.api.meta.GroupResource;
 import org.nakhoda.api.status.ApiException;
 import org.nakhoda.apiserver.representation.DeletionAnswer;
@@ -57,22 +59,69 @@ final class Delete {
     }
 
     Deleted delete(Call call, DeleteOptions options, Asking asking) {
-        for (int i = 0; i < ATTEMPTS; i++) {
-            StoredObject current =
-                    store.get(call.key()).orElseThrow(() -> ApiException.notFound(call.resource(), call.name()));
+        return new Attempt(call, options, asking).finish();
+    }
+
+    /** Admits and decides the deletion, and hands its write to the store without waiting for it. */
+    Attempt begin(Call call, DeleteOptions options) {
+        return new Attempt(call, options, admission);
+    }
+
+    /** The deletion of one state of an object, under way. */
+    final class Attempt {
+        private final Call call;
+        private final DeleteOptions options;
+        private final Asking asking;
+        private final StoredObject current;
+        /** Null if the deletion changes nothing. */
+        private final Write write;
+        /** Null if nothing is written. */
+        private final CompletableFuture<Outcome> submitted;
+
+        private Attempt(Call call, DeleteOptions options, Asking asking) {
+            this.call = call;
+            this.options = options;
+            this.asking = asking;
+            this.current = store.get(call.key()).orElseThrow(() -> ApiException.notFound(call.resource(), call.name()));
             checkPreconditions(call, options, current);
             asking.validate(AdmissionChain.deletion(call, StoredShape.tree(call.type(), current.json()), options));
             ObjectNode object = StoredShape.tree(call.type(), current.json());
-            Deletion deletion = Deletion.of(call.type().strategy(), object, options, clock.instant());
-            Deleted deleted = carryOut(call, deletion, current, options.dryRun());
-            if (deleted != null) {
-                return deleted;
-            }
-            if (!options.resourceVersion().isEmpty()) {
-                break;
-            }
+            this.write = write(call, Deletion.of(call.type().strategy(), object, options, clock.instant()), current);
+            this.submitted = write == null || options.dryRun() ? null : commits.submit(write);
         }
-        throw ApiException.conflict(call.resource(), call.name(), Update.MODIFIED);
+
+        /** Whether the store has still to answer. */
+        boolean pending() {
+            return submitted != null && !submitted.isDone();
+        }
+
+        /** Waits for the store. If another writer was quicker, the new state is admitted and decided anew. */
+        Deleted finish() {
+            int most = options.resourceVersion().isEmpty() ? ATTEMPTS : 1;
+            Optional<Deleted> deleted = await();
+            for (int made = 1; deleted.isEmpty() && made < most; made++) {
+                deleted = new Attempt(call, options, asking).await();
+            }
+            return deleted.orElseThrow(() -> ApiException.conflict(call.resource(), call.name(), Update.MODIFIED));
+        }
+
+        /** @return empty if another writer was quicker */
+        private Optional<Deleted> await() {
+            if (submitted == null) {
+                return deleted(write == null ? current.json() : document(write).at(current.revision()));
+            }
+            Outcome outcome = commits.await(call.type(), submitted);
+            if (outcome instanceof Outcome.NotFound) {
+                throw ApiException.notFound(call.resource(), call.name());
+            }
+            return outcome instanceof Outcome.Committed committed
+                    ? deleted(committed.object().json())
+                    : Optional.empty();
+        }
+
+        private Optional<Deleted> deleted(byte[] bytes) {
+            return Optional.of(new Deleted(bytes, current.uid(), write instanceof Write.Delete));
+        }
     }
 
     /**
@@ -97,26 +146,6 @@ final class Delete {
                             + ") does not match the ResourceVersion in record (" + current.revision()
                             + "). The object might have been modified");
         }
-    }
-
-    /** @return null if another writer was quicker */
-    private Deleted carryOut(Call call, Deletion deletion, StoredObject current, boolean dryRun) {
-        Write write = write(call, deletion, current);
-        boolean gone = write instanceof Write.Delete;
-        if (write == null) {
-            return new Deleted(current.json(), current.uid(), gone);
-        }
-        if (dryRun) {
-            return new Deleted(document(write).at(current.revision()), current.uid(), gone);
-        }
-        Outcome outcome = commits.commit(call.type(), write);
-        if (outcome instanceof Outcome.Committed committed) {
-            return new Deleted(committed.object().json(), current.uid(), gone);
-        }
-        if (outcome instanceof Outcome.NotFound) {
-            throw ApiException.notFound(call.resource(), call.name());
-        }
-        return null;
     }
 
     private static Document document(Write write) {

@@ -1,6 +1,8 @@
 package org.nakhoda.apiserver.registry;
 
+import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Deque;
 import java.util.List;
 import org.nakhoda.api.status.ApiException;
 import org.nakhoda.api.status.Reason;
@@ -8,10 +10,21 @@ import org.nakhoda.apiserver.representation.Representation;
 import org.nakhoda.apiserver.representation.StoredShape;
 import org.nakhoda.apiserver.request.ApiResponse;
 import org.nakhoda.apiserver.request.RequestTarget;
+import org.nakhoda.db.store.StoreException;
 import org.nakhoda.db.store.StoredObject;
 
-/** Deletes what a list with the same parameters would show, one object after the other, and answers with that list. */
+/**
+ * Deletes what a list with the same parameters would show, and answers with that list. Each object is admitted and decided by
+ * itself, in the list's order, but does not wait until those before it are durable: so the store commits many in one
+ * transaction. After a failure no further object is begun; those under way are finished before it is answered.
+ */
 final class DeleteCollection {
+    /** So few that all requests that have a seat cannot fill the store's queue together. */
+    private static final int MOST_UNDER_WAY = 128;
+
+    /** Each write under way holds a copy of its object. */
+    private static final long MOST_BYTES_UNDER_WAY = 4L << 20;
+
     private final ListObjects list;
     private final Delete delete;
 
@@ -29,23 +42,82 @@ final class DeleteCollection {
                     call.type(),
                     selected.objects().stream().map(StoredObject::json).toList());
         }
-        List<byte[]> deleted = new ArrayList<>();
-        for (StoredObject object : selected.objects()) {
-            Call one = call.about(call.type(), target(call, object));
-            try {
-                delete.delete(one, options);
-                deleted.add(object.json());
-            } catch (ApiException e) {
-                if (e.reason() != Reason.NOT_FOUND) {
-                    throw e;
-                }
-            }
-        }
+        List<byte[]> deleted = new Sweep(call, options).over(selected.objects());
         Delete.warn(call, options);
         return Responses.list(call, accepted, selected.position(), deleted);
     }
 
-    private static RequestTarget target(Call call, StoredObject object) {
-        return call.target().object(object.key().namespace(), object.key().name());
+    private record Begun(StoredObject listed, Delete.Attempt attempt) {}
+
+    /** One request's way through its objects. */
+    private final class Sweep {
+        private final Call call;
+        private final DeleteOptions options;
+        private final Deque<Begun> underWay = new ArrayDeque<>();
+        private final List<byte[]> deleted = new ArrayList<>();
+        private long bytesUnderWay;
+        private RuntimeException failure;
+
+        Sweep(Call call, DeleteOptions options) {
+            this.call = call;
+            this.options = options;
+        }
+
+        /** @return the objects as they were listed, without those that somebody else deleted first */
+        List<byte[]> over(List<StoredObject> objects) {
+            for (StoredObject object : objects) {
+                while (!underWay.isEmpty()
+                        && (full() || !underWay.element().attempt.pending())) {
+                    finishOldest();
+                }
+                if (failure != null) {
+                    break;
+                }
+                begin(object);
+            }
+            while (!underWay.isEmpty()) {
+                finishOldest();
+            }
+            if (failure != null) {
+                throw failure;
+            }
+            return deleted;
+        }
+
+        private boolean full() {
+            return underWay.size() >= MOST_UNDER_WAY || bytesUnderWay >= MOST_BYTES_UNDER_WAY;
+        }
+
+        private void begin(StoredObject object) {
+            RequestTarget target =
+                    call.target().object(object.key().namespace(), object.key().name());
+            try {
+                underWay.add(new Begun(object, delete.begin(call.about(call.type(), target), options)));
+                bytesUnderWay += object.json().length;
+            } catch (RuntimeException e) {
+                failed(e);
+            }
+        }
+
+        private void finishOldest() {
+            Begun oldest = underWay.remove();
+            bytesUnderWay -= oldest.listed.json().length;
+            try {
+                oldest.attempt.finish();
+                deleted.add(oldest.listed.json());
+            } catch (RuntimeException e) {
+                failed(e);
+            }
+        }
+
+        /** The first failure is the answer, unless a write's outcome is unknown: no other answer may hide that. */
+        private void failed(RuntimeException e) {
+            boolean gone = e instanceof ApiException refusal && refusal.reason() == Reason.NOT_FOUND;
+            boolean unknown =
+                    e instanceof StoreException lost && lost.reason() == StoreException.Reason.UNKNOWN_OUTCOME;
+            if (unknown || (failure == null && !gone)) {
+                failure = e;
+            }
+        }
     }
 }

@@ -10,9 +10,6 @@ import java.util.Set;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.ScheduledFuture;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -24,6 +21,8 @@ import org.nakhoda.apiserver.bootstrap.ClusterApi;
 import org.nakhoda.apiserver.bootstrap.SelfClient;
 import org.nakhoda.apiserver.discovery.RemoteVersion;
 import org.nakhoda.apiserver.request.ResourceRequests;
+import org.nakhoda.apiserver.upkeep.ChangeSignal;
+import org.nakhoda.apiserver.upkeep.Loop;
 import org.nakhoda.db.identity.RenewedIdentity;
 import org.nakhoda.db.store.ClusterStore;
 import org.slf4j.Logger;
@@ -56,11 +55,8 @@ public final class Aggregation implements AutoCloseable {
     private final BooleanSupplier leads;
     private final Clock clock;
     private final CheckSchedule schedule = new CheckSchedule();
+    private final Loop loop;
     private final ChangeSignal signal;
-    private final AtomicBoolean looking = new AtomicBoolean();
-    private final AtomicBoolean changed = new AtomicBoolean();
-    private volatile ScheduledFuture<?> ticks;
-    private volatile boolean closed;
 
     /**
      * @param identity the front proxy's certificate, or null; see {@link #identity}
@@ -86,6 +82,7 @@ public final class Aggregation implements AutoCloseable {
         this.timer = timer;
         this.leads = leads;
         this.clock = clock;
+        this.loop = new Loop("looking after the registrations of APIs", executor, this::look);
         this.signal = new ChangeSignal(
                 store,
                 Stream.concat(
@@ -95,7 +92,7 @@ public final class Aggregation implements AutoCloseable {
                                         ServiceAddresses.SERVICES),
                                 ServiceAddresses.ENDPOINTS.stream())
                         .toList(),
-                this::look);
+                loop::wake);
     }
 
     /** Stands before the registry, and among the routes. */
@@ -118,12 +115,9 @@ public final class Aggregation implements AutoCloseable {
     }
 
     /** Keeps looking after all registrations. What is found out about other servers is written down only where this one leads. */
-    public synchronized void start() {
-        if (ticks == null) {
-            long every = CheckSchedule.WHILE_UNAVAILABLE.toMillis();
-            ticks = timer.scheduleWithFixedDelay(this::look, every, every, TimeUnit.MILLISECONDS);
-        }
-        look();
+    public void start() {
+        loop.tick(timer, CheckSchedule.WHILE_UNAVAILABLE);
+        loop.wake();
     }
 
     /**
@@ -137,14 +131,7 @@ public final class Aggregation implements AutoCloseable {
             throw new IllegalStateException(
                     "not every API of this server could be registered; the log names those that were refused");
         }
-        look();
-    }
-
-    private void look() {
-        changed.set(true);
-        if (!closed && looking.compareAndSet(false, true)) {
-            execute(this::lookUntilQuiet);
-        }
+        loop.wake();
     }
 
     private void execute(Runnable task) {
@@ -155,25 +142,12 @@ public final class Aggregation implements AutoCloseable {
         }
     }
 
-    private void lookUntilQuiet() {
-        try {
-            while (changed.getAndSet(false) && !closed) {
-                signal.arm();
-                if (leads.getAsBoolean()) {
-                    register(false);
-                }
-                lookAtRemotes();
-            }
-        } catch (RuntimeException e) {
-            if (!closed) {
-                LOG.error("the registrations of APIs could not be looked after; trying again soon", e);
-            }
-        } finally {
-            looking.set(false);
+    private void look() {
+        signal.arm();
+        if (leads.getAsBoolean()) {
+            register(false);
         }
-        if (changed.get()) {
-            look();
-        }
+        lookAtRemotes();
     }
 
     private void register(boolean starting) {
@@ -229,13 +203,13 @@ public final class Aggregation implements AutoCloseable {
                     .filter(latest -> service.target().equals(latest.target()))
                     .ifPresent(latest -> judge(latest, outcome.available(), outcome.reason(), outcome.message()));
         } catch (RuntimeException e) {
-            if (!closed) {
+            if (!loop.closed()) {
                 LOG.error("whether {} is available could not be found out; trying again soon", service.name(), e);
             }
         } finally {
             schedule.ended(service.name(), available, clock.instant());
         }
-        look();
+        loop.wake();
     }
 
     private void judge(ApiService service, boolean available, String reason, String message) {
@@ -264,11 +238,7 @@ public final class Aggregation implements AutoCloseable {
 
     @Override
     public void close() {
-        closed = true;
-        ScheduledFuture<?> running = ticks;
-        if (running != null) {
-            running.cancel(false);
-        }
+        loop.close();
         signal.close();
     }
 }

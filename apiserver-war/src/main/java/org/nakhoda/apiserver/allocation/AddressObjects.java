@@ -9,17 +9,14 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.Executor;
-import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.ScheduledFuture;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicBoolean;
 import org.nakhoda.api.json.Json;
 import org.nakhoda.api.meta.ResourceKey;
 import org.nakhoda.api.settings.IpRange;
 import org.nakhoda.api.settings.Settings;
 import org.nakhoda.apiserver.allocation.AddressRepair.Finding;
 import org.nakhoda.apiserver.bootstrap.SelfClient;
+import org.nakhoda.apiserver.upkeep.Loop;
 import org.nakhoda.db.store.ClusterStore;
 import org.nakhoda.db.store.StoredObject;
 import org.slf4j.Logger;
@@ -42,13 +39,11 @@ public final class AddressObjects implements AutoCloseable {
     private final RangeObjects ranges;
     private final Settings settings;
     private final InstantSource clock;
-    private final Executor executor;
+    private final Loop changes;
+    private final Loop repairs;
     private final ScheduledExecutorService timer;
-    private final AtomicBoolean due = new AtomicBoolean();
     private final Object passLock = new Object();
     private final Set<Finding> told = new HashSet<>();
-    private ScheduledFuture<?> repairs;
-    private volatile boolean closed;
 
     AddressObjects(
             ClusterStore store,
@@ -65,46 +60,21 @@ public final class AddressObjects implements AutoCloseable {
         this.ranges = ranges;
         this.settings = settings;
         this.clock = clock;
-        this.executor = executor;
+        this.changes = new Loop("writing the objects of services' addresses", executor, this::run);
+        this.repairs = new Loop("checking services' addresses and ports", executor, this::repair);
         this.timer = timer;
     }
 
     /** Brings all objects up to date, and keeps them so from then on. Can be called again. */
     public void start() {
         repair();
-        synchronized (passLock) {
-            if (repairs == null) {
-                long period = REPAIR_PERIOD.toSeconds();
-                repairs = timer.scheduleWithFixedDelay(
-                        () -> executor.execute(this::repair), period, period, TimeUnit.SECONDS);
-            }
-        }
-        wake();
-    }
-
-    private void wake() {
-        if (!closed && !due.getAndSet(true)) {
-            try {
-                executor.execute(this::run);
-            } catch (RejectedExecutionException e) {
-                LOG.debug("the server is stopping");
-            }
-        }
+        repairs.tick(timer, REPAIR_PERIOD);
+        changes.wake();
     }
 
     private void run() {
-        due.set(false);
-        if (closed) {
-            return;
-        }
-        ledger.onChange(this::wake);
-        try {
-            reconcile();
-        } catch (RuntimeException e) {
-            LOG.warn(
-                    "the objects of services' addresses could not be brought up to date; the next change tries again",
-                    e);
-        }
+        ledger.onChange(changes::wake);
+        reconcile();
     }
 
     /** One pass over everything. */
@@ -162,7 +132,7 @@ public final class AddressObjects implements AutoCloseable {
     }
 
     private void repair() {
-        if (closed || store.epoch().isEmpty()) {
+        if (repairs.closed() || store.epoch().isEmpty()) {
             return;
         }
         reconcile();
@@ -199,11 +169,7 @@ public final class AddressObjects implements AutoCloseable {
 
     @Override
     public void close() {
-        closed = true;
-        synchronized (passLock) {
-            if (repairs != null) {
-                repairs.cancel(false);
-            }
-        }
+        changes.close();
+        repairs.close();
     }
 }

@@ -8,13 +8,14 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.random.RandomGenerator;
+import org.nakhoda.api.json.Json;
 import org.nakhoda.api.meta.GroupResource;
 import org.nakhoda.api.meta.ResourceKey;
 import org.nakhoda.api.settings.IpRange;
 import org.nakhoda.api.settings.IpRange.Family;
-import org.nakhoda.apiserver.watch.Follower;
+import org.nakhoda.apiserver.upkeep.Follower;
 import org.nakhoda.db.store.ClusterStore;
-import tools.jackson.databind.JsonNode;
+import org.nakhoda.db.store.StoredObject;
 
 /**
  * Who holds which address and port: every service in the store, every IPAddress that somebody made by hand, and every write
@@ -228,8 +229,8 @@ final class Ledger implements AutoCloseable {
     @SuppressWarnings("GuardedBy") // called while followLocked runs
     private final class Services implements Follower.Receiver {
         @Override
-        public void present(ResourceKey key, JsonNode service) {
-            holdLocked(key, Claims.of(service));
+        public void present(StoredObject service) {
+            holdLocked(service.key(), Claims.of(Json.parse(service.json())));
         }
 
         @Override
@@ -241,8 +242,9 @@ final class Ledger implements AutoCloseable {
     @SuppressWarnings("GuardedBy") // called while followLocked runs
     private final class Addresses implements Follower.Receiver {
         @Override
-        public void present(ResourceKey key, JsonNode object) {
-            AddressRecord address = AddressRecord.of(object);
+        public void present(StoredObject object) {
+            ResourceKey key = object.key();
+            AddressRecord address = AddressRecord.of(Json.parse(object.json()));
             records.put(key.name(), address);
             holdLocked(key, address.mirror() ? Claims.NONE : Claims.ofAddress(key.name()));
         }
@@ -257,8 +259,8 @@ final class Ledger implements AutoCloseable {
     @SuppressWarnings("GuardedBy") // called while followLocked runs
     private final class Ranges implements Follower.Receiver {
         @Override
-        public void present(ResourceKey key, JsonNode object) {
-            ranges.put(key.name(), ServiceRange.of(object));
+        public void present(StoredObject object) {
+            ranges.put(object.key().name(), ServiceRange.of(Json.parse(object.json())));
         }
 
         @Override

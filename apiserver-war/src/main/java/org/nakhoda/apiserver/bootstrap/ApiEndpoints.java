@@ -1,6 +1,5 @@
 package org.nakhoda.apiserver.bootstrap;
 
-import com.google.errorprone.annotations.concurrent.GuardedBy;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -10,20 +9,15 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.Executor;
-import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.ScheduledFuture;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicBoolean;
 import org.nakhoda.api.json.Json;
 import org.nakhoda.api.meta.GroupResource;
 import org.nakhoda.api.meta.ResourceKey;
 import org.nakhoda.api.settings.Settings;
+import org.nakhoda.apiserver.upkeep.Loop;
 import org.nakhoda.db.masters.Masters;
 import org.nakhoda.db.store.ClusterStore;
 import org.nakhoda.db.store.StoredObject;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -36,7 +30,6 @@ public final class ApiEndpoints implements AutoCloseable {
     static final GroupResource SLICES = new GroupResource("discovery.k8s.io", "endpointslices");
     static final GroupResource ENDPOINTS = new GroupResource("", "endpoints");
 
-    private static final Logger LOG = LoggerFactory.getLogger(ApiEndpoints.class);
     private static final Duration LOOK = Duration.ofSeconds(1);
     private static final String NAMESPACE = "default";
     private static final String NAME = ClusterObjects.API_SERVICE;
@@ -46,13 +39,8 @@ public final class ApiEndpoints implements AutoCloseable {
     private final ClusterStore store;
     private final SelfClient api;
     private final ApiAddress own;
-    private final Executor executor;
+    private final Loop loop;
     private final ScheduledExecutorService timer;
-    private final AtomicBoolean looking = new AtomicBoolean();
-    private final Object lifeLock = new Object();
-
-    @GuardedBy("lifeLock")
-    private ScheduledFuture<?> looks;
 
     /** @param executor for tasks that may wait */
     public ApiEndpoints(
@@ -60,7 +48,7 @@ public final class ApiEndpoints implements AutoCloseable {
         this.store = store;
         this.api = api;
         this.own = new ApiAddress(settings.nodeAddress(), settings.apiPort());
-        this.executor = executor;
+        this.loop = new Loop("writing the endpoints of the API", executor, this::reconcile);
         this.timer = timer;
     }
 
@@ -74,31 +62,7 @@ public final class ApiEndpoints implements AutoCloseable {
         if (!due().isEmpty()) {
             throw new IllegalStateException("the endpoints of the API could not be written; the log says why");
         }
-        synchronized (lifeLock) {
-            if (looks == null) {
-                looks = timer.scheduleWithFixedDelay(
-                        this::look, LOOK.toMillis(), LOOK.toMillis(), TimeUnit.MILLISECONDS);
-            }
-        }
-    }
-
-    private void look() {
-        if (looking.getAndSet(true)) {
-            return;
-        }
-        try {
-            executor.execute(() -> {
-                try {
-                    reconcile();
-                } catch (RuntimeException e) {
-                    LOG.warn("the endpoints of the API could not be brought up to date; trying again soon", e);
-                } finally {
-                    looking.set(false);
-                }
-            });
-        } catch (RejectedExecutionException e) {
-            LOG.debug("the server is stopping");
-        }
+        loop.tick(timer, LOOK);
     }
 
     /** One change that is due. */
@@ -224,16 +188,11 @@ public final class ApiEndpoints implements AutoCloseable {
 
     /** Leaves them as they are. */
     public void end() {
-        synchronized (lifeLock) {
-            if (looks != null) {
-                looks.cancel(false);
-                looks = null;
-            }
-        }
+        loop.stopTicking();
     }
 
     @Override
     public void close() {
-        end();
+        loop.close();
     }
 }

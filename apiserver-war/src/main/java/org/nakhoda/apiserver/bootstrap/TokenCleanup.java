@@ -1,15 +1,12 @@
 package org.nakhoda.apiserver.bootstrap;
 
-import com.google.errorprone.annotations.concurrent.GuardedBy;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.concurrent.Executor;
-import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.ScheduledFuture;
-import java.util.concurrent.TimeUnit;
 import org.nakhoda.apiserver.authn.BootstrapToken;
+import org.nakhoda.apiserver.upkeep.Loop;
 import org.nakhoda.db.store.ClusterStore;
 import org.nakhoda.db.store.StoredObject;
 import org.slf4j.Logger;
@@ -23,12 +20,8 @@ public final class TokenCleanup {
     private final ClusterStore store;
     private final SelfClient api;
     private final InstantSource clock;
-    private final Executor executor;
+    private final Loop loop;
     private final ScheduledExecutorService timer;
-    private final Object lifeLock = new Object();
-
-    @GuardedBy("lifeLock")
-    private ScheduledFuture<?> rounds;
 
     /** @param executor for tasks that may wait */
     public TokenCleanup(
@@ -40,24 +33,13 @@ public final class TokenCleanup {
         this.store = store;
         this.api = api;
         this.clock = clock;
-        this.executor = executor;
+        this.loop = new Loop("deleting expired tokens", executor, this::clean);
         this.timer = timer;
     }
 
     public void begin() {
-        synchronized (lifeLock) {
-            if (rounds == null) {
-                rounds = timer.scheduleWithFixedDelay(this::wake, 0, PERIOD.toSeconds(), TimeUnit.SECONDS);
-            }
-        }
-    }
-
-    private void wake() {
-        try {
-            executor.execute(this::clean);
-        } catch (RejectedExecutionException e) {
-            LOG.debug("the server is stopping");
-        }
+        loop.tick(timer, PERIOD);
+        loop.wake();
     }
 
     private void clean() {
@@ -83,11 +65,6 @@ public final class TokenCleanup {
     }
 
     public void end() {
-        synchronized (lifeLock) {
-            if (rounds != null) {
-                rounds.cancel(false);
-                rounds = null;
-            }
-        }
+        loop.stopTicking();
     }
 }

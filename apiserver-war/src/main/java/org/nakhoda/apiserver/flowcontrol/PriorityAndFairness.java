@@ -8,11 +8,8 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Executor;
-import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.ScheduledFuture;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicBoolean;
+import org.nakhoda.api.json.Json;
 import org.nakhoda.api.meta.ResourceKey;
 import org.nakhoda.apiserver.authn.UserInfo;
 import org.nakhoda.apiserver.bootstrap.SelfClient;
@@ -20,11 +17,10 @@ import org.nakhoda.apiserver.request.ApiRequest;
 import org.nakhoda.apiserver.request.FlowControl;
 import org.nakhoda.apiserver.request.RequestTarget;
 import org.nakhoda.apiserver.request.Route;
-import org.nakhoda.apiserver.watch.Follower;
+import org.nakhoda.apiserver.upkeep.Follower;
+import org.nakhoda.apiserver.upkeep.Loop;
 import org.nakhoda.db.store.ClusterStore;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
-import tools.jackson.databind.JsonNode;
+import org.nakhoda.db.store.StoredObject;
 
 /**
  * Kubernetes' API priority and fairness. Each request belongs to the first FlowSchema that matches it, and takes a seat of
@@ -38,14 +34,15 @@ import tools.jackson.databind.JsonNode;
  * by piece holds no seat while it is sent.
  */
 public final class PriorityAndFairness implements FlowControl, AutoCloseable {
-    private static final Logger LOG = LoggerFactory.getLogger(PriorityAndFairness.class);
     private static final Duration UPKEEP = Duration.ofMinutes(1);
 
     private final ClusterStore store;
     private final Seats seats;
     private final FlowMetrics metrics;
-    private final Executor executor;
-    private final AtomicBoolean due = new AtomicBoolean();
+    private final Loop reading;
+    /** Apart from reading, so that a write that waits does not keep new rules from counting. */
+    private final Loop keeping;
+
     private final Object configurationLock = new Object();
 
     @GuardedBy("configurationLock")
@@ -59,8 +56,6 @@ public final class PriorityAndFairness implements FlowControl, AutoCloseable {
 
     private volatile FlowRules rules;
     private volatile FlowObjects objects;
-    private volatile ScheduledFuture<?> upkeep;
-    private volatile boolean closed;
 
     /**
      * @param limits how many requests are worked on at a time
@@ -72,7 +67,8 @@ public final class PriorityAndFairness implements FlowControl, AutoCloseable {
         this.store = store;
         this.seats = new Seats(limits.seats(), limits.waiting(), limits.longestWait(), clock);
         this.metrics = new FlowMetrics(registry);
-        this.executor = executor;
+        this.reading = new Loop("reading the objects of flow control", executor, this::read);
+        this.keeping = new Loop("writing the objects of flow control", executor, this::keep);
         this.followers = List.of(
                 new Follower(store, FlowObjects.SCHEMAS, new Schemas()),
                 new Follower(store, FlowObjects.LEVELS, new Levels()));
@@ -104,35 +100,12 @@ public final class PriorityAndFairness implements FlowControl, AutoCloseable {
     public void keepObjects(SelfClient api, InstantSource clock, ScheduledExecutorService timer) {
         objects = new FlowObjects(store, api, clock);
         keep();
-        synchronized (configurationLock) {
-            if (upkeep == null) {
-                long period = UPKEEP.toSeconds();
-                upkeep = timer.scheduleWithFixedDelay(this::wake, period, period, TimeUnit.SECONDS);
-            }
-        }
+        reading.tick(timer, UPKEEP);
     }
 
-    private void wake() {
-        if (!closed && !due.getAndSet(true)) {
-            try {
-                executor.execute(this::run);
-            } catch (RejectedExecutionException e) {
-                LOG.debug("the server is stopping");
-            }
-        }
-    }
-
-    private void run() {
-        due.set(false);
-        if (closed) {
-            return;
-        }
-        try {
-            refresh();
-            keep();
-        } catch (RuntimeException e) {
-            LOG.warn("flow control goes on with what it knows; it will look at its objects again", e);
-        }
+    private void read() {
+        refresh();
+        keeping.wake();
     }
 
     private void keep() {
@@ -146,7 +119,7 @@ public final class PriorityAndFairness implements FlowControl, AutoCloseable {
     void refresh() {
         synchronized (configurationLock) {
             followers.forEach(Follower::follow);
-            followers.forEach(follower -> follower.onReady(this::wake));
+            followers.forEach(follower -> follower.onReady(reading::wake));
             Map<String, LevelSpec> specs = new HashMap<>(levels);
             Map<String, FlowSchema> all = new HashMap<>(schemas);
             // without its mandatory objects a server would let everybody in, or nobody
@@ -166,11 +139,8 @@ public final class PriorityAndFairness implements FlowControl, AutoCloseable {
 
     @Override
     public void close() {
-        closed = true;
-        ScheduledFuture<?> kept = upkeep;
-        if (kept != null) {
-            kept.cancel(false);
-        }
+        reading.close();
+        keeping.close();
         synchronized (configurationLock) {
             followers.forEach(Follower::close);
         }
@@ -179,8 +149,8 @@ public final class PriorityAndFairness implements FlowControl, AutoCloseable {
     @SuppressWarnings("GuardedBy") // called while refresh runs
     private final class Schemas implements Follower.Receiver {
         @Override
-        public void present(ResourceKey key, JsonNode object) {
-            schemas.put(key.name(), FlowSchema.of(object));
+        public void present(StoredObject object) {
+            schemas.put(object.key().name(), FlowSchema.of(Json.parse(object.json())));
         }
 
         @Override
@@ -192,8 +162,8 @@ public final class PriorityAndFairness implements FlowControl, AutoCloseable {
     @SuppressWarnings("GuardedBy") // called while refresh runs
     private final class Levels implements Follower.Receiver {
         @Override
-        public void present(ResourceKey key, JsonNode object) {
-            levels.put(key.name(), LevelSpec.of(object));
+        public void present(StoredObject object) {
+            levels.put(object.key().name(), LevelSpec.of(Json.parse(object.json())));
         }
 
         @Override

@@ -10,15 +10,13 @@ import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 import java.util.concurrent.Executor;
-import java.util.concurrent.RejectedExecutionException;
 import org.nakhoda.api.json.Json;
 import org.nakhoda.api.masters.MasterKind;
 import org.nakhoda.apiserver.bootstrap.SelfClient;
+import org.nakhoda.apiserver.upkeep.Loop;
 import org.nakhoda.db.masters.Masters;
 import org.nakhoda.db.masters.Masters.Happening;
 import org.nakhoda.db.store.ClusterStore;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
@@ -26,7 +24,6 @@ import tools.jackson.databind.node.ObjectNode;
  * newest happenings wait for that long. Several masters may see the same; within a minute it is one event.
  */
 public final class MasterEvents {
-    private static final Logger LOG = LoggerFactory.getLogger(MasterEvents.class);
     private static final Duration KEPT = Duration.ofSeconds(30);
     private static final int MOST = 100;
     private static final String NAMESPACE = "default";
@@ -34,7 +31,7 @@ public final class MasterEvents {
     private final ClusterStore store;
     private final SelfClient api;
     private final InstantSource clock;
-    private final Executor executor;
+    private final Loop loop;
     private final Object waitingLock = new Object();
 
     @GuardedBy("waitingLock")
@@ -47,7 +44,7 @@ public final class MasterEvents {
         this.store = store;
         this.api = api;
         this.clock = clock;
-        this.executor = executor;
+        this.loop = new Loop("writing the events of masters", executor, this::write);
     }
 
     /** Listens from now on; once. */
@@ -57,7 +54,7 @@ public final class MasterEvents {
 
     /** This master leads, and what has just happened can be written. */
     public void begin() {
-        wake();
+        loop.wake();
     }
 
     private void happened(Happening happening) {
@@ -67,20 +64,13 @@ public final class MasterEvents {
                 waiting.remove();
             }
         }
-        wake();
-    }
-
-    private void wake() {
-        if (store.epoch().isPresent()) {
-            try {
-                executor.execute(this::write);
-            } catch (RejectedExecutionException e) {
-                LOG.debug("the server is stopping");
-            }
-        }
+        loop.wake();
     }
 
     private void write() {
+        if (store.epoch().isEmpty()) {
+            return;
+        }
         List<Seen> due;
         synchronized (waitingLock) {
             Instant oldest = clock.instant().minus(KEPT);

@@ -1,17 +1,14 @@
 package org.nakhoda.apiserver.resourcemetrics;
 
-import com.google.errorprone.annotations.concurrent.GuardedBy;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
-import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.ScheduledFuture;
-import java.util.concurrent.TimeUnit;
 import org.nakhoda.apiserver.registry.ObjectsOnDemand;
+import org.nakhoda.apiserver.upkeep.Loop;
 import org.nakhoda.db.store.ClusterStore;
 import org.nakhoda.db.store.StoredObject;
 import org.slf4j.Logger;
@@ -37,14 +34,10 @@ public final class ResourceMetrics {
     private final ClusterStore store;
     private final Agents agents;
     private final InstantSource clock;
-    private final Executor executor;
+    private final Loop loop;
     private final ScheduledExecutorService timer;
     private final Measurements measurements = new Measurements();
     private final Set<String> silent = ConcurrentHashMap.newKeySet();
-    private final Object lifeLock = new Object();
-
-    @GuardedBy("lifeLock")
-    private ScheduledFuture<?> rounds;
 
     /** @param executor for tasks that may wait */
     public ResourceMetrics(
@@ -52,7 +45,7 @@ public final class ResourceMetrics {
         this.store = store;
         this.agents = agents;
         this.clock = clock;
-        this.executor = executor;
+        this.loop = new Loop("asking nodes what they use", executor, this::round);
         this.timer = timer;
     }
 
@@ -62,19 +55,8 @@ public final class ResourceMetrics {
     }
 
     public void begin() {
-        synchronized (lifeLock) {
-            if (rounds == null) {
-                rounds = timer.scheduleAtFixedRate(this::wake, 0, PERIOD.toSeconds(), TimeUnit.SECONDS);
-            }
-        }
-    }
-
-    private void wake() {
-        try {
-            executor.execute(this::round);
-        } catch (RejectedExecutionException e) {
-            LOG.debug("the server is stopping");
-        }
+        loop.tick(timer, PERIOD);
+        loop.wake();
     }
 
     /** Asks all at once and waits for none. */
@@ -104,12 +86,7 @@ public final class ResourceMetrics {
 
     /** Forgets everything: who leads next measures anew. */
     public void end() {
-        synchronized (lifeLock) {
-            if (rounds != null) {
-                rounds.cancel(false);
-                rounds = null;
-            }
-        }
+        loop.stopTicking();
         measurements.retain(List.of());
         silent.clear();
     }

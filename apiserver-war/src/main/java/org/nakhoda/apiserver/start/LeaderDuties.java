@@ -7,12 +7,9 @@ import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Executor;
-import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.ScheduledFuture;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
+import org.nakhoda.apiserver.upkeep.Loop;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -39,8 +36,7 @@ final class LeaderDuties implements AutoCloseable {
 
     private final Supplier<Optional<Long>> epoch;
     private final List<LeaderDuty> duties;
-    private final Executor executor;
-    private final AtomicBoolean looking = new AtomicBoolean();
+    private final Loop loop;
     private final Object lifeLock = new Object();
 
     @GuardedBy("lifeLock")
@@ -52,12 +48,6 @@ final class LeaderDuties implements AutoCloseable {
     @GuardedBy("lifeLock")
     private Duration pause = FIRST_PAUSE;
 
-    @GuardedBy("lifeLock")
-    private ScheduledFuture<?> looks;
-
-    @GuardedBy("lifeLock")
-    private boolean closed;
-
     private volatile Optional<Long> working = Optional.empty();
 
     /**
@@ -67,7 +57,7 @@ final class LeaderDuties implements AutoCloseable {
     LeaderDuties(Supplier<Optional<Long>> epoch, List<LeaderDuty> duties, Executor executor) {
         this.epoch = epoch;
         this.duties = List.copyOf(duties);
-        this.executor = executor;
+        this.loop = new Loop("beginning the duties of the leading master", executor, this::look);
     }
 
     /**
@@ -78,11 +68,8 @@ final class LeaderDuties implements AutoCloseable {
     void start(ScheduledExecutorService timer) {
         synchronized (lifeLock) {
             followLocked();
-            if (looks == null && !closed) {
-                looks = timer.scheduleWithFixedDelay(
-                        this::wake, LOOK.toMillis(), LOOK.toMillis(), TimeUnit.MILLISECONDS);
-            }
         }
+        loop.tick(timer, LOOK);
     }
 
     /** Whether all of them are done, in an epoch that still lasts. */
@@ -91,36 +78,18 @@ final class LeaderDuties implements AutoCloseable {
         return known.isPresent() && known.equals(epoch.get());
     }
 
-    private void wake() {
-        if (working.equals(epoch.get()) || looking.getAndSet(true)) {
-            return;
-        }
-        try {
-            executor.execute(this::look);
-        } catch (RejectedExecutionException e) {
-            looking.set(false);
-            LOG.debug("the server is stopping");
-        }
-    }
-
     private void look() {
-        try {
-            synchronized (lifeLock) {
-                if (!begun.isEmpty() || tryNanos == 0 || System.nanoTime() - tryNanos >= 0) {
-                    followLocked();
-                }
+        synchronized (lifeLock) {
+            if (!begun.isEmpty() || tryNanos == 0 || System.nanoTime() - tryNanos >= 0) {
+                followLocked();
             }
-        } catch (RuntimeException e) {
-            LOG.warn("this master leads but cannot do all that a leading one has to; trying again soon", e);
-        } finally {
-            looking.set(false);
         }
     }
 
     @GuardedBy("lifeLock")
     private void followLocked() {
         Optional<Long> now = epoch.get();
-        if (closed || now.equals(working)) {
+        if (loop.closed() || now.equals(working)) {
             return;
         }
         endLocked();
@@ -167,11 +136,8 @@ final class LeaderDuties implements AutoCloseable {
     /** Ends all duties. Idempotent. */
     @Override
     public void close() {
+        loop.close();
         synchronized (lifeLock) {
-            closed = true;
-            if (looks != null) {
-                looks.cancel(false);
-            }
             endLocked();
         }
     }

@@ -145,13 +145,6 @@ final class NodeGraph {
         }
     }
 
-    void removeAll(GroupResource resource) {
-        Set<ResourceKey> keys = new HashSet<>(direct.keySet());
-        keys.addAll(volumes.keySet());
-        keys.removeIf(key -> !key.resource().equals(resource));
-        keys.forEach(this::remove);
-    }
-
     boolean related(String node, ResourceKey key) {
         Direct known = direct.get(key);
         if (known != null) {

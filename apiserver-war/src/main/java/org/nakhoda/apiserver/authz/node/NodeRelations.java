@@ -2,19 +2,14 @@ package org.nakhoda.apiserver.authz.node;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import java.nio.charset.StandardCharsets;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.concurrent.locks.ReentrantLock;
 import org.nakhoda.api.json.Json;
 import org.nakhoda.api.meta.GroupResource;
 import org.nakhoda.api.meta.ResourceKey;
+import org.nakhoda.apiserver.upkeep.Follower;
 import org.nakhoda.db.store.ClusterStore;
-import org.nakhoda.db.store.CompactedException;
-import org.nakhoda.db.store.Listing;
-import org.nakhoda.db.store.StoreEvent;
 import org.nakhoda.db.store.StoredObject;
-import org.nakhoda.db.store.WatchStream;
 
 /**
  * Keeps the graph up with the store. Changes wait in the store's streams until a node asks, and are taken over before it is
@@ -28,63 +23,27 @@ final class NodeRelations implements AutoCloseable {
     private static final List<String> GROWING =
             List.of("ephemeralContainers", "resourceClaimStatuses", "extendedResourceClaimStatus");
 
-    private final ClusterStore store;
     private final ReentrantLock graphLock = new ReentrantLock();
 
     @GuardedBy("graphLock")
     private final NodeGraph graph = new NodeGraph();
 
     @GuardedBy("graphLock")
-    private final Map<GroupResource, WatchStream> streams = new HashMap<>();
-
-    @GuardedBy("graphLock")
-    private boolean closed;
+    private final List<Follower> followers;
 
     NodeRelations(ClusterStore store) {
-        this.store = store;
+        this.followers = WATCHED.stream()
+                .map(resource -> new Follower(store, resource, new IntoGraph()))
+                .toList();
     }
 
     boolean related(String node, ResourceKey key) {
         graphLock.lock();
         try {
-            if (!closed) {
-                WATCHED.forEach(this::refreshLocked);
-            }
+            followers.forEach(Follower::follow);
             return graph.related(node, key);
         } finally {
             graphLock.unlock();
-        }
-    }
-
-    @GuardedBy("graphLock")
-    private void refreshLocked(GroupResource resource) {
-        WatchStream stream = streams.get(resource);
-        if (stream != null) {
-            WatchStream.Batch batch = stream.drain(Integer.MAX_VALUE);
-            batch.events().forEach(this::applyLocked);
-            if (batch.state() == WatchStream.State.OPEN) {
-                return;
-            }
-            stream.close();
-            streams.remove(resource);
-        }
-        Listing listing = store.list(resource, "");
-        graph.removeAll(resource);
-        listing.objects().forEach(this::putLocked);
-        try {
-            streams.put(resource, store.watch(resource, "", listing.revision()));
-        } catch (CompactedException e) {
-            // so many changes since the list that the next question reads it anew
-            streams.remove(resource);
-        }
-    }
-
-    @GuardedBy("graphLock")
-    private void applyLocked(StoreEvent event) {
-        if (event.type() == StoreEvent.Type.DELETED) {
-            graph.remove(event.object().key());
-        } else {
-            putLocked(event.object());
         }
     }
 
@@ -93,6 +52,8 @@ final class NodeRelations implements AutoCloseable {
         ResourceKey key = object.key();
         if (key.resource().equals(NodeGraph.PODS)) {
             if ("".equals(object.fields().get("spec.nodeName"))) {
+                // it may have the name of a bound one whose end was missed
+                graph.remove(key);
                 return;
             }
             if (graph.knows(key, object.uid()) && !mayRefer(object)) {
@@ -112,11 +73,22 @@ final class NodeRelations implements AutoCloseable {
     public void close() {
         graphLock.lock();
         try {
-            closed = true;
-            streams.values().forEach(WatchStream::close);
-            streams.clear();
+            followers.forEach(Follower::close);
         } finally {
             graphLock.unlock();
+        }
+    }
+
+    @SuppressWarnings("GuardedBy") // called while related runs
+    private final class IntoGraph implements Follower.Receiver {
+        @Override
+        public void present(StoredObject object) {
+            putLocked(object);
+        }
+
+        @Override
+        public void gone(ResourceKey key) {
+            graph.remove(key);
         }
     }
 }

@@ -79,7 +79,7 @@ class NodeGraphTest {
         assertThat(graph.related("n1", SECRET)).isTrue();
         assertThat(graph.related("n2", SECRET)).isFalse();
 
-        graph.removeAll(NodeGraph.VOLUMES);
+        graph.remove(volume);
         assertThat(graph.related("n1", volume)).isFalse();
         assertThat(graph.related("n1", SECRET)).isFalse();
         assertThat(graph.related("n1", pod("a"))).isTrue();

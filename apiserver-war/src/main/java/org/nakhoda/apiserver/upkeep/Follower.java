@@ -1,8 +1,7 @@
-package org.nakhoda.apiserver.watch;
+package org.nakhoda.apiserver.upkeep;
 
 import java.util.HashSet;
 import java.util.Set;
-import org.nakhoda.api.json.Json;
 import org.nakhoda.api.meta.GroupResource;
 import org.nakhoda.api.meta.ResourceKey;
 import org.nakhoda.db.store.ClusterStore;
@@ -11,19 +10,26 @@ import org.nakhoda.db.store.Listing;
 import org.nakhoda.db.store.StoreEvent;
 import org.nakhoda.db.store.StoredObject;
 import org.nakhoda.db.store.WatchStream;
-import tools.jackson.databind.JsonNode;
 
-/** Tells a receiver every object of one resource and every later change, when it is asked to. Guarded by its owner's lock. */
+/**
+ * Tells a receiver every object of one resource and every later change, when it is asked to. Changes wait in the store's stream
+ * until then; if they were too many, the resource is listed anew. Guarded by its owner's lock.
+ */
 public final class Follower implements AutoCloseable {
     private final ClusterStore store;
     private final GroupResource resource;
     private final Receiver receiver;
     private final Set<ResourceKey> present = new HashSet<>();
     private WatchStream changes;
+    private boolean closed;
 
-    /** @see Follower */
+    /** Is called within {@link Follower#follow}. */
     public interface Receiver {
-        void present(ResourceKey key, JsonNode object);
+        /**
+         * Replaces whatever was known under its key. After a new list that may be the same state again, or another object
+         * whose end was never told.
+         */
+        void present(StoredObject object);
 
         void gone(ResourceKey key);
     }
@@ -34,7 +40,11 @@ public final class Follower implements AutoCloseable {
         this.receiver = receiver;
     }
 
-    public void follow() {
+    /** @return false if nothing has changed since the last call, or it is closed */
+    public boolean follow() {
+        if (closed) {
+            return false;
+        }
         if (changes != null) {
             WatchStream.Batch batch = changes.drain(Integer.MAX_VALUE);
             for (StoreEvent event : batch.events()) {
@@ -45,11 +55,16 @@ public final class Follower implements AutoCloseable {
                 }
             }
             if (batch.state() == WatchStream.State.OPEN) {
-                return;
+                return !batch.events().isEmpty();
             }
             changes.close();
             changes = null;
         }
+        relist();
+        return true;
+    }
+
+    private void relist() {
         Listing listing = store.list(resource, "");
         Set<ResourceKey> before = new HashSet<>(present);
         for (StoredObject object : listing.objects()) {
@@ -66,6 +81,9 @@ public final class Follower implements AutoCloseable {
 
     /** Runs {@code signal} once when there is something to follow; to be called right after {@link #follow}. */
     public void onReady(Runnable signal) {
+        if (closed) {
+            return;
+        }
         if (changes == null) {
             signal.run();
         } else {
@@ -75,7 +93,7 @@ public final class Follower implements AutoCloseable {
 
     private void present(StoredObject object) {
         present.add(object.key());
-        receiver.present(object.key(), Json.parse(object.json()));
+        receiver.present(object);
     }
 
     private void gone(ResourceKey key) {
@@ -85,6 +103,7 @@ public final class Follower implements AutoCloseable {
 
     @Override
     public void close() {
+        closed = true;
         if (changes != null) {
             changes.close();
         }

@@ -1,4 +1,4 @@
-package org.nakhoda.apiserver.aggregation;
+package org.nakhoda.apiserver.upkeep;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import java.util.ArrayList;

@@ -76,11 +76,11 @@ record Judgement(
 
     Outcome judge(Activation activation, boolean ignoresFailure) {
         if (!conditions.isEmpty()) {
-            Verdict verdict = conditions.judge(activation, ignoresFailure);
-            if (verdict instanceof Verdict.Failed failed) {
+            ConditionsMatch matched = conditions.judge(activation, ignoresFailure);
+            if (matched instanceof ConditionsMatch.Failed failed) {
                 return new Outcome(List.of(fault(0, failed.why())), Map.of());
             }
-            if (verdict instanceof Verdict.Unconcerned) {
+            if (matched instanceof ConditionsMatch.Unconcerned) {
                 return Outcome.NOTHING;
             }
         }

@@ -45,23 +45,23 @@ public record MatchConditions(List<AdmissionExpression> conditions) {
     }
 
     /** One that does not hold outweighs others that cannot be told. */
-    public Verdict judge(Activation activation, boolean ignoresFailure) {
+    public ConditionsMatch judge(Activation activation, boolean ignoresFailure) {
         List<String> faults = new ArrayList<>(0);
         for (AdmissionExpression condition : conditions) {
             try {
                 if (!condition.holds(activation)) {
-                    return new Verdict.Unconcerned();
+                    return new ConditionsMatch.Unconcerned();
                 }
             } catch (ExpressionFault e) {
                 faults.add(e.getMessage());
             }
         }
         if (faults.isEmpty()) {
-            return new Verdict.Holds();
+            return new ConditionsMatch.Holds();
         }
         if (ignoresFailure) {
-            return new Verdict.Unconcerned();
+            return new ConditionsMatch.Unconcerned();
         }
-        return new Verdict.Failed(faults.size() == 1 ? faults.get(0) : "[" + String.join(", ", faults) + "]");
+        return new ConditionsMatch.Failed(faults.size() == 1 ? faults.get(0) : "[" + String.join(", ", faults) + "]");
     }
 }

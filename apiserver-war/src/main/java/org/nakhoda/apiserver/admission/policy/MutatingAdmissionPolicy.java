@@ -136,12 +136,12 @@ public final class MutatingAdmissionPolicy implements AdmissionStep {
                 throws MutationFault {
             Mutations mutations = policy.program();
             if (!mutations.conditions().isEmpty()) {
-                Verdict verdict =
+                ConditionsMatch matched =
                         mutations.conditions().judge(activation(mutations, seen, params), policy.ignoresFailure());
-                if (verdict instanceof Verdict.Failed failed) {
+                if (matched instanceof ConditionsMatch.Failed failed) {
                     throw new MutationFault(failed.why());
                 }
-                if (verdict instanceof Verdict.Unconcerned) {
+                if (matched instanceof ConditionsMatch.Unconcerned) {
                     return;
                 }
             }

@@ -21,17 +21,17 @@ final class Charge {
     private final Instant now;
     private final ResourceList usage;
     private final Map<String, ResourceList> booked = new HashMap<>();
-    private Verdict verdict;
+    private Ruling ruling;
 
     /** Whether the write may go on. */
-    sealed interface Verdict {
-        record Accepted() implements Verdict {}
+    sealed interface Ruling {
+        record Accepted() implements Ruling {}
 
         /** @param why in the words that follow "is forbidden: " */
-        record Refused(String why) implements Verdict {}
+        record Refused(String why) implements Ruling {}
 
         /** The quotas were changed by others again and again. */
-        record Overtaken(String quota) implements Verdict {}
+        record Overtaken(String quota) implements Ruling {}
     }
 
     Charge(AdmissionRequest request, Instant now) {
@@ -45,12 +45,12 @@ final class Charge {
         return request.dryRun();
     }
 
-    Verdict verdict() {
-        return verdict;
+    Ruling ruling() {
+        return ruling;
     }
 
-    void decide(Verdict decided) {
-        verdict = decided;
+    void decide(Ruling decided) {
+        ruling = decided;
     }
 
     boolean bookedIn(String quota) {

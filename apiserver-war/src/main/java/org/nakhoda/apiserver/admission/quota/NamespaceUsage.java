@@ -14,7 +14,7 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.locks.ReentrantLock;
 import org.nakhoda.api.quantity.ResourceList;
 import org.nakhoda.api.quota.Quota;
-import org.nakhoda.apiserver.admission.quota.Charge.Verdict;
+import org.nakhoda.apiserver.admission.quota.Charge.Ruling;
 import org.nakhoda.apiserver.admission.quota.QuotaObjects.Read;
 import org.nakhoda.db.store.Outcome;
 import org.nakhoda.db.store.StoreException;
@@ -45,7 +45,7 @@ final class NamespaceUsage {
         waiting.add(charge);
         decisionLock.lock();
         try {
-            if (charge.verdict() == null) {
+            if (charge.ruling() == null) {
                 List<Charge> batch = new ArrayList<>();
                 for (Charge next = waiting.poll(); next != null; next = waiting.poll()) {
                     batch.add(next);
@@ -64,15 +64,15 @@ final class NamespaceUsage {
             for (int round = 0; round < ROUNDS && !open.isEmpty(); round++) {
                 open = roundLocked(open);
             }
-            open.forEach(charge -> charge.decide(new Verdict.Overtaken(namespace)));
+            open.forEach(charge -> charge.decide(new Ruling.Overtaken(namespace)));
         } finally {
             // a store that fails leaves nobody waiting without an answer
             batch.stream()
-                    .filter(charge -> charge.verdict() == null)
-                    .forEach(charge -> charge.decide(new Verdict.Overtaken(namespace)));
+                    .filter(charge -> charge.ruling() == null)
+                    .forEach(charge -> charge.decide(new Ruling.Overtaken(namespace)));
         }
         for (Charge charge : batch) {
-            if (!(charge.verdict() instanceof Verdict.Accepted)) {
+            if (!(charge.ruling() instanceof Ruling.Accepted)) {
                 giveBackLocked(charge);
             }
         }
@@ -89,9 +89,9 @@ final class NamespaceUsage {
             Map<String, ResourceList> additions = new HashMap<>();
             Optional<String> refusal = examine(charge, quotas, additions);
             if (refusal.isPresent()) {
-                charge.decide(new Verdict.Refused(refusal.get()));
+                charge.decide(new Ruling.Refused(refusal.get()));
             } else if (charge.dryRun() || additions.isEmpty()) {
-                charge.decide(new Verdict.Accepted());
+                charge.decide(new Ruling.Accepted());
             } else {
                 additions.forEach((name, added) -> quotas.computeIfPresent(
                         name, (n, quota) -> quota.withUsed(quota.used().plus(added))));
@@ -102,7 +102,7 @@ final class NamespaceUsage {
         List<Charge> again = new ArrayList<>();
         tentative.forEach((charge, additions) -> {
             if (charge.booked().keySet().containsAll(additions.keySet())) {
-                charge.decide(new Verdict.Accepted());
+                charge.decide(new Ruling.Accepted());
             } else {
                 again.add(charge);
             }

@@ -8,7 +8,7 @@ import org.nakhoda.api.quota.Measures;
 import org.nakhoda.api.status.ApiException;
 import org.nakhoda.apiserver.admission.AdmissionStep.AdmissionRequest;
 import org.nakhoda.apiserver.admission.AdmissionStep.Operation;
-import org.nakhoda.apiserver.admission.quota.Charge.Verdict;
+import org.nakhoda.apiserver.admission.quota.Charge.Ruling;
 import org.nakhoda.apiserver.allocation.WriteHook;
 import org.nakhoda.db.store.ClusterStore;
 
@@ -81,7 +81,7 @@ public final class ResourceQuotaAdmission implements WriteHook {
         boolean accepted = false;
         try {
             usage.charge(charge);
-            accepted = accepted(request, charge.verdict());
+            accepted = accepted(request, charge.ruling());
         } finally {
             if (!accepted) {
                 leave(namespace);
@@ -90,12 +90,12 @@ public final class ResourceQuotaAdmission implements WriteHook {
         return new Booking(namespace, usage, charge);
     }
 
-    private static boolean accepted(AdmissionRequest request, Verdict verdict) {
+    private static boolean accepted(AdmissionRequest request, Ruling ruling) {
         String name = name(request);
-        if (verdict instanceof Verdict.Refused refused) {
+        if (ruling instanceof Ruling.Refused refused) {
             throw ApiException.forbidden(request.type().resource(), name, refused.why());
         }
-        if (verdict instanceof Verdict.Overtaken) {
+        if (ruling instanceof Ruling.Overtaken) {
             throw ApiException.conflict(
                     request.type().resource(),
                     name,

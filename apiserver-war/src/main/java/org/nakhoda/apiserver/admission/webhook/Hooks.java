@@ -10,8 +10,8 @@ import org.nakhoda.api.meta.GroupResource;
 import org.nakhoda.api.status.ApiException;
 import org.nakhoda.apiserver.admission.AdmissionStep.AdmissionRequest;
 import org.nakhoda.apiserver.admission.StoredView;
+import org.nakhoda.apiserver.admission.policy.ConditionsMatch;
 import org.nakhoda.apiserver.admission.policy.PolicyInput;
-import org.nakhoda.apiserver.admission.policy.Verdict;
 import org.nakhoda.apiserver.authz.Authorizer;
 import org.nakhoda.db.store.ClusterStore;
 import org.nakhoda.db.store.StoredObject;
@@ -87,10 +87,10 @@ final class Hooks {
             return true;
         }
         PolicyInput input = PolicyInput.of(request, seen, null, authorizer);
-        Verdict verdict = hook.conditions().judge(input.objects().plain(), hook.ignoresFailure());
-        if (verdict instanceof Verdict.Failed failed) {
+        ConditionsMatch matched = hook.conditions().judge(input.objects().plain(), hook.ignoresFailure());
+        if (matched instanceof ConditionsMatch.Failed failed) {
             throw ApiException.forbidden(request.type().resource(), request.name(), failed.why());
         }
-        return verdict instanceof Verdict.Holds;
+        return matched instanceof ConditionsMatch.Holds;
     }
 }

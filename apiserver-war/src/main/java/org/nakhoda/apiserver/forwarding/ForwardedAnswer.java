@@ -8,18 +8,23 @@ import java.util.Map;
 import org.nakhoda.api.json.Json;
 import org.nakhoda.apiserver.request.ApiResponse;
 import org.nakhoda.apiserver.request.ApiResponse.Body;
+import org.nakhoda.apiserver.request.AuditTrail;
 import tools.jackson.databind.node.ObjectNode;
 
 /** The answer to a {@link ForwardedRequest} on its way back. */
 final class ForwardedAnswer {
     private ForwardedAnswer() {}
 
-    static byte[] write(ApiResponse answer) {
+    /** @param trail with which the request was read */
+    static byte[] write(ApiResponse answer, AuditTrail trail) {
         ObjectNode head = Json.object()
                 .put("status", answer.status())
                 .put("type", answer.body().contentType());
         ObjectNode headers = head.putObject("headers");
         answer.headers().forEach(headers::put);
+        if (trail instanceof ForwardedTrail forwarded) {
+            head.set("audit", forwarded.notes());
+        }
         return new Letter(head, whole(answer.body())).bytes();
     }
 
@@ -40,10 +45,12 @@ final class ForwardedAnswer {
     }
 
     /**
+     * @param trail is told what the leader has noted
      * @throws IllegalArgumentException if it is none
      */
-    static ApiResponse read(byte[] bytes) {
+    static ApiResponse read(byte[] bytes, AuditTrail trail) {
         Letter letter = Letter.read(bytes);
+        ForwardedTrail.replay(letter.head().path("audit"), trail);
         Map<String, String> headers = new HashMap<>();
         letter.head()
                 .path("headers")

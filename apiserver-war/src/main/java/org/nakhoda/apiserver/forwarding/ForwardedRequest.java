@@ -10,10 +10,14 @@ import org.nakhoda.apiserver.authn.ForwardedCaller;
 import org.nakhoda.apiserver.http.UriText;
 import org.nakhoda.apiserver.proxy.PassedHeaders;
 import org.nakhoda.apiserver.request.ApiRequest;
+import org.nakhoda.apiserver.request.AuditTrail;
 import tools.jackson.databind.node.ObjectNode;
 
 /** A request on its way between two masters, with whoever called the first. */
 final class ForwardedRequest {
+    /** Whether the first has an audit policy. If not, the request is audited by the leader's. */
+    private static final String AUDITED = "audited";
+
     private ForwardedRequest() {}
 
     /** @param request with its caller */
@@ -21,7 +25,8 @@ final class ForwardedRequest {
         ObjectNode head = Json.object()
                 .put("method", request.method())
                 .put("uri", request.uri())
-                .put("caller", ForwardedCaller.encoded(request.caller()));
+                .put("caller", ForwardedCaller.encoded(request.caller()))
+                .put(AUDITED, request.audit() != AuditTrail.NONE);
         ObjectNode headers = head.putObject("headers");
         // not compressed between masters: whoever reads them does that
         PassedHeaders.ofRequest(request, List.of(), true).forEach(header -> headers.put(header.name(), header.value()));
@@ -50,6 +55,8 @@ final class ForwardedRequest {
                 letter.body(),
                 new Credentials(sender, null, null, head.path("caller").asString("")),
                 null,
-                uri);
+                uri,
+                null,
+                head.path(AUDITED).asBoolean(false) ? new ForwardedTrail() : AuditTrail.NONE);
     }
 }

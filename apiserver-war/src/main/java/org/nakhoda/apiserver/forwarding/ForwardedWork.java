@@ -5,6 +5,7 @@ import org.nakhoda.api.status.ApiException;
 import org.nakhoda.apiserver.request.ApiHandler;
 import org.nakhoda.apiserver.request.ApiRequest;
 import org.nakhoda.apiserver.request.ApiResponse;
+import org.nakhoda.apiserver.request.AuditTrail;
 import org.nakhoda.db.masters.Delegate;
 
 /** The leading master's side of {@link ForwardedWrites}. */
@@ -27,9 +28,9 @@ public final class ForwardedWork implements Delegate {
         try {
             request = ForwardedRequest.read(work, sender);
         } catch (ApiException e) {
-            return ForwardedAnswer.write(ApiResponse.of(e));
+            return ForwardedAnswer.write(ApiResponse.of(e), AuditTrail.NONE);
         }
-        return ForwardedAnswer.write(requests.handle(request));
+        return ForwardedAnswer.write(requests.handle(request), request.audit());
     }
 
     @Override

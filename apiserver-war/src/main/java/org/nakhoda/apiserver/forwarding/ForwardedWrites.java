@@ -158,7 +158,7 @@ public final class ForwardedWrites implements Forwarding {
                     if (sent instanceof Delegated.NotTaken notTaken) {
                         why = "the leading master " + leader.get().name() + " did not take it: " + notTaken.why();
                     } else {
-                        ApiResponse answer = ForwardedAnswer.read(((Delegated.Done) sent).answer());
+                        ApiResponse answer = ForwardedAnswer.read(((Delegated.Done) sent).answer(), request.audit());
                         if (!answer.headers().containsKey(NOT_DONE)) {
                             observer.accept(ForwardingOutcome.ANSWERED);
                             return Optional.of(answer);

@@ -33,7 +33,7 @@ final class AdmissionChain implements Asking {
                 object,
                 old,
                 call.options().dryRun(),
-                new AdmissionContext(null, () -> call.options().object(operation)));
+                new AdmissionContext(null, () -> call.options().object(operation), call.audit()));
     }
 
     /** Of a subresource whose body is of a kind of its own. */
@@ -46,7 +46,7 @@ final class AdmissionChain implements Asking {
                 object,
                 old,
                 call.options().dryRun(),
-                new AdmissionContext(body, () -> call.options().object(operation)));
+                new AdmissionContext(body, () -> call.options().object(operation), call.audit()));
     }
 
     static AdmissionRequest deletion(Call call, ObjectNode old, DeleteOptions options) {
@@ -57,7 +57,7 @@ final class AdmissionChain implements Asking {
                 null,
                 old,
                 options.dryRun(),
-                new AdmissionContext(null, options::object));
+                new AdmissionContext(null, options::object, call.audit()));
     }
 
     private static AdmissionRequest request(

@@ -11,6 +11,7 @@ import org.nakhoda.api.meta.ResourceKey;
 import org.nakhoda.apiserver.authn.UserInfo;
 import org.nakhoda.apiserver.representation.MediaRange;
 import org.nakhoda.apiserver.request.ApiRequest;
+import org.nakhoda.apiserver.request.AuditTrail;
 import org.nakhoda.apiserver.request.RequestTarget;
 
 /**
@@ -39,6 +40,7 @@ record Call(
         List<String> warnings = new ArrayList<>(0);
         if (!type.deprecation().isEmpty()) {
             warnings.add(type.deprecation());
+            request.audit().annotate("k8s.io/deprecated", "true");
         }
         return new Call(request, target, type, WriteOptions.of(request), time, warnings, new ArrayList<>(0), catalogue);
     }
@@ -59,6 +61,10 @@ record Call(
                 && MediaRange.parse(request.headers().getOrDefault("content-type", ""))
                         .type()
                         .equals(AppliedConfiguration.MEDIA_TYPE);
+    }
+
+    AuditTrail audit() {
+        return request.audit();
     }
 
     UserInfo user() {

@@ -19,6 +19,7 @@ import org.nakhoda.apiserver.authn.UserInfo;
  * @param upload the body of a request that is passed on, unread; null for any other
  * @param uri path and query as the client wrote them, still encoded, for whoever passes the request on; made of the decoded
  *     ones if nobody wrote one
+ * @param audit takes what is noted on the way; set by the pipeline, unless it is the trail of a master that sent the request on
  */
 @SuppressWarnings("ArrayRecordComponent") // the body is read once; requests are never compared
 public record ApiRequest(
@@ -30,7 +31,22 @@ public record ApiRequest(
         Credentials credentials,
         UserInfo caller,
         String uri,
-        Upload upload) {
+        Upload upload,
+        AuditTrail audit) {
+
+    /** A request that has no trail yet. */
+    public ApiRequest(
+            String method,
+            List<String> path,
+            Map<String, List<String>> query,
+            Map<String, String> headers,
+            byte[] body,
+            Credentials credentials,
+            UserInfo caller,
+            String uri,
+            Upload upload) {
+        this(method, path, query, headers, body, credentials, caller, uri, upload, AuditTrail.NONE);
+    }
 
     /** A request whose body is there. */
     public ApiRequest(
@@ -99,10 +115,16 @@ public record ApiRequest(
     }
 
     public ApiRequest withMethod(String other) {
-        return new ApiRequest(other, path, query, headers, body, credentials, caller, uri, upload);
+        return new ApiRequest(other, path, query, headers, body, credentials, caller, uri, upload, audit);
     }
 
     public ApiRequest withCaller(UserInfo user) {
-        return new ApiRequest(method, path, query, headers, body, credentials, user, uri, upload);
+        return new ApiRequest(method, path, query, headers, body, credentials, user, uri, upload, audit);
+    }
+
+    public ApiRequest withAudit(AuditTrail trail) {
+        return trail == audit
+                ? this
+                : new ApiRequest(method, path, query, headers, body, credentials, caller, uri, upload, trail);
     }
 }

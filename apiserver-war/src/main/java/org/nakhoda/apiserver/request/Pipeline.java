@@ -17,7 +17,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * The one way of every request, over HTTP or within the VM: authenticate (and become whoever is
- * impersonated), count, send on to the leading master what only that
+ * impersonated), audit, count, send on to the leading master what only that
  * may do, limit, authorize, route. Whatever goes wrong on it is answered with a {@code Status}; nothing is thrown at the caller.
  */
 public final class Pipeline implements ApiHandler {
@@ -28,7 +28,7 @@ public final class Pipeline implements ApiHandler {
 
     private final RequestAuthentication authentication;
     private final Authorizer authorizer;
-    private final Impersonator impersonator;
+    private final Audit audit;
     private final Forwarding forwarding;
     private final FlowControl flowControl;
     private final RequestObserver observer;
@@ -40,6 +40,7 @@ public final class Pipeline implements ApiHandler {
     public Pipeline(
             RequestAuthentication authentication,
             Authorizer authorizer,
+            Audit audit,
             Forwarding forwarding,
             FlowControl flowControl,
             RequestObserver observer,
@@ -48,7 +49,7 @@ public final class Pipeline implements ApiHandler {
             RefusalForm refusals) {
         this.authentication = authentication;
         this.authorizer = authorizer;
-        this.impersonator = new Impersonator(authorizer);
+        this.audit = audit;
         this.forwarding = forwarding;
         this.flowControl = flowControl;
         this.observer = observer;
@@ -59,15 +60,18 @@ public final class Pipeline implements ApiHandler {
 
     /** Answers a request. Blocks while a write waits for its commit; never throws. */
     @Override
-    public ApiResponse handle(ApiRequest request) {
+    public ApiResponse handle(ApiRequest arrived) {
         long start = System.nanoTime();
-        RequestTarget target = RequestTarget.of(request);
+        RequestTarget target = RequestTarget.of(arrived);
+        AuditTrail trail = arrived.audit() == AuditTrail.NONE ? audit.begin(arrived, target) : arrived.audit();
+        ApiRequest request = arrived.withAudit(trail);
         UserInfo caller = request.caller();
         ApiResponse response;
         FlowControl.Flow flow = FlowControl.Flow.UNLIMITED;
         observer.started(target);
         try {
             caller = authenticate(request);
+            trail.authenticated(caller);
             caller = actingAs(caller, request, target);
             ApiRequest known = caller == request.caller() ? request : request.withCaller(caller);
             // what a part of this process asks for is done here or not at all
@@ -80,11 +84,14 @@ public final class Pipeline implements ApiHandler {
         } catch (Exception | StackOverflowError e) {
             response = refusal(e, request, target);
         }
-        response = response.with(flow.headers());
+        response = trail.answered(response).with(flow.headers());
         int status = response.status();
         observer.answered(request, target, caller, status, System.nanoTime() - start);
         if (response.body() instanceof Body.Frames frames) {
-            Runnable ended = () -> observer.ended(target, status);
+            Runnable ended = () -> {
+                observer.ended(target, status);
+                trail.ended();
+            };
             return new ApiResponse(
                     status,
                     response.headers(),
@@ -133,11 +140,17 @@ public final class Pipeline implements ApiHandler {
     /** Somebody else, if the caller asks for that and may; see {@link Impersonator}. */
     private UserInfo actingAs(UserInfo caller, ApiRequest request, RequestTarget target) {
         UserInfo wanted = request.credentials().impersonated();
-        return wanted == null ? caller : impersonator.become(wanted, attributes(caller, request, target));
+        if (wanted == null) {
+            return caller;
+        }
+        Impersonator impersonator = new Impersonator(request.audit().ofImpersonation(authorizer));
+        UserInfo other = impersonator.become(wanted, attributes(caller, request, target));
+        request.audit().actsAs(other);
+        return other;
     }
 
     private void authorize(ApiRequest request, RequestTarget target) {
-        Refusal.unlessAllowed(authorizer, attributes(request.caller(), request, target));
+        Refusal.unlessAllowed(request.audit().ofRequest(authorizer), attributes(request.caller(), request, target));
     }
 
     private static Attributes attributes(UserInfo caller, ApiRequest request, RequestTarget target) {
@@ -172,6 +185,7 @@ public final class Pipeline implements ApiHandler {
             refusal = Refusals.of(e);
         } else {
             LOG.error("{} {} failed", request.method(), request.pathText(), fault);
+            request.audit().panicked();
             refusal = ApiException.of(
                     Reason.INTERNAL_ERROR, "Internal error occurred: the server's log says more about the fault");
         }

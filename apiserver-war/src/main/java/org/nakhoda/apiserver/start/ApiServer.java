@@ -24,6 +24,7 @@ import org.nakhoda.apiserver.aggregation.RemoteRequests;
 import org.nakhoda.apiserver.allocation.AddressObjects;
 import org.nakhoda.apiserver.allocation.Allocators;
 import org.nakhoda.apiserver.allocation.WriteHook;
+import org.nakhoda.apiserver.audit.AuditLog;
 import org.nakhoda.apiserver.authn.BootstrapTokenAuthenticator;
 import org.nakhoda.apiserver.authn.ClientCertificateAuthenticator;
 import org.nakhoda.apiserver.authn.MasterAuthenticator;
@@ -99,6 +100,7 @@ public final class ApiServer implements AutoCloseable {
             new PriorityAndFairness.Limits(64, 24, Duration.ofSeconds(5));
 
     private final ClusterStore store;
+    private final AuditLog audit;
     private final RbacAuthorizer rbac;
     private final NodeAuthorizer nodes;
     private final List<AdmissionStep> admission;
@@ -122,10 +124,13 @@ public final class ApiServer implements AutoCloseable {
             Settings settings,
             ClusterStore store,
             LiveCatalogue catalogue,
+            AuditLog audit,
             ScheduledExecutorService timer,
             ExecutorService executor)
             throws IOException {
         this.store = store;
+        this.audit = audit;
+        audit.measure(metrics.registry());
         metrics.beforehand(new StoreMetrics(metrics.registry(), store)::refresh);
         MasterMetrics masterMetrics = new MasterMetrics(metrics.registry(), store);
         metrics.beforehand(masterMetrics::refresh);
@@ -197,6 +202,7 @@ public final class ApiServer implements AutoCloseable {
                         new BootstrapTokenAuthenticator(store, clock),
                         tokens)),
                 authorizer,
+                audit,
                 new ForwardedWrites(
                         store, masterCertificates, requests::remote, Representation::refusal, masterMetrics::forwarded),
                 flowControl,
@@ -249,12 +255,14 @@ public final class ApiServer implements AutoCloseable {
             ScheduledExecutorService timer,
             ExecutorService executor) {
         ExtensionClient.allowNames();
+        // before the store, so that a fault in its files is told at once
+        AuditLog audit = AuditLog.of(settings.audit(), executor, Clock.systemUTC());
         LiveCatalogue catalogue = new LiveCatalogue(BuiltinCatalogue.instance(), new RuleLanguage());
         ClusterStore store = opener.apply(new Encoding(catalogue));
         ExtensionClient converters = new ExtensionClient(executor, ExtensionClient.CONNECT_TIMEOUT);
         catalogue.watch(store, new ConversionWebhooks(converters, new ServiceEndpoints(store)));
         try {
-            ApiServer server = new ApiServer(settings, store, catalogue, timer, executor);
+            ApiServer server = new ApiServer(settings, store, catalogue, audit, timer, executor);
             server.readiness.start();
             return server;
         } catch (IOException e) {
@@ -370,5 +378,6 @@ public final class ApiServer implements AutoCloseable {
         nodes.close();
         rbac.close();
         store.close();
+        audit.close();
     }
 }

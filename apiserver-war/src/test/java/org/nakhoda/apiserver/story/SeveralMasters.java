@@ -17,6 +17,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
+import java.util.function.Function;
 import javax.net.ssl.SSLContext;
 import org.nakhoda.api.json.Json;
 import org.nakhoda.api.settings.FreePorts;
@@ -69,7 +70,7 @@ final class SeveralMasters implements AutoCloseable {
         /** What a request of another master meets on its way in. */
         volatile Runnable way = () -> {};
 
-        Node(String name, MemoryStore store) throws IOException {
+        Node(String name, MemoryStore store, Map<String, String> further) throws IOException {
             this.name = name;
             this.store = store;
             Path own = Files.createDirectories(data.resolve(name + "/pki"));
@@ -83,6 +84,7 @@ final class SeveralMasters implements AutoCloseable {
             Map<String, String> settings = new HashMap<>(DataFolder.settings(data.resolve(name)));
             settings.put("node-name", name);
             settings.put("api-port", Integer.toString(apiPort));
+            settings.putAll(further);
             server = ApiServer.open(Settings.of(settings), indexer -> store, timer, executor);
             port = new PeerServer(tls, ADDRESS, peerPort, new Work());
         }
@@ -154,10 +156,15 @@ final class SeveralMasters implements AutoCloseable {
 
     /** Master a leads, and b follows. */
     SeveralMasters() throws IOException {
+        this(name -> Map.of());
+    }
+
+    /** @param settings further ones, by the master's name */
+    SeveralMasters(Function<String, Map<String, String>> settings) throws IOException {
         MemoryStore first = new MemoryStore();
         masters.leader("a");
-        nodes.put("a", new Node("a", first));
-        nodes.put("b", new Node("b", new MemoryStore(first)));
+        nodes.put("a", new Node("a", first, settings.apply("a")));
+        nodes.put("b", new Node("b", new MemoryStore(first), settings.apply("b")));
         nodes.values().forEach(node -> node.server.bootstrap());
     }
 

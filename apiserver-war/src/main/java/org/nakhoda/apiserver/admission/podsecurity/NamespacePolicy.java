@@ -18,7 +18,7 @@ record NamespacePolicy(LevelVersion enforce, LevelVersion audit, LevelVersion wa
     static final NamespacePolicy NONE =
             new NamespacePolicy(LevelVersion.PRIVILEGED, LevelVersion.PRIVILEGED, LevelVersion.PRIVILEGED, List.of());
 
-    private static final String PREFIX = "pod-security.kubernetes.io/";
+    static final String PREFIX = "pod-security.kubernetes.io/";
     private static final FieldPath LABELS = FieldPath.of("metadata").child("labels");
 
     NamespacePolicy {
@@ -38,11 +38,7 @@ record NamespacePolicy(LevelVersion enforce, LevelVersion audit, LevelVersion wa
         boolean readable = faults.isEmpty();
         LevelVersion audit = mode(labels, "audit", Level.PRIVILEGED, faults);
         LevelVersion warn = mode(labels, "warn", Level.PRIVILEGED, faults);
-        return new NamespacePolicy(
-                enforce,
-                readable ? followed(labels, "audit", audit, enforce) : audit,
-                readable ? followed(labels, "warn", warn, enforce) : warn,
-                faults);
+        return new NamespacePolicy(enforce, audit, readable ? followed(labels, "warn", warn, enforce) : warn, faults);
     }
 
     private static LevelVersion mode(Map<String, String> labels, String mode, Level ifUnreadable, List<Cause> faults) {

@@ -13,14 +13,16 @@ import org.nakhoda.api.meta.GroupResource;
 import org.nakhoda.api.meta.ResourceKey;
 import org.nakhoda.api.status.ApiException;
 import org.nakhoda.apiserver.admission.AdmissionStep;
+import org.nakhoda.apiserver.request.AuditTrail;
 import org.nakhoda.db.store.ClusterStore;
 import org.nakhoda.db.store.StoredObject;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * Holds pods to the standards that their namespace's labels name: refuses pods, and warns who writes pods or workloads. A
- * namespace that becomes stricter keeps its pods; its writer is told which of them would be refused now.
+ * Holds pods to the standards that their namespace's labels name: refuses pods, warns who writes pods or workloads, and
+ * tells the audit log of both. A namespace that becomes stricter keeps its pods; its writer is told
+ * which of them would be refused now.
  */
 public final class PodSecurity implements AdmissionStep {
     private static final GroupResource NAMESPACES = GroupResource.core("namespaces");
@@ -84,20 +86,27 @@ public final class PodSecurity implements AdmissionStep {
                 .orElse(NamespacePolicy.NONE);
         if (request.type().resource().equals(PODS)) {
             checkPod(request, policy);
-        } else if (!policy.warn().checksNothing()) {
+        } else if (!policy.warn().checksNothing() || audits(request, policy)) {
             JsonNode template = request.object().at(TEMPLATES.get(request.type().resource()));
             if (template.isObject()) {
-                warn(request, policy, PodUnderTest.of(template));
+                PodUnderTest pod = PodUnderTest.of(template);
+                audit(request, policy, pod);
+                warn(request, policy, pod);
             }
         }
     }
 
     private static void checkPod(AdmissionRequest request, NamespacePolicy policy) {
-        if (policy.enforce().checksNothing() && policy.warn().checksNothing()
-                || request.operation() == Operation.UPDATE && !significant(request.object(), request.old())) {
+        if (policy.enforce().checksNothing() && policy.warn().checksNothing() && !audits(request, policy)) {
+            noteEnforced(request, policy);
+            return;
+        }
+        if (request.operation() == Operation.UPDATE && !significant(request.object(), request.old())) {
             return;
         }
         PodUnderTest pod = PodUnderTest.of(request.object());
+        noteEnforced(request, policy);
+        audit(request, policy, pod);
         Optional<Violations> violations = policy.enforce().violations(pod);
         if (violations.isPresent()) {
             throw ApiException.forbidden(
@@ -109,11 +118,33 @@ public final class PodSecurity implements AdmissionStep {
         warn(request, policy, pod);
     }
 
+    private static void noteEnforced(AdmissionRequest request, NamespacePolicy policy) {
+        AuditTrail trail = request.context().audit();
+        if (trail.kept()) {
+            trail.annotate(
+                    NamespacePolicy.PREFIX + "enforce-policy", policy.enforce().toString());
+        }
+    }
+
+    private static boolean audits(AdmissionRequest request, NamespacePolicy policy) {
+        return !policy.audit().checksNothing() && request.context().audit().kept();
+    }
+
+    private static void audit(AdmissionRequest request, NamespacePolicy policy, PodUnderTest pod) {
+        if (audits(request, policy)) {
+            AuditTrail trail = request.context().audit();
+            objection(policy.audit(), pod)
+                    .ifPresent(text -> trail.annotate(NamespacePolicy.PREFIX + "audit-violations", text));
+        }
+    }
+
+    private static Optional<String> objection(LevelVersion standard, PodUnderTest pod) {
+        return standard.violations(pod)
+                .map(violations -> "would violate PodSecurity \"" + standard + "\": " + violations.details());
+    }
+
     private static void warn(AdmissionRequest request, NamespacePolicy policy, PodUnderTest pod) {
-        policy.warn()
-                .violations(pod)
-                .ifPresent(violations ->
-                        say(request, "would violate PodSecurity \"" + policy.warn() + "\": " + violations.details()));
+        objection(policy.warn(), pod).ifPresent(text -> say(request, text));
     }
 
     /** An update that is tried again says it once. */

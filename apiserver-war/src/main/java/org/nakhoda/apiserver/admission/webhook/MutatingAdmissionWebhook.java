@@ -1,6 +1,7 @@
 package org.nakhoda.apiserver.admission.webhook;
 
 import java.time.Clock;
+import java.util.List;
 import java.util.Optional;
 import org.nakhoda.api.catalogue.Catalogue;
 import org.nakhoda.api.patch.JsonPatch;
@@ -53,11 +54,12 @@ public final class MutatingAdmissionWebhook implements AdmissionStep {
     @Override
     public void mutate(AdmissionRequest request) {
         Reinvocation.Calls calls = request.context().reinvocation().turn(name(), request.object());
-        int order = 0;
-        for (Hook hook : hooks.current()) {
+        List<Hook> all = hooks.current();
+        for (int index = 0; index < all.size(); index++) {
+            Hook hook = all.get(index);
             Optional<Match> match = hooks.match(hook, request);
             if (match.isPresent() && calls.isDue(hook.id())) {
-                if (ask(request, match.get(), order++)) {
+                if (ask(request, match.get(), index)) {
                     calls.objectChanged();
                 }
                 if (hook.isCalledAgain()) {
@@ -68,23 +70,27 @@ public final class MutatingAdmissionWebhook implements AdmissionStep {
         calls.end(request.object());
     }
 
-    /** @return whether the hook changed the object */
-    private boolean ask(AdmissionRequest request, Match match, int order) {
-        Optional<Answer> answer = Outcomes.of(match.hook(), request, caller.ask(request, match, "admit"));
+    /**
+     * @param index of the hook among all mutating ones
+     * @return whether the hook changed the object
+     */
+    private boolean ask(AdmissionRequest request, Match match, int index) {
+        HookAnnotations notes = HookAnnotations.ofMutating(request.context(), match.hook(), index);
         boolean changed = false;
-        if (answer.isPresent() && answer.get().patch() != null && request.object() != null) {
-            try {
+        try {
+            Optional<Answer> answer = Outcomes.of(match.hook(), request, caller.ask(request, match, "admit"));
+            if (answer.isEmpty()) {
+                notes.failedOpen();
+            } else if (answer.get().patch() != null && request.object() != null) {
                 changed = patch(request, match, answer.get().patch());
-            } catch (FailedCallException e) {
-                Outcomes.failed(match.hook(), e.getMessage());
+                notes.patched(answer.get().patch());
             }
+        } catch (FailedCallException e) {
+            Outcomes.failed(match.hook(), e.getMessage());
+            notes.failedOpen();
+        } finally {
+            notes.called(changed);
         }
-        String round = request.context().reinvocation().again() ? "1" : "0";
-        request.context()
-                .annotate(
-                        "mutation.webhook.admission.k8s.io/round_" + round + "_index_" + order,
-                        "{\"configuration\":\"" + match.hook().configuration() + "\",\"webhook\":\""
-                                + match.hook().name() + "\",\"mutated\":" + changed + "}");
         return changed;
     }
 

@@ -40,7 +40,10 @@ public final class ValidatingAdmissionWebhook implements AdmissionStep {
         ApiException refusal = null;
         for (int i = 0; i < asked.size(); i++) {
             try {
-                Outcomes.of(asked.get(i).hook(), request, answers.get(i));
+                Hook hook = asked.get(i).hook();
+                if (Outcomes.of(hook, request, answers.get(i)).isEmpty()) {
+                    HookAnnotations.ofValidating(request.context(), hook, i).failedOpen();
+                }
             } catch (ApiException e) {
                 refusal = refusal == null ? e : refusal;
             }

@@ -98,19 +98,19 @@ public final class ClusterStores {
     /** @throws StoreException if it cannot be reached, or lacks something, before anything is written to it */
     static DatabaseServer external(Settings.Database database, StoreOptions options) {
         DatabaseServer server = new ExternalPostgres(database, options.socketTimeout());
-        Trial.Verdict verdict;
+        Trial.Findings findings;
         try {
-            verdict = Trial.of(server.dataSource());
+            findings = Trial.of(server.dataSource());
         } catch (SQLException e) {
             throw abandon(server, null, e);
         }
-        if (!verdict.lacks().isEmpty()) {
+        if (!findings.lacks().isEmpty()) {
             server.close();
             throw new StoreException(
                     Reason.UNAVAILABLE,
-                    "the database of database-url (" + server.description() + ") calls itself \"" + verdict.product()
+                    "the database of database-url (" + server.description() + ") calls itself \"" + findings.product()
                             + "\" and cannot hold a cluster: it lacks, or refuses to this user, "
-                            + String.join("; ", verdict.lacks())
+                            + String.join("; ", findings.lacks())
                             + ". Give database-url a PostgreSQL 15 or later, and database-user the right to create"
                             + " there",
                     null);

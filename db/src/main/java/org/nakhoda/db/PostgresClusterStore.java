@@ -181,8 +181,8 @@ final class PostgresClusterStore implements ClusterStore, SwitchedStore {
 
     private void lead(Beginning beginning) throws SQLException {
         long begin = System.nanoTime();
-        Journal rehearsed = prepared.getAndSet(null);
-        Journal journal = rehearsed == null ? newJournal() : rehearsed;
+        Journal warmedUp = prepared.getAndSet(null);
+        Journal journal = warmedUp == null ? newJournal() : warmedUp;
         try {
             journal.connect();
             long connected = System.nanoTime();
@@ -209,11 +209,11 @@ final class PostgresClusterStore implements ClusterStore, SwitchedStore {
     }
 
     @Override
-    public void rehearse() throws SQLException {
+    public void warmUp() throws SQLException {
         Journal journal = newJournal();
         try {
             journal.reconnect();
-            journal.rehearse(feed.state());
+            journal.warmUp(feed.state());
             migrated = SchemaMigration.upToDate(server.dataSource());
             Journal old = prepared.getAndSet(journal);
             if (old != null) {

@@ -28,7 +28,7 @@ import org.nakhoda.db.masters.SharedDatabase;
 import org.nakhoda.db.postgres.ExternalPostgres;
 import org.nakhoda.db.postgres.ReplicaSettings;
 import org.nakhoda.db.postgres.ReplicatedPostgres;
-import org.nakhoda.db.raft.DressRehearsal;
+import org.nakhoda.db.raft.ElectionWarmUp;
 import org.nakhoda.db.raft.RaftTls;
 import org.nakhoda.db.raft.RatisConsensus;
 import org.slf4j.Logger;
@@ -129,8 +129,8 @@ final class StoreMasters implements PostgresClusterStore.MasterAccess {
                     }
 
                     @Override
-                    public void rehearse() throws IOException, InterruptedException {
-                        DressRehearsal.run(files.directory().resolve("rehearsal"), self, RaftTls.in(place.pki()));
+                    public void warmUp() throws IOException, InterruptedException {
+                        ElectionWarmUp.run(files.directory().resolve("warm-up"), self, RaftTls.in(place.pki()));
                     }
                 });
         observers.forEach(observer -> group.masters().observe(observer));

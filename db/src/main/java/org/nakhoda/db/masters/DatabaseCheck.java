@@ -105,7 +105,7 @@ final class DatabaseCheck {
                 LOG.error(message);
                 report(leader, "DatabaseDamaged", leader.name(), message, true);
             }
-            case OPEN -> {
+            case UNKNOWN -> {
                 String message = "The databases of masters " + self + " and " + leader.name()
                         + " are not the same, and too few other masters can be asked which is right: bring them up. "
                         + "Found by " + self + ": " + difference.what();
@@ -115,7 +115,7 @@ final class DatabaseCheck {
         }
     }
 
-    private Verdict judge(Difference.Part part, Member leader) throws SQLException {
+    private WrongDatabase judge(Difference.Part part, Member leader) throws SQLException {
         Roster now = roster.get();
         Set<String> holders = new TreeSet<>(now.synchronous());
         holders.addAll(Set.of(self, leader.name()));
@@ -133,7 +133,7 @@ final class DatabaseCheck {
                 LOG.warn("{} cannot say whose database is right", name, e);
             }
         }
-        return Verdict.of(holders.size(), agreeing, disagreeing);
+        return WrongDatabase.of(holders.size(), agreeing, disagreeing);
     }
 
     private void distrust(String why, Member leader) {

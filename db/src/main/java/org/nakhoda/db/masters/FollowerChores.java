@@ -18,7 +18,7 @@ import org.slf4j.LoggerFactory;
  */
 final class FollowerChores implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(FollowerChores.class);
-    private static final Duration REHEARSING = Duration.ofSeconds(1);
+    private static final Duration WARMING_UP = Duration.ofSeconds(1);
     private static final Duration REOPENING = Duration.ofSeconds(2);
 
     private static final Duration RENEWING = Duration.ofMinutes(1);
@@ -29,16 +29,16 @@ final class FollowerChores implements AutoCloseable {
     private final BooleanSupplier follows;
     private final FeedFollower feed;
     private final DatabaseCheck check;
-    private final Rehearsal once;
+    private final WarmUp once;
     private ScheduledExecutorService timer;
 
     /** Only the timer's thread uses these. */
-    private boolean rehearsed;
+    private boolean warmedUp;
 
     private boolean doneOnce;
 
     /** Of what is slow for the first time in a process's life. */
-    interface Rehearsal {
+    interface WarmUp {
         void run() throws IOException, InterruptedException;
     }
 
@@ -49,7 +49,7 @@ final class FollowerChores implements AutoCloseable {
             BooleanSupplier follows,
             FeedFollower feed,
             DatabaseCheck check,
-            Rehearsal once) {
+            WarmUp once) {
         this.store = store;
         this.replica = replica;
         this.keeper = keeper;
@@ -67,8 +67,7 @@ final class FollowerChores implements AutoCloseable {
                 this::renewCertificate, RENEWING.toMillis(), RENEWING.toMillis(), TimeUnit.MILLISECONDS);
         long comparing = store.comparing().toMillis();
         timer.scheduleWithFixedDelay(this::checkDatabase, comparing, comparing, TimeUnit.MILLISECONDS);
-        timer.scheduleWithFixedDelay(
-                this::rehearse, REHEARSING.toMillis(), REHEARSING.toMillis(), TimeUnit.MILLISECONDS);
+        timer.scheduleWithFixedDelay(this::warmUp, WARMING_UP.toMillis(), WARMING_UP.toMillis(), TimeUnit.MILLISECONDS);
     }
 
     private void renewCertificate() {
@@ -93,17 +92,17 @@ final class FollowerChores implements AutoCloseable {
     }
 
     /** As soon as there is a database, and a state in memory, to do it over. */
-    private void rehearse() {
+    private void warmUp() {
         if (!follows.getAsBoolean()) {
             // who leads has used up what was made ready
-            rehearsed = false;
+            warmedUp = false;
         }
-        if (rehearsed || !follows.getAsBoolean() || !feed.everCurrent() || !keeper.streaming()) {
+        if (warmedUp || !follows.getAsBoolean() || !feed.everCurrent() || !keeper.streaming()) {
             return;
         }
         try {
-            store.rehearse();
-            rehearsed = true;
+            store.warmUp();
+            warmedUp = true;
             if (!doneOnce) {
                 doneOnce = true;
                 once.run();
@@ -111,9 +110,9 @@ final class FollowerChores implements AutoCloseable {
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         } catch (IOException e) {
-            LOG.info("leading could not be rehearsed", e);
+            LOG.info("warming up to lead failed", e);
         } catch (SQLException | RuntimeException e) {
-            LOG.debug("leading could not be rehearsed yet", e);
+            LOG.debug("warming up to lead is not possible yet", e);
         }
     }
 

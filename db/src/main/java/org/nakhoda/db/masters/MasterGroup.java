@@ -43,7 +43,7 @@ public final class MasterGroup implements AutoCloseable {
         Consensus open(Consensus.Listener listener) throws IOException;
 
         /** Does in a group of its own what an elected member does, so that it is quick when it counts. */
-        void rehearse() throws IOException, InterruptedException;
+        void warmUp() throws IOException, InterruptedException;
     }
 
     private final UUID id;
@@ -91,7 +91,7 @@ public final class MasterGroup implements AutoCloseable {
         DatabaseCheck check = new DatabaseCheck(self.name(), store, keeper, peers, this::roster, this::happened);
         this.chores =
                 new FollowerChores(store, replica, keeper, () -> current.is(Role.FOLLOWING), follower, check, () -> {
-                    opening.rehearse();
+                    opening.warmUp();
                     Delegate present = delegate;
                     if (present != null) {
                         present.rehearse();

@@ -36,7 +36,7 @@ public interface SwitchedStore {
      * What begins to lead is slower the first time than ever after: does of it what can be done in advance, over a database that
      * takes no writes.
      */
-    void rehearse() throws SQLException;
+    void warmUp() throws SQLException;
 
     /** Of the history in the database; waits, for some seconds at most, until it is there. */
     RangeHash hash(Revision from, Revision to) throws SQLException;

@@ -83,7 +83,7 @@ public final class Trial {
      * @param product what the database calls itself
      * @param lacks each with what the database said; empty if it has all
      */
-    public record Verdict(String product, List<String> lacks) {}
+    public record Findings(String product, List<String> lacks) {}
 
     /** @param statements each that asks has to be answered with a row */
     private record Feature(String name, String... statements) {}
@@ -93,7 +93,7 @@ public final class Trial {
      *
      * @throws SQLException if the database cannot be reached
      */
-    public static Verdict of(DataSource dataSource) throws SQLException {
+    public static Findings of(DataSource dataSource) throws SQLException {
         String product;
         List<String> lacks = new ArrayList<>();
         try (Connection connection = dataSource.getConnection()) {
@@ -111,7 +111,7 @@ public final class Trial {
                 }
             }
         }
-        return new Verdict(product, List.copyOf(lacks));
+        return new Findings(product, List.copyOf(lacks));
     }
 
     private static String product(Connection connection) throws SQLException {

@@ -94,7 +94,7 @@ final class CommitStatement implements AutoCloseable {
     }
 
     /** Over a database that takes no writes, where the server plans it and then refuses; elsewhere it finds no such epoch. */
-    void rehearse() {
+    void warmUp() {
         try {
             execute(-1, List.of());
         } catch (SQLException e) {

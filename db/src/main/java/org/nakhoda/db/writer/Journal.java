@@ -137,10 +137,10 @@ public final class Journal implements AutoCloseable {
     }
 
     /** Reads what who begins to lead reads, and changes nothing. */
-    public void rehearse(ClusterState state) {
+    public void warmUp(ClusterState state) {
         LeadershipRow.read(session);
         eventsAfter(state);
-        statement.rehearse();
+        statement.warmUp();
     }
 
     long settledEpoch() {

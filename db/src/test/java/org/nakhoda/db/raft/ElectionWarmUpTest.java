@@ -13,19 +13,19 @@ import org.nakhoda.db.MastersAuthority;
 import org.nakhoda.db.masters.Member;
 
 @Timeout(120)
-class DressRehearsalTest {
+class ElectionWarmUpTest {
     private static final Member SELF = new Member("a", "127.0.0.1", 1, 2, 3, 4);
 
     @TempDir
     private Path directory;
 
     @Test
-    void an_election_is_rehearsed_and_leaves_nothing_behind_not_even_what_one_before_has_left() throws Exception {
+    void an_election_is_warmed_up_and_leaves_nothing_behind_not_even_what_one_before_has_left() throws Exception {
         Path pki = new MastersAuthority().issue(directory.resolve("pki"), "a", SELF.address());
         Path stage = directory.resolve("stage");
-        Files.createDirectories(stage.resolve("rehearsal-1/of-another-group"));
+        Files.createDirectories(stage.resolve("warm-up-1/of-another-group"));
 
-        DressRehearsal.run(stage, SELF, RaftTls.in(pki));
+        ElectionWarmUp.run(stage, SELF, RaftTls.in(pki));
 
         assertThat(stage).doesNotExist();
     }
@@ -35,7 +35,7 @@ class DressRehearsalTest {
         Path pki = new MastersAuthority().issue(directory.resolve("pki"), "a", "127.0.0.1");
         Files.delete(pki.resolve("master.key"));
 
-        assertThatThrownBy(() -> DressRehearsal.run(directory.resolve("stage"), SELF, RaftTls.in(pki)))
+        assertThatThrownBy(() -> ElectionWarmUp.run(directory.resolve("stage"), SELF, RaftTls.in(pki)))
                 .isInstanceOf(IOException.class);
     }
 }

@@ -27,7 +27,7 @@ import org.nakhoda.db.masters.Roster;
  * led, the first one loads and links a thousand classes, of Ratis and of what it speaks with, which takes longer than all else
  * in an election: while nobody waits for it, it does no harm.
  */
-public final class DressRehearsal {
+public final class ElectionWarmUp {
     private static final Duration LIMIT = Duration.ofSeconds(30);
 
     /** A first election is slow, and nobody is to take its leader for dead. */
@@ -35,7 +35,7 @@ public final class DressRehearsal {
 
     private static final Duration POLL = Duration.ofMillis(10);
 
-    private DressRehearsal() {}
+    private ElectionWarmUp() {}
 
     /**
      * @param directory for as long as it lasts; what is left there by an earlier one is deleted
@@ -44,8 +44,8 @@ public final class DressRehearsal {
      */
     public static void run(Path directory, Member self, RaftTls tls) throws IOException, InterruptedException {
         delete(directory);
-        Member a = at("rehearsal-1", self.address());
-        Member b = at("rehearsal-2", self.address());
+        Member a = at("warm-up-1", self.address());
+        Member b = at("warm-up-2", self.address());
         UUID group = UUID.randomUUID();
         Deque<Consensus> open = new ArrayDeque<>();
         try {
@@ -61,7 +61,7 @@ public final class DressRehearsal {
             open.addLast(leader);
             record(awaitLeader(List.of(open.getFirst())), other);
         } catch (ConsensusException | ExecutionException | TimeoutException e) {
-            throw new IOException("leading could not be rehearsed: " + e.getMessage(), e);
+            throw new IOException("warming up to lead failed: " + e.getMessage(), e);
         } finally {
             open.forEach(Consensus::close);
             delete(directory);

@@ -1,11 +1,11 @@
 package org.nakhoda.db.masters;
 
 /** Whose database is wrong, where a follower's differs from the leader's. */
-enum Verdict {
+enum WrongDatabase {
     HERE,
     LEADER,
     /** Too few can be asked. Nothing is thrown away: it may be the only one that is right. */
-    OPEN;
+    UNKNOWN;
 
     /**
      * More than half of the holders are believed; when all have been asked and there is no such majority, as with two
@@ -15,10 +15,10 @@ enum Verdict {
      * @param agreeing with this member, and itself
      * @param disagreeing with this member, the leader among them
      */
-    static Verdict of(int holders, int agreeing, int disagreeing) {
+    static WrongDatabase of(int holders, int agreeing, int disagreeing) {
         if (2 * agreeing > holders) {
             return LEADER;
         }
-        return 2 * disagreeing > holders || agreeing + disagreeing == holders ? HERE : OPEN;
+        return 2 * disagreeing > holders || agreeing + disagreeing == holders ? HERE : UNKNOWN;
     }
 }

@@ -1,0 +1,10 @@
+package org.nakhoda.api.encryption;
+
+/** The configuration is wrong, lacks a key, or does not open a document. Waiting does not help; the message says what does. */
+public final class EncryptionException extends RuntimeException {
+    private static final long serialVersionUID = 1L;
+
+    public EncryptionException(String message) {
+        super(message);
+    }
+}

@@ -7,6 +7,7 @@ import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import org.hibernate.HibernateException;
+import org.nakhoda.api.encryption.EncryptionConfiguration;
 import org.nakhoda.api.settings.Settings;
 import org.nakhoda.db.backup.Restoration;
 import org.nakhoda.db.masters.GroupFiles;
@@ -33,9 +34,10 @@ public final class ClusterStores {
      *
      * @throws StoreException if the database cannot be reached
      * @throws org.nakhoda.db.postgres.PostgresStartException if the embedded PostgreSQL cannot be started
+     * @throws org.nakhoda.api.encryption.EncryptionException if the encryption configuration is wrong or lacks a key
      */
     public static ClusterStore open(Settings settings, ObjectIndexer indexer) {
-        StoreOptions options = StoreOptions.defaults();
+        StoreOptions options = StoreOptions.defaults().withEncryption(EncryptionConfiguration.of(settings));
         StoreMasters.Place place = StoreMasters.Place.of(settings, options);
         try {
             Optional<UUID> group = GroupFiles.in(settings.dataDir()).group();
@@ -49,8 +51,10 @@ public final class ClusterStores {
         DatabaseServer server = settings.externalDatabase()
                 .map(database -> external(database, options))
                 .orElseGet(() -> embedded(settings.dataDir(), options));
-        PostgresClusterStore store =
-                openOver(Restoration.into(server, settings.dataDir(), options.partitionWidth()), indexer, options);
+        PostgresClusterStore store = openOver(
+                Restoration.into(server, settings.dataDir(), options.partitionWidth(), options.encryption()),
+                indexer,
+                options);
         store.with(new StoreMasters(store, place));
         return store;
     }
@@ -81,7 +85,9 @@ public final class ClusterStores {
     /** @param dataDir the server's files are in {@code postgres/} below it, its log in {@code logs/} */
     public static ClusterStore openEmbedded(Path dataDir, ObjectIndexer indexer, StoreOptions options) {
         return openOver(
-                Restoration.into(embedded(dataDir, options), dataDir, options.partitionWidth()), indexer, options);
+                Restoration.into(embedded(dataDir, options), dataDir, options.partitionWidth(), options.encryption()),
+                indexer,
+                options);
     }
 
     private static DatabaseServer embedded(Path dataDir, StoreOptions options) {
@@ -92,7 +98,8 @@ public final class ClusterStores {
     public static ClusterStore openExternal(
             Settings.Database database, Path dataDir, ObjectIndexer indexer, StoreOptions options) {
         DatabaseServer server = external(database, options);
-        return openOver(Restoration.into(server, dataDir, options.partitionWidth()), indexer, options);
+        return openOver(
+                Restoration.into(server, dataDir, options.partitionWidth(), options.encryption()), indexer, options);
     }
 
     /** @throws StoreException if it cannot be reached, or lacks something, before anything is written to it */

@@ -2,35 +2,29 @@ package org.nakhoda.db;
 
 import java.io.IOException;
 import java.io.OutputStream;
-import java.sql.Connection;
 import java.sql.SQLException;
-import java.sql.Statement;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
-import java.util.concurrent.Future;
-import java.util.concurrent.ThreadFactory;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
 import org.nakhoda.api.meta.GroupResource;
 import org.nakhoda.api.meta.ResourceKey;
 import org.nakhoda.api.meta.Revision;
 import org.nakhoda.db.backup.BackupSource;
+import org.nakhoda.db.encryption.MasterKeys;
 import org.nakhoda.db.history.EventPartitions;
 import org.nakhoda.db.history.EventReader;
 import org.nakhoda.db.history.ObjectRange;
 import org.nakhoda.db.history.RangeHash;
 import org.nakhoda.db.history.ReplayedHistory;
 import org.nakhoda.db.history.StateLoader;
+import org.nakhoda.db.masters.Daemons;
 import org.nakhoda.db.masters.Masters;
 import org.nakhoda.db.masters.SwitchedStore;
 import org.nakhoda.db.memory.ClusterState;
@@ -40,6 +34,7 @@ import org.nakhoda.db.schema.SchemaMigration;
 import org.nakhoda.db.store.ClusterStore;
 import org.nakhoda.db.store.CommitObserver;
 import org.nakhoda.db.store.CompactedException;
+import org.nakhoda.db.store.KeyStatus;
 import org.nakhoda.db.store.Listing;
 import org.nakhoda.db.store.LogFsyncs;
 import org.nakhoda.db.store.ObjectIndexer;
@@ -62,19 +57,21 @@ import org.slf4j.LoggerFactory;
 final class PostgresClusterStore implements ClusterStore, SwitchedStore {
     private static final Logger LOG = LoggerFactory.getLogger(PostgresClusterStore.class);
     private static final int HISTORY_THREADS = 2;
-    private static final String PROBE =
-            "update " + SchemaMigration.SCHEMA + ".probe set at = clock_timestamp() where id = 1";
 
     private final SwitchedServer server;
     private final Database database;
     private final ObjectIndexer indexer;
     private final StoreOptions options;
     private final EventReader reader;
+    private final ReplayedHistory replayed;
     private final Feed feed;
     private final List<CommitObserver> observers = new CopyOnWriteArrayList<>();
-    private final ExecutorService history = Executors.newFixedThreadPool(HISTORY_THREADS, daemons("store-history"));
-    private final ExecutorService probes = Executors.newCachedThreadPool(daemons("store-probe"));
+    private final ExecutorService history =
+            Executors.newFixedThreadPool(HISTORY_THREADS, Daemons.named("store-history"));
+    private final ExecutorService probes = Executors.newCachedThreadPool(Daemons.named("store-probe"));
     private final FsyncQuestion fsyncs;
+    private final DatabaseProbe probe;
+    private final MasterKeys keys;
     private final RecentLists recentLists;
     private final AtomicBoolean closed = new AtomicBoolean();
 
@@ -109,21 +106,20 @@ final class PostgresClusterStore implements ClusterStore, SwitchedStore {
         this.database = database;
         this.indexer = indexer;
         this.options = options;
-        this.reader = new EventReader(database, indexer);
+        this.reader = new EventReader(database, indexer, options.encryption());
+        this.replayed = new ReplayedHistory(reader, server.dataSource());
+        this.keys = new MasterKeys(options.encryption().configuration());
+        this.probe = new DatabaseProbe(server, probes, options.probeDeadline());
         this.fsyncs = new FsyncQuestion(server.dataSource(), probes);
         this.feed = new Feed(
                 ClusterState.of(Revision.NONE, List.of()),
                 Revision.NONE,
-                history(),
+                replayed,
                 history,
                 options.ringEvents(),
                 options.ringBytes(),
                 options.watchBuffer());
         this.recentLists = new RecentLists(feed);
-    }
-
-    private ReplayedHistory history() {
-        return new ReplayedHistory(reader, server.dataSource());
     }
 
     void with(MasterAccess access) {
@@ -134,9 +130,12 @@ final class PostgresClusterStore implements ClusterStore, SwitchedStore {
         return server;
     }
 
-    /** Leads in the epoch after the one that the database knows; whoever led before is fenced. */
+    /** Leads in the epoch after the one that the database knows; whoever led before is fenced, unless a key is missing here. */
     void leadAlone(String holder) throws SQLException {
-        lead(journal -> LeadershipRow.begin(journal.session(), holder, Instant.now()));
+        lead(journal -> {
+            journal.requireKeys();
+            return LeadershipRow.begin(journal.session(), holder, Instant.now());
+        });
     }
 
     @Override
@@ -176,19 +175,21 @@ final class PostgresClusterStore implements ClusterStore, SwitchedStore {
                 server.dataSource(),
                 database,
                 reader,
-                new EventPartitions(options.partitionWidth(), options.retention(), options.minEvents()));
+                new EventPartitions(options.partitionWidth(), options.retention(), options.minEvents()),
+                options.encryption(),
+                keys);
     }
 
     private void lead(Beginning beginning) throws SQLException {
         long begin = System.nanoTime();
-        Journal warmedUp = prepared.getAndSet(null);
-        Journal journal = warmedUp == null ? newJournal() : warmedUp;
+        Journal journal = Optional.ofNullable(prepared.getAndSet(null)).orElseGet(this::newJournal);
         try {
             journal.connect();
             long connected = System.nanoTime();
             long epoch = beginning.in(journal);
+            journal.beginRewriting(epoch);
             long begun = System.nanoTime();
-            journal.bringUpToDate(feed, new StateLoader(indexer));
+            journal.bringUpToDate(feed, new StateLoader(indexer, options.encryption()));
             journal.prepareFor(feed.state().revision().next());
             Writer next = new Writer(feed, journal, epoch, options.batchMax(), options.queueMax(), this::committed);
             writer = next;
@@ -234,18 +235,12 @@ final class PostgresClusterStore implements ClusterStore, SwitchedStore {
 
     @Override
     public RangeHash hash(Revision from, Revision to) throws SQLException {
-        history().awaitReplayed(to);
-        try (Connection connection = server.dataSource().getConnection()) {
-            return RangeHash.of(connection, from, to);
-        }
+        return replayed.hash(from, to);
     }
 
     @Override
     public ObjectRange objects(ObjectRange.Bounds bounds, Optional<Revision> since) throws SQLException {
-        since.ifPresent(history()::awaitReplayed);
-        try (Connection connection = server.dataSource().getConnection()) {
-            return ObjectRange.read(connection, bounds, since);
-        }
+        return replayed.objects(bounds, since);
     }
 
     @Override
@@ -280,6 +275,16 @@ final class PostgresClusterStore implements ClusterStore, SwitchedStore {
     }
 
     @Override
+    public MasterKeys keys() {
+        return keys;
+    }
+
+    @Override
+    public KeyStatus keyStatus() {
+        return keys.status();
+    }
+
+    @Override
     public ObjectIndexer indexer() {
         return indexer;
     }
@@ -292,15 +297,6 @@ final class PostgresClusterStore implements ClusterStore, SwitchedStore {
     @Override
     public Optional<Masters> masters() {
         return masters.map(MasterAccess::masters);
-    }
-
-    private static ThreadFactory daemons(String name) {
-        AtomicInteger count = new AtomicInteger();
-        return work -> {
-            Thread thread = new Thread(work, name + "-" + count.incrementAndGet());
-            thread.setDaemon(true);
-            return thread;
-        };
     }
 
     @Override
@@ -337,7 +333,8 @@ final class PostgresClusterStore implements ClusterStore, SwitchedStore {
 
     @Override
     public void backup(OutputStream out, String product) throws IOException {
-        BackupSource.write(feed.state(), server.dataSource(), product, Instant.now(), out);
+        keys.require();
+        BackupSource.write(feed.state(), server.dataSource(), options.encryption(), product, Instant.now(), out);
     }
 
     @Override
@@ -374,28 +371,7 @@ final class PostgresClusterStore implements ClusterStore, SwitchedStore {
             // what a follower's readers see does not depend on its database
             return Optional.empty();
         }
-        Optional<String> trouble = current.trouble();
-        if (trouble.isPresent()) {
-            return trouble;
-        }
-        Future<?> answer = probes.submit(() -> {
-            try (Connection connection = server.dataSource().getConnection();
-                    Statement statement = connection.createStatement()) {
-                return statement.executeUpdate(PROBE);
-            }
-        });
-        try {
-            answer.get(options.probeDeadline().toMillis(), TimeUnit.MILLISECONDS);
-            return Optional.empty();
-        } catch (TimeoutException e) {
-            return Optional.of(server.description() + " did not answer within "
-                    + options.probeDeadline().toMillis() + " ms");
-        } catch (ExecutionException e) {
-            return Optional.of(server.description() + " failed: " + e.getCause().getMessage());
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            return Optional.of("the probe was interrupted");
-        }
+        return current.trouble().or(probe::trouble);
     }
 
     @Override

@@ -146,16 +146,18 @@ final class StoreMasters implements PostgresClusterStore.MasterAccess {
         }
     }
 
-    /** Waits until readers see a whole state: as the leader, or from one. */
+    /** Waits until readers see a whole state: as the leader, or from one. Ends as soon as a key is known to be missing. */
     void awaitOpened() throws InterruptedException {
         long said = System.nanoTime();
         while (!group.opened()) {
+            store.keys().require();
             if (System.nanoTime() - said > WORD.toNanos()) {
                 said = System.nanoTime();
                 LOG.info("waiting for a leader among the masters, or for its state");
             }
             Thread.sleep(POLL.toMillis());
         }
+        store.keys().require();
     }
 
     @Override

@@ -1,6 +1,8 @@
 package org.nakhoda.db;
 
 import java.time.Duration;
+import org.nakhoda.api.encryption.EncryptionConfiguration;
+import org.nakhoda.db.encryption.Encryption;
 
 /**
  * How a store is dimensioned. The defaults serve a cluster of some hundred nodes; tests make things small.
@@ -19,6 +21,7 @@ import java.time.Duration;
  *     hear otherwise, so that silence is for lost machines and lines: a master whose processors are wanted by others is silent for
  *     half a second now and then
  * @param comparing how long a follower pauses between two looks whether its database is the leader's
+ * @param encryption of documents in the database and in backups
  */
 public record StoreOptions(
         int batchMax,
@@ -32,7 +35,8 @@ public record StoreOptions(
         Duration socketTimeout,
         Duration probeDeadline,
         Duration patience,
-        Duration comparing) {
+        Duration comparing,
+        Encryption encryption) {
 
     public static StoreOptions defaults() {
         return new StoreOptions(
@@ -47,7 +51,8 @@ public record StoreOptions(
                 Duration.ofSeconds(30),
                 Duration.ofSeconds(3),
                 Duration.ofMillis(650),
-                Duration.ofSeconds(20));
+                Duration.ofSeconds(20),
+                Encryption.NONE);
     }
 
     public StoreOptions withRing(int events, long bytes) {
@@ -63,7 +68,8 @@ public record StoreOptions(
                 socketTimeout,
                 probeDeadline,
                 patience,
-                comparing);
+                comparing,
+                encryption);
     }
 
     public StoreOptions withWatchBuffer(int events) {
@@ -79,7 +85,8 @@ public record StoreOptions(
                 socketTimeout,
                 probeDeadline,
                 patience,
-                comparing);
+                comparing,
+                encryption);
     }
 
     public StoreOptions withHistory(Duration newRetention, long newMinEvents, long newPartitionWidth) {
@@ -95,7 +102,8 @@ public record StoreOptions(
                 socketTimeout,
                 probeDeadline,
                 patience,
-                comparing);
+                comparing,
+                encryption);
     }
 
     /** For how long another master, or a database that only is slow, is not taken for dead; and the pause between comparisons. */
@@ -112,6 +120,24 @@ public record StoreOptions(
                 socketTimeout,
                 newPatience,
                 newPatience,
-                pause);
+                pause,
+                encryption);
+    }
+
+    public StoreOptions withEncryption(EncryptionConfiguration configuration) {
+        return new StoreOptions(
+                batchMax,
+                queueMax,
+                ringEvents,
+                ringBytes,
+                watchBuffer,
+                retention,
+                minEvents,
+                partitionWidth,
+                socketTimeout,
+                probeDeadline,
+                patience,
+                comparing,
+                new Encryption(configuration));
     }
 }

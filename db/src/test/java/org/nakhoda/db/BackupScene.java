@@ -30,6 +30,7 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.Timeout;
 import org.nakhoda.api.backup.BackupException;
 import org.nakhoda.api.meta.ResourceKey;
@@ -45,19 +46,20 @@ import org.nakhoda.db.store.Write;
 
 /** A store that is lost, and a data folder in which a backup waits for its next start. */
 @Timeout(value = 90, unit = TimeUnit.SECONDS)
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
 abstract class BackupScene {
     static final StoreOptions OPTIONS = StoreOptions.defaults();
     private static final String PRODUCT = "test";
 
-    private static Path directory;
-    static EmbeddedPostgres server;
+    private Path directory;
+    EmbeddedPostgres server;
 
     private final List<ClusterStore> opened = new ArrayList<>();
     Path data;
     ClusterStore store;
 
     @BeforeAll
-    static void startServer() {
+    void startServer() {
         directory = TestServers.directory("store-backup-");
         server = EmbeddedPostgres.start(
                 NewDatabase.in(directory.resolve("postgres")),
@@ -66,7 +68,7 @@ abstract class BackupScene {
     }
 
     @AfterAll
-    static void stopServer() throws IOException {
+    void stopServer() throws IOException {
         server.close();
         TestServers.delete(directory);
     }
@@ -81,10 +83,12 @@ abstract class BackupScene {
     @AfterEach
     void closeStores() {
         opened.forEach(ClusterStore::close);
+        opened.clear();
     }
 
     ClusterStore open(StoreOptions options) {
-        DatabaseServer shared = Restoration.into(TestServers.shared(server), data, options.partitionWidth());
+        DatabaseServer shared =
+                Restoration.into(TestServers.shared(server), data, options.partitionWidth(), options.encryption());
         ClusterStore fresh = ClusterStores.openOver(shared, Samples.INDEXER, options);
         opened.add(fresh);
         return fresh;
@@ -169,7 +173,7 @@ abstract class BackupScene {
         all.forEach(CompletableFuture::join);
     }
 
-    static long number(String sql) throws SQLException {
+    long number(String sql) throws SQLException {
         try (Connection connection = server.dataSource().getConnection();
                 Statement statement = connection.createStatement();
                 ResultSet found = statement.executeQuery(sql)) {

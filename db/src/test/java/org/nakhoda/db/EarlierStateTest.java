@@ -24,7 +24,7 @@ import org.nakhoda.db.store.StoredObject;
 class EarlierStateTest extends BackupScene {
     private static final StoreOptions SHORT_HISTORY = OPTIONS.withHistory(Duration.ZERO, 1000, 1000);
 
-    private static Instant timeOf(Revision revision) throws SQLException {
+    private Instant timeOf(Revision revision) throws SQLException {
         try (Connection connection = server.dataSource().getConnection();
                 Statement statement = connection.createStatement();
                 ResultSet found =

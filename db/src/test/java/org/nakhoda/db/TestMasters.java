@@ -4,16 +4,20 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.sql.SQLException;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
+import org.nakhoda.api.encryption.EncryptionConfiguration;
 import org.nakhoda.api.settings.FreePorts;
 import org.nakhoda.api.settings.Settings;
 import org.nakhoda.db.identity.MasterIdentity;
+import org.nakhoda.db.masters.Comparisons;
 import org.nakhoda.db.masters.Masters;
 import org.nakhoda.db.masters.MastersException;
 import org.nakhoda.db.masters.Member;
@@ -93,6 +97,13 @@ final class TestMasters implements AutoCloseable {
         beside.get();
     }
 
+    /** For its next start. */
+    void encrypt(String name, EncryptionConfiguration configuration) {
+        StoreMasters.Place place = place(name);
+        StoreOptions options = place.options().withEncryption(configuration);
+        places.put(name, new StoreMasters.Place(place.dataDir(), place.pki(), place.self(), shared, options));
+    }
+
     void stop(String name) {
         open.remove(name).close();
     }
@@ -138,6 +149,13 @@ final class TestMasters implements AutoCloseable {
     ObjectNode ask(String caller, Question question) throws IOException {
         try (Peers peers = new Peers(MasterIdentity.context(place(caller).pki()), Duration.ofSeconds(30))) {
             return peers.ask(place("m1").self(), question, Duration.ofSeconds(30));
+        }
+    }
+
+    /** See {@link Comparisons#of}. */
+    List<String> compare(String follower, String leader) throws IOException, SQLException {
+        try (Peers peers = new Peers(MasterIdentity.context(place(follower).pki()), Duration.ofSeconds(30))) {
+            return Comparisons.of(get(follower), peers, place(leader).self());
         }
     }
 

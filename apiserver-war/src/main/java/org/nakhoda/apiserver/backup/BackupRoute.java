@@ -2,6 +2,8 @@ package org.nakhoda.apiserver.backup;
 
 import java.util.List;
 import java.util.Map;
+import org.nakhoda.api.status.ApiException;
+import org.nakhoda.api.status.Reason;
 import org.nakhoda.apiserver.request.ApiRequest;
 import org.nakhoda.apiserver.request.ApiResponse;
 import org.nakhoda.apiserver.request.Route;
@@ -35,6 +37,9 @@ public final class BackupRoute implements Route {
     @Override
     public ApiResponse handle(ApiRequest request) {
         store.awaitCurrent();
+        store.keyStatus().lack().ifPresent(lack -> {
+            throw ApiException.of(Reason.SERVICE_UNAVAILABLE, lack);
+        });
         return new ApiResponse(200, Map.of(), new ApiResponse.Body.Streamed(LINES, out -> store.backup(out, product)));
     }
 }

@@ -10,8 +10,12 @@ import io.micrometer.core.instrument.Timer;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.OptionalDouble;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.nakhoda.api.encryption.KeyId;
 import org.nakhoda.api.meta.GroupResource;
 import org.nakhoda.db.store.ClusterStore;
+import org.nakhoda.db.store.KeyStatus;
 import org.nakhoda.db.store.LogFsyncs;
 
 /** What the store does and holds, and its database. {@code apiserver_storage_objects} is Kubernetes' own. */
@@ -42,6 +46,7 @@ public final class StoreMetrics {
 
     private final ClusterStore store;
     private final MultiGauge objects;
+    private final MultiGauge keys;
     private final SampledCounter fsyncs;
     private final SampledCounter fsyncSeconds;
 
@@ -69,6 +74,15 @@ public final class StoreMetrics {
         Gauge.builder(PREFIX + "epoch", store, it -> it.epoch().orElse(0L))
                 .description("The epoch in which this master leads; 0 while it does not")
                 .register(registry);
+        Gauge.builder(
+                        PREFIX + "encryption.rewriting",
+                        store,
+                        it -> it.keyStatus().use().rewriting() ? 1 : 0)
+                .description("1 until all stored documents are encrypted as the leader's configuration says")
+                .register(registry);
+        this.keys = MultiGauge.builder(PREFIX + "encryption.key.needed")
+                .description("1 for a key that stored documents need, 0 for one that the database can do without")
+                .register(registry);
         this.fsyncs = new SampledCounter(
                 registry, "nakhoda.database.wal.fsyncs", "", "How often this master's database made its log durable");
         this.fsyncSeconds = new SampledCounter(
@@ -85,11 +99,26 @@ public final class StoreMetrics {
                         .map(entry -> MultiGauge.Row.of(Tags.of("resource", name(entry.getKey())), entry.getValue()))
                         .toList(),
                 true);
+        refreshKeys(store.keyStatus());
         Optional<LogFsyncs> log = store.logFsyncs();
         fsyncs.set(log.map(it -> OptionalDouble.of((double) it.count())).orElse(OptionalDouble.empty()));
         fsyncSeconds.set(log.flatMap(LogFsyncs::took)
                 .map(took -> OptionalDouble.of(took.toNanos() / 1e9))
                 .orElse(OptionalDouble.empty()));
+    }
+
+    private void refreshKeys(KeyStatus status) {
+        Set<KeyId> needed = status.use().needed();
+        keys.register(
+                Stream.concat(status.configured().stream(), needed.stream())
+                        .distinct()
+                        .map(key -> MultiGauge.Row.of(tags(key), needed.contains(key) ? 1 : 0))
+                        .toList(),
+                true);
+    }
+
+    private static Tags tags(KeyId key) {
+        return Tags.of("provider", key.provider(), "name", key.name(), "fingerprint", key.fingerprint());
     }
 
     private static String name(GroupResource resource) {

@@ -14,6 +14,8 @@ import org.nakhoda.api.backup.BackupReader;
 import org.nakhoda.api.backup.BackupRecord;
 import org.nakhoda.api.backup.RestorePoints;
 import org.nakhoda.api.meta.Revision;
+import org.nakhoda.db.encryption.Encryption;
+import org.nakhoda.db.encryption.EncryptionRow;
 import org.nakhoda.db.history.EventKind;
 import org.nakhoda.db.history.EventPartitions;
 import org.nakhoda.db.schema.SchemaMigration;
@@ -21,7 +23,7 @@ import org.nakhoda.db.store.StoreEvent;
 
 /**
  * Fills an empty database from a backup, within the caller's transaction. Earlier states are made in the database by undoing
- * events, so memory does not grow with the backup.
+ * events, so memory does not grow with the backup. Documents reach the database as the present configuration encrypts them.
  */
 final class BackupImport {
     private static final String SCHEMA = SchemaMigration.SCHEMA;
@@ -58,6 +60,7 @@ final class BackupImport {
 
     private final Connection connection;
     private final long partitionWidth;
+    private final Encryption encryption;
 
     /**
      * @param revision the backup's
@@ -66,9 +69,10 @@ final class BackupImport {
      */
     record Imported(Revision revision, Revision asOf, Revision base, long objects) {}
 
-    BackupImport(Connection connection, long partitionWidth) {
+    BackupImport(Connection connection, long partitionWidth, Encryption encryption) {
         this.connection = connection;
         this.partitionWidth = partitionWidth;
+        this.encryption = encryption;
     }
 
     /** Whether there is nothing that an import would overwrite. */
@@ -102,6 +106,7 @@ final class BackupImport {
      */
     Imported run(InputStream compressed, AsOf asked) throws IOException, SQLException {
         BackupReader reader = BackupReader.compressed(compressed);
+        encryption.configuration().require(reader.header().encryptionKeys(), "the backup");
         RestorePoints points = new RestorePoints(reader.header());
         boolean earlier = !(asked instanceof AsOf.Newest);
         if (earlier) {
@@ -112,14 +117,16 @@ final class BackupImport {
                 RowBatch documents = RowBatch.documents(connection)) {
             for (Optional<BackupRecord> record = reader.next(); record.isPresent(); record = reader.next()) {
                 if (record.get() instanceof BackupRecord.StoredObject object) {
-                    objects.add(object.document(), object.key(), object.uid(), object.revision());
+                    byte[] document = encryption.rewrite(object.key(), object.document());
+                    objects.add(document, object.key(), object.uid(), object.revision());
                 } else if (earlier && record.get() instanceof BackupRecord.Event event) {
                     points.add(event);
                     String kind = EventKind.letter(StoreEvent.Type.valueOf(event.type()));
-                    events.add(event.document(), event.key(), event.uid(), event.revision(), kind, event.previous());
+                    byte[] document = encryption.rewrite(event.key(), event.document());
+                    events.add(document, event.key(), event.uid(), event.revision(), kind, event.previous());
                 } else if (earlier && record.get() instanceof BackupRecord.Before before) {
                     points.add(before);
-                    documents.add(before.document(), before.revision());
+                    documents.add(encryption.rewrite(before.key(), before.document()), before.revision());
                 }
             }
             objects.flush();
@@ -135,6 +142,7 @@ final class BackupImport {
         }
         Revision first = new EventPartitions(partitionWidth, Duration.ZERO, 0).leapFrom(connection, newest);
         remember(reader.sha256(), newest, asOf);
+        EncryptionRow.following(encryption.configuration()).write(connection);
         return new Imported(newest, asOf, new Revision(first.value() - 1), count());
     }
 

@@ -8,15 +8,19 @@ import java.time.DateTimeException;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeSet;
 import javax.sql.DataSource;
 import org.nakhoda.api.backup.BackupHeader;
 import org.nakhoda.api.backup.BackupRecord;
 import org.nakhoda.api.backup.BackupWriter;
+import org.nakhoda.api.encryption.EncryptionException;
+import org.nakhoda.api.encryption.KeyId;
 import org.nakhoda.api.json.Json;
 import org.nakhoda.api.meta.GroupResource;
 import org.nakhoda.api.meta.ResourceKey;
 import org.nakhoda.api.meta.Revision;
+import org.nakhoda.db.encryption.Encryption;
 import org.nakhoda.db.memory.ClusterState;
 import org.nakhoda.db.store.StoredObject;
 
@@ -29,37 +33,45 @@ public final class BackupSource {
 
     /**
      * Writes a whole backup, not compressed. The snapshot is held in memory until then, and nothing else of that size.
+     * All of it is encrypted with the keys that write, however far the database has been rewritten.
      *
      * @throws IOException if the stream or the database fails; the backup has no end then
      */
-    public static void write(ClusterState state, DataSource dataSource, String product, Instant now, OutputStream out)
+    public static void write(
+            ClusterState state,
+            DataSource dataSource,
+            Encryption encryption,
+            String product,
+            Instant now,
+            OutputStream out)
             throws IOException {
-        BackupWriter writer = new BackupWriter(out, header(state, product, now));
+        BackupWriter writer = new BackupWriter(
+                out, header(state, product, now, encryption.configuration().writingKeys()));
         for (GroupResource resource : new TreeSet<>(state.sizes().keySet())) {
             for (StoredObject object : state.list(resource, "")) {
-                writer.write(
-                        new BackupRecord.StoredObject(object.key(), object.uid(), object.revision(), object.json()));
+                byte[] document = encryption.encrypt(object.key(), object.json());
+                writer.write(new BackupRecord.StoredObject(object.key(), object.uid(), object.revision(), document));
             }
         }
-        try (PastEvents past = new PastEvents(dataSource.getConnection(), state.revision())) {
+        try (PastEvents past = new PastEvents(dataSource.getConnection(), state.revision(), encryption)) {
             past.awaitNewest();
             for (List<BackupRecord> page = past.next(); !page.isEmpty(); page = past.next()) {
                 for (BackupRecord record : page) {
                     writer.write(record);
                 }
             }
-        } catch (SQLException e) {
+        } catch (SQLException | EncryptionException e) {
             throw new IOException("the history cannot be read: " + e.getMessage(), e);
         }
         writer.end();
     }
 
-    private static BackupHeader header(ClusterState state, String product, Instant now) {
+    private static BackupHeader header(ClusterState state, String product, Instant now, Set<KeyId> keys) {
         Revision revision = state.revision();
         StoredObject system = state.get(SYSTEM_NAMESPACE);
         return system == null
-                ? new BackupHeader(product, now, "", Optional.empty(), revision)
-                : new BackupHeader(product, now, system.uid(), created(system), revision);
+                ? new BackupHeader(product, now, "", Optional.empty(), revision, keys)
+                : new BackupHeader(product, now, system.uid(), created(system), revision, keys);
     }
 
     private static Optional<Instant> created(StoredObject object) {

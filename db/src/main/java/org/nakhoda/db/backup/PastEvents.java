@@ -15,6 +15,7 @@ import org.nakhoda.api.backup.BackupRecord;
 import org.nakhoda.api.meta.GroupResource;
 import org.nakhoda.api.meta.ResourceKey;
 import org.nakhoda.api.meta.Revision;
+import org.nakhoda.db.encryption.Encryption;
 import org.nakhoda.db.history.EventKind;
 import org.nakhoda.db.history.EventPartitions;
 import org.nakhoda.db.schema.SchemaMigration;
@@ -37,12 +38,14 @@ final class PastEvents implements AutoCloseable {
 
     private final Connection connection;
     private final Revision newest;
+    private final Encryption encryption;
     private Revision cursor;
 
     /** @param connection closed with this */
-    PastEvents(Connection connection, Revision newest) {
+    PastEvents(Connection connection, Revision newest, Encryption encryption) {
         this.connection = connection;
         this.newest = newest;
+        this.encryption = encryption;
         this.cursor = newest;
     }
 
@@ -95,18 +98,19 @@ final class PastEvents implements AutoCloseable {
         long previous = rows.getLong(8);
         Optional<Revision> predecessor = rows.wasNull() ? Optional.empty() : Optional.of(new Revision(previous));
         Instant at = rows.getObject(9, OffsetDateTime.class).toInstant();
+        ResourceKey key = new ResourceKey(
+                new GroupResource(rows.getString(3), rows.getString(4)), rows.getString(5), rows.getString(6));
         page.add(new BackupRecord.Event(
                 revision,
                 EventKind.type(rows.getString(2).charAt(0)).name(),
-                new ResourceKey(
-                        new GroupResource(rows.getString(3), rows.getString(4)), rows.getString(5), rows.getString(6)),
+                key,
                 rows.getString(7),
                 predecessor,
                 at,
-                rows.getBytes(10)));
+                encryption.rewrite(key, rows.getBytes(10))));
         byte[] before = rows.getBytes(11);
         if (before != null) {
-            page.add(new BackupRecord.Before(revision, before));
+            page.add(new BackupRecord.Before(revision, key, encryption.rewrite(key, before)));
         }
         cursor = new Revision(revision.value() - 1);
     }

@@ -12,6 +12,7 @@ import java.util.Optional;
 import org.nakhoda.api.backup.AsOf;
 import org.nakhoda.api.backup.BackupReader;
 import org.nakhoda.api.backup.BackupRecord;
+import org.nakhoda.db.encryption.Encryption;
 import org.nakhoda.db.postgres.DatabaseServer;
 import org.nakhoda.db.schema.SchemaMigration;
 import org.nakhoda.db.store.StoreException;
@@ -45,14 +46,15 @@ public final class Restoration {
      *
      * @return the server, which is closed if this throws
      * @throws StoreException if there is a backup and it cannot be restored
+     * @throws org.nakhoda.api.encryption.EncryptionException if it needs a key that is not here
      */
-    public static DatabaseServer into(DatabaseServer server, Path dataDir, long partitionWidth) {
+    public static DatabaseServer into(DatabaseServer server, Path dataDir, long partitionWidth, Encryption encryption) {
         Restoration restoration = new Restoration(dataDir);
         if (!Files.exists(restoration.backup)) {
             return server;
         }
         try {
-            restoration.run(server, partitionWidth);
+            restoration.run(server, partitionWidth, encryption);
             return server;
         } catch (IOException | SQLException e) {
             server.close();
@@ -64,13 +66,14 @@ public final class Restoration {
         }
     }
 
-    private void run(DatabaseServer server, long partitionWidth) throws IOException, SQLException {
+    private void run(DatabaseServer server, long partitionWidth, Encryption encryption)
+            throws IOException, SQLException {
         SchemaMigration.run(server.dataSource());
         try (Connection connection = server.dataSource().getConnection()) {
             connection.setAutoCommit(false);
             try {
                 alone(connection);
-                BackupImport target = new BackupImport(connection, partitionWidth);
+                BackupImport target = new BackupImport(connection, partitionWidth, encryption);
                 if (target.empty()) {
                     fill(target);
                 } else if (!target.madeFrom(sha256())) {

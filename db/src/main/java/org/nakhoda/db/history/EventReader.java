@@ -10,6 +10,7 @@ import org.hibernate.query.SelectionQuery;
 import org.nakhoda.api.meta.GroupResource;
 import org.nakhoda.api.meta.ResourceKey;
 import org.nakhoda.api.meta.Revision;
+import org.nakhoda.db.encryption.Encryption;
 import org.nakhoda.db.schema.Database;
 import org.nakhoda.db.schema.Event;
 import org.nakhoda.db.store.ObjectIndexer;
@@ -24,10 +25,12 @@ public final class EventReader implements EventHistory {
 
     private final Database database;
     private final ObjectIndexer indexer;
+    private final Encryption encryption;
 
-    public EventReader(Database database, ObjectIndexer indexer) {
+    public EventReader(Database database, ObjectIndexer indexer, Encryption encryption) {
         this.database = database;
         this.indexer = indexer;
+        this.encryption = encryption;
     }
 
     @Override
@@ -85,7 +88,7 @@ public final class EventReader implements EventHistory {
     private StoredObject object(Event event) {
         ResourceKey key =
                 new ResourceKey(new GroupResource(event.apiGroup(), event.resource()), event.namespace(), event.name());
-        byte[] json = event.document().getBytes(StandardCharsets.UTF_8);
+        byte[] json = encryption.decrypt(key, event.document().getBytes(StandardCharsets.UTF_8));
         ObjectIndexer.Indexed indexed = indexer.index(key, json);
         return new StoredObject(
                 key,

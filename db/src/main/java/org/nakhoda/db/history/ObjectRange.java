@@ -14,6 +14,7 @@ import java.util.Set;
 import org.nakhoda.api.meta.GroupResource;
 import org.nakhoda.api.meta.ResourceKey;
 import org.nakhoda.api.meta.Revision;
+import org.nakhoda.db.encryption.EncryptionRow;
 import org.nakhoda.db.schema.SchemaMigration;
 
 /**
@@ -26,8 +27,9 @@ import org.nakhoda.db.schema.SchemaMigration;
  * @param asOf the newest revision in the snapshot
  * @param rows in the order of their keys
  * @param deleted what has been deleted since the other one looked; for the one that compares
+ * @param rewrites see {@link EncryptionRow#rewrites}
  */
-public record ObjectRange(Revision asOf, List<Row> rows, Set<ResourceKey> deleted) {
+public record ObjectRange(Revision asOf, List<Row> rows, Set<ResourceKey> deleted, long rewrites) {
     private static final String ROWS = """
             select api_group, resource, namespace, name, revision,
                    encode(sha256(convert_to(row(uid, document)::text, 'UTF8')), 'base64')
@@ -63,7 +65,8 @@ public record ObjectRange(Revision asOf, List<Row> rows, Set<ResourceKey> delete
         try {
             Revision asOf = StateLoader.newestGiven(connection);
             List<Row> rows = rows(connection, bounds);
-            return new ObjectRange(asOf, rows, since.isPresent() ? deleted(connection, since.get()) : Set.of());
+            Set<ResourceKey> deleted = since.isPresent() ? deleted(connection, since.get()) : Set.of();
+            return new ObjectRange(asOf, rows, deleted, EncryptionRow.rewrites(connection));
         } finally {
             connection.rollback();
         }

@@ -5,6 +5,7 @@ import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import org.nakhoda.api.meta.Revision;
+import org.nakhoda.db.encryption.EncryptionRow;
 import org.nakhoda.db.schema.SchemaMigration;
 
 /**
@@ -15,8 +16,9 @@ import org.nakhoda.db.schema.SchemaMigration;
  * @param to the last one, inclusive
  * @param events how many there are in the range: the first thing to look at when two differ
  * @param sha256 over the events in the order of their revisions; that of nothing if there are none
+ * @param rewrites see {@link EncryptionRow#rewrites}
  */
-public record RangeHash(Revision from, Revision to, long events, String sha256) {
+public record RangeHash(Revision from, Revision to, long events, String sha256, long rewrites) {
     /** A row's text form quotes what it has to, so that no two different rows have the same one. */
     private static final String SQL = """
             select count(*), encode(sha256(coalesce(string_agg(hash, ''::bytea order by revision), ''::bytea)), 'hex')
@@ -27,15 +29,20 @@ public record RangeHash(Revision from, Revision to, long events, String sha256) 
             ) as each
             """.replace("SCHEMA", SchemaMigration.SCHEMA);
 
-    /** One query. A compacted part of the range counts as without events. */
+    /** In one snapshot. A compacted part of the range counts as without events. */
     public static RangeHash of(Connection connection, Revision from, Revision to) throws SQLException {
+        connection.setTransactionIsolation(Connection.TRANSACTION_REPEATABLE_READ);
+        connection.setAutoCommit(false);
         try (PreparedStatement statement = connection.prepareStatement(SQL)) {
             statement.setLong(1, from.value());
             statement.setLong(2, to.value());
             try (ResultSet found = statement.executeQuery()) {
                 found.next();
-                return new RangeHash(from, to, found.getLong(1), found.getString(2));
+                return new RangeHash(
+                        from, to, found.getLong(1), found.getString(2), EncryptionRow.rewrites(connection));
             }
+        } finally {
+            connection.rollback();
         }
     }
 }

@@ -5,6 +5,7 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.time.Duration;
+import java.util.Optional;
 import javax.sql.DataSource;
 import org.nakhoda.api.meta.GroupResource;
 import org.nakhoda.api.meta.Revision;
@@ -54,6 +55,22 @@ public final class ReplayedHistory implements EventHistory {
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new IllegalStateException("interrupted while waiting for revision " + upTo, e);
+        }
+    }
+
+    /** Waits as {@link #read} does. */
+    public RangeHash hash(Revision from, Revision to) throws SQLException {
+        awaitReplayed(to);
+        try (Connection connection = dataSource.getConnection()) {
+            return RangeHash.of(connection, from, to);
+        }
+    }
+
+    /** Waits as {@link #read} does. */
+    public ObjectRange objects(ObjectRange.Bounds bounds, Optional<Revision> since) throws SQLException {
+        since.ifPresent(this::awaitReplayed);
+        try (Connection connection = dataSource.getConnection()) {
+            return ObjectRange.read(connection, bounds, since);
         }
     }
 

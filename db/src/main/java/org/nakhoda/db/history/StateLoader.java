@@ -14,6 +14,7 @@ import org.hibernate.StatelessSession;
 import org.nakhoda.api.meta.GroupResource;
 import org.nakhoda.api.meta.ResourceKey;
 import org.nakhoda.api.meta.Revision;
+import org.nakhoda.db.encryption.Encryption;
 import org.nakhoda.db.memory.ClusterState;
 import org.nakhoda.db.schema.SchemaMigration;
 import org.nakhoda.db.store.ObjectIndexer;
@@ -28,14 +29,16 @@ public final class StateLoader {
     private static final String SCHEMA = SchemaMigration.SCHEMA;
 
     private final ObjectIndexer indexer;
+    private final Encryption encryption;
 
     /** Thousands of objects share few namespaces and resources. */
     private final Map<String, String> names = new HashMap<>();
 
     private final Map<GroupResource, GroupResource> resources = new HashMap<>();
 
-    public StateLoader(ObjectIndexer indexer) {
+    public StateLoader(ObjectIndexer indexer, Encryption encryption) {
         this.indexer = indexer;
+        this.encryption = encryption;
     }
 
     @SuppressWarnings("ArrayRecordComponent") // carried to another thread, never compared
@@ -95,7 +98,8 @@ public final class StateLoader {
         GroupResource resource = new GroupResource(shared(rows.getString(1)), shared(rows.getString(2)));
         ResourceKey key = new ResourceKey(
                 resources.computeIfAbsent(resource, r -> r), shared(rows.getString(3)), rows.getString(4));
-        return new Row(key, rows.getString(5), new Revision(rows.getLong(6)), rows.getBytes(7));
+        return new Row(
+                key, rows.getString(5), new Revision(rows.getLong(6)), encryption.decrypt(key, rows.getBytes(7)));
     }
 
     private String shared(String name) {

@@ -27,6 +27,17 @@ record Difference(String what, Part part) {
         Optional<Difference> next(Member leader) throws IOException, SQLException;
     }
 
+    /**
+     * Rewriting with another key changes documents and gives no revision, so that a database which is only behind would seem to differ.
+     *
+     * @throws IOException unless both have been rewritten equally often: the other one neither agrees nor disagrees then
+     */
+    static void requireComparable(long rewritesHere, long rewritesThere) throws IOException {
+        if (rewritesHere != rewritesThere) {
+            throw new IOException("the documents are being rewritten");
+        }
+    }
+
     static Optional<Difference> of(Part part, Member other) throws IOException, SQLException {
         return part.differsFrom(other).map(what -> new Difference(what, part));
     }

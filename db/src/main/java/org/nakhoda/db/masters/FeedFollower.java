@@ -178,6 +178,7 @@ final class FeedFollower {
                     ObjectNode content = mark.content();
                     switch (content.path("mark").asString("")) {
                         case "begin" -> {
+                            store.keys().learn(KeyUseJson.read(content));
                             currentAt = content.path("revision").asLong();
                             connected = Optional.of(member);
                             LOG.info(

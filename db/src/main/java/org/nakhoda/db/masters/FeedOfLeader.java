@@ -11,6 +11,7 @@ import org.nakhoda.api.meta.Revision;
 import org.nakhoda.db.memory.ClusterState;
 import org.nakhoda.db.peer.ChangeOutput;
 import org.nakhoda.db.peer.PeerException;
+import org.nakhoda.db.store.KeyUse;
 import org.nakhoda.db.store.StoreEvent;
 import org.nakhoda.db.store.StoredObject;
 import org.nakhoda.db.watch.Feed;
@@ -34,11 +35,12 @@ final class FeedOfLeader {
     }
 
     /**
+     * @param keys told first, so that a master which lacks one does not open
      * @throws PeerException once this member does not lead any more
      * @throws IOException once the follower is gone
      */
-    void send(Revision after) throws IOException, InterruptedException {
-        out.mark(mark("begin", feed.state().revision()));
+    void send(Revision after, KeyUse keys) throws IOException, InterruptedException {
+        out.mark(KeyUseJson.add(keys, mark("begin", feed.state().revision())));
         Revision sent = after;
         while (leads.getAsBoolean()) {
             Optional<List<StoreEvent>> changes = feed.changesAfter(sent, EVENTS, BEAT);

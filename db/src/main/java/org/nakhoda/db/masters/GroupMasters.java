@@ -127,7 +127,8 @@ final class GroupMasters implements Masters {
         }
         if (tenure.lag(name).orElse(Long.MAX_VALUE) > NEAR_BYTES
                 || tenure.view(name).filter(MemberView::complete).isEmpty()) {
-            throw new MastersException(Reason.CONFLICT, "master " + name + " is not up to date: wait until it is");
+            String why = tenure.view(name).flatMap(MemberView::trouble).orElse("wait until it is");
+            throw new MastersException(Reason.CONFLICT, "master " + name + " is not up to date: " + why);
         }
         try {
             group.handOver(name);

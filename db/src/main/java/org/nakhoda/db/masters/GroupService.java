@@ -16,6 +16,7 @@ import org.nakhoda.db.peer.ChangeOutput;
 import org.nakhoda.db.peer.PeerException;
 import org.nakhoda.db.peer.PeerService;
 import org.nakhoda.db.peer.Question;
+import org.nakhoda.db.store.KeyUse;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import tools.jackson.databind.node.ArrayNode;
@@ -64,7 +65,8 @@ final class GroupService implements PeerService {
                 status(
                         caller,
                         about.path("term").asLong(0),
-                        about.path("written").asLong(0));
+                        about.path("written").asLong(0),
+                        KeyUseJson.read(about));
             case "revision" -> revision();
             case "masters" -> masters();
             case "hash" ->
@@ -139,12 +141,18 @@ final class GroupService implements PeerService {
         return Json.object();
     }
 
-    private ObjectNode status(String leader, long term, long written) throws PeerException, InterruptedException {
+    private ObjectNode status(String leader, long term, long written, KeyUse keys)
+            throws PeerException, InterruptedException {
         try {
             keeper.caughtUpWith(leader, term, written);
         } catch (IOException | SQLException e) {
             throw new PeerException(e.getMessage());
         }
+        // a leader that does not know yet that it is none any more may ask, too
+        if (group.role() == MasterGroup.Role.FOLLOWING) {
+            store.keys().learn(keys);
+        }
+        Optional<String> lack = store.keys().lack();
         Optional<String> trouble = keeper.copied()
                 .map(bytes -> "the database is being copied: " + (bytes >> 20) + " MB so far")
                 .or(keeper::trouble)
@@ -152,9 +160,9 @@ final class GroupService implements PeerService {
         return new MemberView(
                         keeper.followedEpoch(),
                         keeper.streaming(),
-                        keeper.complete(),
+                        keeper.complete() && lack.isEmpty(),
                         store.feed().state().revision().value(),
-                        trouble)
+                        lack.or(() -> trouble))
                 .json();
     }
 
@@ -178,6 +186,7 @@ final class GroupService implements PeerService {
         return Json.object()
                 .put("events", hash.events())
                 .put("sha256", hash.sha256())
+                .put("rewrites", hash.rewrites())
                 .put("compactedTo", store.feed().compactedTo().value());
     }
 
@@ -215,6 +224,8 @@ final class GroupService implements PeerService {
                         store.feed(),
                         () -> group.tenure().filter(now -> now == tenure).isPresent(),
                         out)
-                .send(new Revision(question.about().path("after").asLong(0)));
+                .send(
+                        new Revision(question.about().path("after").asLong(0)),
+                        store.keys().use());
     }
 }

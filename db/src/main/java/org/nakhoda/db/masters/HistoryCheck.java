@@ -48,6 +48,7 @@ final class HistoryCheck implements Difference.Round {
         ObjectNode there =
                 peers.ask(other, Question.of("hash").with("from", from.value()).with("to", to.value()), ANSWER);
         RangeHash here = store.hash(from, to);
+        Difference.requireComparable(here.rewrites(), there.path("rewrites").asLong(0));
         boolean same = here.events() == there.path("events").asLong()
                 && here.sha256().equals(there.path("sha256").asString(""));
         boolean compacted = !from.isAfter(store.feed().compactedTo())

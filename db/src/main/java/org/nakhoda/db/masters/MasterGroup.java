@@ -9,10 +9,8 @@ import java.util.UUID;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.SynchronousQueue;
-import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import javax.net.ssl.SSLContext;
 import org.nakhoda.db.peer.Delegations;
@@ -65,7 +63,7 @@ public final class MasterGroup implements AutoCloseable {
             60,
             TimeUnit.SECONDS,
             new SynchronousQueue<>(),
-            daemons("masters"),
+            Daemons.named("masters"),
             new ThreadPoolExecutor.DiscardPolicy());
 
     private final List<Consumer<Masters.Happening>> observers = new CopyOnWriteArrayList<>();
@@ -87,7 +85,8 @@ public final class MasterGroup implements AutoCloseable {
         this.delegations = new Delegations(tls);
         this.follower = new FeedFollower(store, peers, this::otherLeader);
         this.reads = new CurrentReads(store, peers, this::tenure, this::followedLeader, work);
-        this.changes = new RoleChanges(this, current, replica, store, keeper, follower, work, daemons("masters-role"));
+        this.changes =
+                new RoleChanges(this, current, replica, store, keeper, follower, work, Daemons.named("masters-role"));
         DatabaseCheck check = new DatabaseCheck(self.name(), store, keeper, peers, this::roster, this::happened);
         this.chores =
                 new FollowerChores(store, replica, keeper, () -> current.is(Role.FOLLOWING), follower, check, () -> {
@@ -107,7 +106,7 @@ public final class MasterGroup implements AutoCloseable {
         }
         follower.start();
         changes.start();
-        chores.start(daemons("masters-chores"), this::reopenConsensus);
+        chores.start(Daemons.named("masters-chores"), this::reopenConsensus);
     }
 
     /** A disk that was full, or failed for a moment, does not keep a member away for good. */
@@ -131,16 +130,6 @@ public final class MasterGroup implements AutoCloseable {
         return opened != null && opened.failed()
                 ? Optional.of("what the masters agree on cannot be written to its disk: see whether that is full")
                 : Optional.empty();
-    }
-
-    private static ThreadFactory daemons(String name) {
-        AtomicInteger count = new AtomicInteger();
-        return runnable -> {
-            Thread thread = new Thread(runnable, name + "-" + count.incrementAndGet());
-            thread.setDaemon(true);
-            thread.setContextClassLoader(MasterGroup.class.getClassLoader());
-            return thread;
-        };
     }
 
     Roster roster() {

@@ -9,7 +9,7 @@ import tools.jackson.databind.node.ObjectNode;
  *
  * @param followedEpoch of the primary that it follows; 0 if it follows none
  * @param streaming whether its database receives
- * @param complete whether its copy is whole
+ * @param complete whether its copy is whole, and it has the keys to read it
  * @param revision up to where its readers see
  * @param trouble in words
  */

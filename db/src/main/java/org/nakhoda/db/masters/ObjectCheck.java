@@ -50,9 +50,9 @@ final class ObjectCheck implements Difference.Round {
         return ObjectRangeJson.read(peers.ask(member, question, ANSWER));
     }
 
-    private Optional<String> compare(Member other, ObjectRange there, Bounds bounds) throws SQLException {
-        return store.objects(bounds, Optional.of(there.asOf()))
-                .differsFrom(there)
-                .map(what -> "the current objects differ from " + other.name() + "'s: " + what);
+    private Optional<String> compare(Member other, ObjectRange there, Bounds bounds) throws IOException, SQLException {
+        ObjectRange here = store.objects(bounds, Optional.of(there.asOf()));
+        Difference.requireComparable(here.rewrites(), there.rewrites());
+        return here.differsFrom(there).map(what -> "the current objects differ from " + other.name() + "'s: " + what);
     }
 }

@@ -32,7 +32,7 @@ final class ObjectRangeJson {
     }
 
     static ObjectNode write(ObjectRange range) {
-        ObjectNode answer = Json.object().put("asOf", range.asOf().value());
+        ObjectNode answer = Json.object().put("asOf", range.asOf().value()).put("rewrites", range.rewrites());
         ArrayNode rows = answer.putArray("rows");
         for (ObjectRange.Row row : range.rows()) {
             write(row.key(), rows.addArray()).add(row.revision().value()).add(row.sha256());
@@ -52,7 +52,11 @@ final class ObjectRangeJson {
                     new Revision(row.path(4).asLong()),
                     row.path(5).asString("")));
         }
-        return new ObjectRange(new Revision(answer.path("asOf").asLong()), rows, Set.of());
+        return new ObjectRange(
+                new Revision(answer.path("asOf").asLong()),
+                rows,
+                Set.of(),
+                answer.path("rewrites").asLong(0));
     }
 
     private static ArrayNode write(ResourceKey key, ArrayNode fields) {

@@ -4,6 +4,9 @@ import com.google.errorprone.annotations.concurrent.GuardedBy;
 import java.io.IOException;
 import java.sql.SQLException;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
@@ -12,6 +15,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.TimeUnit;
+import org.nakhoda.api.encryption.EncryptionException;
 import org.nakhoda.db.masters.MasterGroup.Role;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -199,7 +203,7 @@ final class RoleChanges implements Consensus.Listener, AutoCloseable {
         }
     }
 
-    private void open(long term, long epoch, long begin) {
+    private void open(long term, long epoch, long begin) throws InterruptedException {
         Tenure begun = new Tenure(
                 term,
                 epoch,
@@ -213,6 +217,11 @@ final class RoleChanges implements Consensus.Listener, AutoCloseable {
                 this::handOverIfUnwell);
         try {
             store.lead(epoch, self.name());
+        } catch (EncryptionException e) {
+            LOG.error("this master cannot lead: {}", e.getMessage());
+            current.broke();
+            handToAnyOther();
+            return;
         } catch (SQLException | RuntimeException e) {
             LOG.warn("epoch {} could not begin", epoch, e);
             current.broke();
@@ -223,6 +232,19 @@ final class RoleChanges implements Consensus.Listener, AutoCloseable {
         LOG.info("leading in term {} and epoch {} after {} ms", term, epoch, (System.nanoTime() - begin) / 1_000_000);
         group.happened(new Masters.Happening(
                 "LeaderElected", "Master " + self.name() + " leads in epoch " + epoch, self.name(), false));
+    }
+
+    /** Who has the keys is not known here. By chance, so that two who lack them do not pass it between themselves for ever. */
+    private void handToAnyOther() throws InterruptedException {
+        List<String> voters = new ArrayList<>(consensus().voters());
+        voters.remove(self.name());
+        Collections.shuffle(voters);
+        Thread.sleep(TICK.toMillis());
+        for (String voter : voters) {
+            if (transfer.atOnce(voter)) {
+                return;
+            }
+        }
     }
 
     private void becomeFollower() throws InterruptedException {

@@ -4,6 +4,7 @@ import java.sql.SQLException;
 import java.time.Duration;
 import java.util.Optional;
 import org.nakhoda.api.meta.Revision;
+import org.nakhoda.db.encryption.MasterKeys;
 import org.nakhoda.db.history.ObjectRange;
 import org.nakhoda.db.history.RangeHash;
 import org.nakhoda.db.store.ObjectIndexer;
@@ -16,10 +17,13 @@ public interface SwitchedStore {
 
     ObjectIndexer indexer();
 
+    MasterKeys keys();
+
     /**
      * Begins the epoch in the database, brings memory up to what is committed, and takes writes.
      *
      * @throws SQLException if the database has been taken from under it
+     * @throws org.nakhoda.api.encryption.EncryptionException if the database needs a key that is not here
      */
     void lead(long epoch, String holder) throws SQLException;
 

@@ -59,7 +59,7 @@ public interface ClusterStore extends AutoCloseable {
 
     /**
      * Writes all objects as of {@link #revision} and the history up to it, as {@link org.nakhoda.api.backup} says, not
-     * compressed. Memory does not grow with the cluster; writes go on meanwhile.
+     * compressed, and encrypted as in the database. Memory does not grow with the cluster; writes go on meanwhile.
      *
      * @param product the version that writes, for people
      * @throws IOException if the stream or the database fails; what was written then is no whole backup and reads as none
@@ -85,6 +85,11 @@ public interface ClusterStore extends AutoCloseable {
 
     /** What the store holds now; for metrics. */
     StoreFigures figures();
+
+    /** Which encryption keys this master has, and which are needed. */
+    default KeyStatus keyStatus() {
+        return KeyStatus.NONE;
+    }
 
     /**
      * How often this master's own database has made its log durable; for metrics. Waits for the database a second at most.

@@ -10,6 +10,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import org.nakhoda.api.meta.ResourceKey;
+import org.nakhoda.db.encryption.Encryption;
 import org.nakhoda.db.history.EventKind;
 import org.nakhoda.db.schema.SchemaMigration;
 import org.nakhoda.db.store.StoreEvent;
@@ -68,9 +69,11 @@ final class CommitStatement implements AutoCloseable {
 
     private final Connection connection;
     private final PreparedStatement statement;
+    private final Encryption encryption;
 
-    CommitStatement(Connection connection) throws SQLException {
+    CommitStatement(Connection connection, Encryption encryption) throws SQLException {
         this.connection = connection;
+        this.encryption = encryption;
         this.statement = connection.prepareStatement(SQL);
     }
 
@@ -134,7 +137,7 @@ final class CommitStatement implements AutoCloseable {
             previous[i] = event.previous() == null
                     ? null
                     : event.previous().revision().value();
-            documents[i] = object.json();
+            documents[i] = encryption.encrypt(key, object.json());
         }
         statement.setLong(1, epoch);
         setArray(2, "bigint", revisions);

@@ -3,6 +3,7 @@ package org.nakhoda.db.writer;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Statement;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -12,6 +13,9 @@ import javax.sql.DataSource;
 import org.hibernate.StatelessSession;
 import org.nakhoda.api.meta.ResourceKey;
 import org.nakhoda.api.meta.Revision;
+import org.nakhoda.db.encryption.Encryption;
+import org.nakhoda.db.encryption.MasterKeys;
+import org.nakhoda.db.encryption.Rewriting;
 import org.nakhoda.db.history.EventPartitions;
 import org.nakhoda.db.history.EventReader;
 import org.nakhoda.db.history.StateLoader;
@@ -33,16 +37,26 @@ public final class Journal implements AutoCloseable {
     private final Database database;
     private final EventReader reader;
     private final EventPartitions partitions;
+    private final Encryption encryption;
+    private final Rewriting rewriting;
 
     private Connection connection;
     private StatelessSession session;
     private CommitStatement statement;
 
-    public Journal(DataSource dataSource, Database database, EventReader reader, EventPartitions partitions) {
+    public Journal(
+            DataSource dataSource,
+            Database database,
+            EventReader reader,
+            EventPartitions partitions,
+            Encryption encryption,
+            MasterKeys keys) {
         this.dataSource = dataSource;
         this.database = database;
         this.reader = reader;
         this.partitions = partitions;
+        this.encryption = encryption;
+        this.rewriting = new Rewriting(encryption, keys);
     }
 
     /** Hibernate over the writer's connection; valid until the next {@link #reconnect}. */
@@ -60,7 +74,7 @@ public final class Journal implements AutoCloseable {
         }
         session = database.over(connection);
         partitions.read(connection);
-        statement = new CommitStatement(connection);
+        statement = new CommitStatement(connection, encryption);
     }
 
     /** Goes on with the connection that there is, if it is one, and knows what has changed over another one since. */
@@ -106,6 +120,24 @@ public final class Journal implements AutoCloseable {
     boolean commit(long epoch, Revision next, List<StoreEvent> events) throws SQLException {
         partitions.prepareFor(connection, new Revision(next.value() + events.size()));
         return statement.execute(epoch, events);
+    }
+
+    /** See {@link Rewriting#requireKeys}. */
+    public void requireKeys() throws SQLException {
+        rewriting.requireKeys(connection);
+    }
+
+    /** See {@link Rewriting#begin}. */
+    public void beginRewriting(long epoch) throws SQLException {
+        rewriting.begin(connection, epoch);
+    }
+
+    Optional<Duration> rewritingPause() {
+        return rewriting.pause();
+    }
+
+    void rewrite(long epoch, Revision newest) throws SQLException {
+        rewriting.step(connection, epoch, newest);
     }
 
     /** Drops the history that is old enough, after the feed has been told. */

@@ -192,7 +192,8 @@ public final class Writer implements AutoCloseable {
     }
 
     private void lead() throws InterruptedException {
-        Pending first = queue.poll(CHORES_INTERVAL.toMillis(), TimeUnit.MILLISECONDS);
+        Pending first =
+                queue.poll(journal.rewritingPause().orElse(CHORES_INTERVAL).toNanos(), TimeUnit.NANOSECONDS);
         if (first != null) {
             List<Pending> batch = new ArrayList<>();
             batch.add(first);
@@ -205,6 +206,21 @@ public final class Writer implements AutoCloseable {
         }
         if (phase == Phase.LEADING && System.nanoTime() - choresAt > CHORES_INTERVAL.toNanos()) {
             chores();
+        }
+        if (phase == Phase.LEADING
+                && journal.rewritingPause().filter(Duration::isZero).isPresent()) {
+            rewrite();
+        }
+    }
+
+    private void rewrite() {
+        try {
+            journal.rewrite(epoch, feed.state().revision());
+        } catch (SQLException e) {
+            LOG.warn("rewriting documents for the encryption configuration failed; it is tried again later", e);
+            if (Failure.of(e) == Failure.UNKNOWN) {
+                enter(Phase.RECOVERING);
+            }
         }
     }
 

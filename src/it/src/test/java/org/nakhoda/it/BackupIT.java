@@ -4,12 +4,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.nakhoda.it.cluster.Eventually.eventually;
 
 import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
+import java.util.zip.GZIPInputStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
@@ -24,7 +28,7 @@ import org.nakhoda.it.cluster.ControlPlaneCluster;
 import org.nakhoda.it.cluster.Kubectl;
 import org.nakhoda.it.cluster.Shell.Result;
 
-/** A cluster is backed up while it runs, destroyed, and made anew from the file, and the new one once more. */
+/** A cluster is backed up while it runs, destroyed, and made anew from the file, now with encrypted Secrets, and the new one once more. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class BackupIT {
@@ -103,8 +107,8 @@ class BackupIT {
         cluster.close();
     }
 
-    private void backUp(String... flags) {
-        cluster.nakhoda(words("backup", file.toString(), flags)).orFail();
+    private String backUp(String... flags) {
+        return cluster.nakhoda(words("backup", file.toString(), flags)).orFail();
     }
 
     private static List<String> words(String command, String file, String... flags) {
@@ -127,6 +131,20 @@ class BackupIT {
         List<String> all = new ArrayList<>(List.of(flags));
         all.add(last);
         return all.toArray(String[]::new);
+    }
+
+    /** The flag by which Secrets are written with the first of these keys. */
+    private String encryptedWith(String... names) throws IOException {
+        List<String> keys = Stream.of(names)
+                .map(name -> "{name: %s, secret: %sA=}"
+                        .formatted(name, name.substring(0, 1).repeat(42)))
+                .toList();
+        return "--encryption-provider-config="
+                + Files.writeString(directory.resolve("encryption.yaml"), """
+                apiVersion: apiserver.config.k8s.io/v1
+                kind: EncryptionConfiguration
+                resources: [{resources: [secrets], providers: [secretbox: {keys: %s}]}]
+                """.formatted(keys));
     }
 
     /** What no controller touches. */
@@ -158,7 +176,7 @@ class BackupIT {
         kubectl.ok("delete configmap log -n harbour");
         long old = revision();
         destroy();
-        String said = restore();
+        String said = restore(encryptedWith("first"));
 
         // then everything is as it was
         assertThat(said).contains("The backup holds no keys");
@@ -198,9 +216,16 @@ class BackupIT {
         kubectl.ok("create configmap later -n harbour");
 
         // when
-        backUp("--with-keys");
+        assertThat(backUp("--with-keys")).contains("Restoring it needs the secretbox key \"first\"");
+        try (InputStream lines = new GZIPInputStream(Files.newInputStream(file))) {
+            assertThat(new String(lines.readAllBytes(), StandardCharsets.UTF_8))
+                    .contains("masts")
+                    .doesNotContain("island");
+        }
         destroy();
-        String said = restore("--as-of", Long.toString(asOf));
+        Result keyless = cluster.nakhoda(words("restore", file.toString(), "--control-plane-only"));
+        assertThat(keyless.err()).contains("the backup needs the secretbox key \"first\"");
+        String said = restore("--as-of", Long.toString(asOf), encryptedWith("second", "first"));
 
         // then
         assertThat(said).contains("as of revision " + asOf).contains("The keys are the backup's");
@@ -212,9 +237,17 @@ class BackupIT {
                         .orFail())
                 .contains("system:serviceaccount:harbour:default");
 
+        // and the backup's encryption key is not needed any more
+        assertThat(cluster.get("/metrics"))
+                .contains(
+                        "name=\"first\",provider=\"secretbox\"} 0.0",
+                        "name=\"second\",provider=\"secretbox\"} 1.0",
+                        "nakhoda_store_encryption_rewriting 0.0");
+
         // and what is outside of the history is refused
         destroy();
-        Result refused = cluster.nakhoda(words("restore", file.toString(), "--as-of", "2020-01-01T00:00:00Z"));
+        Result refused = cluster.nakhoda(
+                words("restore", file.toString(), "--as-of", "2020-01-01T00:00:00Z", encryptedWith("first")));
         assertThat(refused.exit()).isEqualTo(1);
         assertThat(refused.err()).contains("can be restored as of revision");
     }

@@ -2,6 +2,8 @@ package org.nakhoda.api.backup;
 
 import java.time.Instant;
 import java.util.Optional;
+import java.util.Set;
+import org.nakhoda.api.encryption.KeyId;
 import org.nakhoda.api.meta.Revision;
 
 /**
@@ -12,9 +14,25 @@ import org.nakhoda.api.meta.Revision;
  * @param cluster the uid of the namespace kube-system, by which clusters are told apart; empty if there was none yet
  * @param clusterCreated when that was created
  * @param revision everything is as of this revision
+ * @param encryptionKeys with which its documents are encrypted, and without which it cannot be restored
  */
 public record BackupHeader(
-        String product, Instant created, String cluster, Optional<Instant> clusterCreated, Revision revision) {
-    /** The one format that is written and read. */
-    public static final int FORMAT = 1;
+        String product,
+        Instant created,
+        String cluster,
+        Optional<Instant> clusterCreated,
+        Revision revision,
+        Set<KeyId> encryptionKeys) {
+    static final int PLAIN_FORMAT = 1;
+
+    /** A format of its own, so that a version which cannot decrypt refuses it. */
+    static final int ENCRYPTED_FORMAT = 2;
+
+    public BackupHeader {
+        encryptionKeys = Set.copyOf(encryptionKeys);
+    }
+
+    int format() {
+        return encryptionKeys.isEmpty() ? PLAIN_FORMAT : ENCRYPTED_FORMAT;
+    }
 }

@@ -10,11 +10,14 @@ import java.time.DateTimeException;
 import java.time.Instant;
 import java.util.Arrays;
 import java.util.Base64;
+import java.util.HashSet;
 import java.util.HexFormat;
 import java.util.Optional;
+import java.util.Set;
 import java.util.zip.GZIPInputStream;
 import java.util.zip.ZipException;
 import org.nakhoda.api.backup.BackupException.Reason;
+import org.nakhoda.api.encryption.KeyId;
 import org.nakhoda.api.json.Json;
 import org.nakhoda.api.meta.GroupResource;
 import org.nakhoda.api.meta.ResourceKey;
@@ -41,6 +44,7 @@ public final class BackupReader {
     private int at;
     private int limit;
     private long lines;
+    private BackupRecord last;
     private String sha256 = "";
 
     /** @param in not compressed */
@@ -96,9 +100,9 @@ public final class BackupReader {
                 end(about);
                 return Optional.empty();
             }
-            BackupRecord record = record(kind, about, parser, line);
+            last = record(kind, about, parser, line);
             count(line);
-            return Optional.of(record);
+            return Optional.of(last);
         } catch (JacksonException | IllegalArgumentException | DateTimeException e) {
             throw damaged("line " + (lines + 1) + " cannot be read", e);
         }
@@ -118,7 +122,12 @@ public final class BackupReader {
                         about.has("previous") ? Optional.of(revision(about, "previous")) : Optional.empty(),
                         Instant.parse(text(about, "at")),
                         document(parser, line));
-            case "before" -> new BackupRecord.Before(revision(about, "revision"), document(parser, line));
+            case "before" -> {
+                if (!(last instanceof BackupRecord.Event event)) {
+                    throw damaged("line " + (lines + 1) + " does not follow an event", null);
+                }
+                yield new BackupRecord.Before(revision(about, "revision"), event.key(), document(parser, line));
+            }
             case "key" ->
                 new BackupRecord.KeyFile(
                         text(about, "name"), Base64.getDecoder().decode(text(about, "base64")));
@@ -134,13 +143,15 @@ public final class BackupReader {
                 throw new BackupException(
                         Reason.NOT_A_BACKUP, "this is no backup: its first line is none of a backup's");
             }
-            if (format != BackupHeader.FORMAT) {
+            if (format != BackupHeader.PLAIN_FORMAT && format != BackupHeader.ENCRYPTED_FORMAT) {
                 throw new BackupException(
                         Reason.OTHER_FORMAT,
                         "the backup has format " + format + " and was written by version "
-                                + first.path("product").asString("unknown") + "; this version reads format "
-                                + BackupHeader.FORMAT);
+                                + first.path("product").asString("unknown") + "; this version reads formats "
+                                + BackupHeader.PLAIN_FORMAT + " and " + BackupHeader.ENCRYPTED_FORMAT);
             }
+            Set<KeyId> keys = new HashSet<>();
+            first.path("encryptionKeys").forEach(key -> keys.add(KeyId.parse(key.asString(""))));
             BackupHeader read = new BackupHeader(
                     text(first, "product"),
                     Instant.parse(text(first, "created")),
@@ -148,7 +159,8 @@ public final class BackupReader {
                     Optional.of(first.path("clusterCreated").asString(""))
                             .filter(at -> !at.isEmpty())
                             .map(Instant::parse),
-                    revision(first, "revision"));
+                    revision(first, "revision"),
+                    keys);
             count(line);
             return read;
         } catch (JacksonException | IllegalArgumentException | DateTimeException e) {

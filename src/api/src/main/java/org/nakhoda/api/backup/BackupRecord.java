@@ -28,8 +28,8 @@ public sealed interface BackupRecord {
             byte[] document)
             implements BackupRecord {}
 
-    /** The state before the event at {@code revision}, which stands right before this. */
-    record Before(Revision revision, byte[] document) implements BackupRecord {}
+    /** The state before the event at {@code revision}, which stands right before this and has the same key. */
+    record Before(Revision revision, ResourceKey key, byte[] document) implements BackupRecord {}
 
     /** A file of the folder of keys and certificates. */
     record KeyFile(String name, byte[] content) implements BackupRecord {}

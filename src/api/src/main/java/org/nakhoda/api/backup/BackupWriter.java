@@ -24,12 +24,14 @@ public final class BackupWriter {
     public BackupWriter(OutputStream out, BackupHeader header) throws IOException {
         this.out = out;
         ObjectNode first = Json.object()
-                .put("nakhodaBackup", BackupHeader.FORMAT)
+                .put("nakhodaBackup", header.format())
                 .put("product", header.product())
                 .put("created", header.created().toString())
                 .put("cluster", header.cluster());
         header.clusterCreated().ifPresent(at -> first.put("clusterCreated", at.toString()));
         first.put("revision", header.revision().value());
+        header.encryptionKeys().stream().sorted().forEach(key -> first.withArrayProperty("encryptionKeys")
+                .add(key.text()));
         line(Json.bytes(first));
     }
 

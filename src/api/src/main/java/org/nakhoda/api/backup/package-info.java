@@ -15,5 +15,7 @@
  * <p>A document stands in its line as the bytes that are stored; only one with a line break in it, or one that is no JSON
  * object, is the string {@code text} instead. The last line says how many lines stand before it, and the SHA-256 of their
  * bytes with their line breaks: a backup that was cut off or changed is never taken for a whole one.
+ *
+ * <p>Format 2 has encrypted documents, and names their keys in the first line as {@code encryptionKeys}.
  */
 package org.nakhoda.api.backup;

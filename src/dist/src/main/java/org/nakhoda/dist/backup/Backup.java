@@ -14,6 +14,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
 import org.nakhoda.api.backup.BackupException;
+import org.nakhoda.api.backup.BackupHeader;
 import org.nakhoda.api.backup.BackupRecord.KeyFile;
 import org.nakhoda.api.json.Json;
 import org.nakhoda.api.settings.Settings;
@@ -41,7 +42,7 @@ public final class Backup {
      * @param withKeys whether the keys and certificates of this machine go with it
      * @throws Failure if there is nothing to back up, or the cluster refuses or breaks off; there is no new file then
      */
-    public void write(Path file, boolean withKeys) throws Exception {
+    public BackupHeader write(Path file, boolean withKeys) throws Exception {
         if (!Files.exists(layout.settingsFile())) {
             throw new Failure("there is no cluster in " + layout.data() + "; name its folder with --data-dir");
         }
@@ -70,6 +71,7 @@ public final class Backup {
                             written.header().revision(),
                             Files.size(file) / 1024,
                             file));
+            return written.header();
         } catch (BackupException e) {
             throw new Failure("the cluster broke off: " + e.getMessage() + "; `nakhoda logs master` may say why");
         }

@@ -16,6 +16,8 @@ import org.nakhoda.api.backup.BackupReader;
 import org.nakhoda.api.backup.BackupRecord;
 import org.nakhoda.api.backup.BackupRecord.KeyFile;
 import org.nakhoda.api.backup.RestorePoints;
+import org.nakhoda.api.encryption.EncryptionConfiguration;
+import org.nakhoda.api.encryption.EncryptionException;
 import org.nakhoda.api.meta.Revision;
 import org.nakhoda.dist.cluster.Failure;
 import org.nakhoda.dist.host.Layout;
@@ -30,11 +32,14 @@ import org.nakhoda.dist.supervise.Supervisor;
  */
 public final class Restore {
     private final Layout layout;
+    private final EncryptionConfiguration encryption;
     private final Path backup;
     private final Path asOf;
 
-    public Restore(Layout layout) {
+    /** @param encryption of the cluster that is to be */
+    public Restore(Layout layout, EncryptionConfiguration encryption) {
         this.layout = layout;
+        this.encryption = encryption;
         this.backup = layout.restore().resolve("backup.gz");
         this.asOf = layout.restore().resolve("as-of");
     }
@@ -55,6 +60,7 @@ public final class Restore {
         try (InputStream in = Files.newInputStream(file)) {
             BackupReader reader = BackupReader.compressed(in);
             header = reader.header();
+            encryption.require(header.encryptionKeys(), "the backup");
             RestorePoints points = new RestorePoints(header);
             for (Optional<BackupRecord> record = reader.next(); record.isPresent(); record = reader.next()) {
                 points.add(record.get());
@@ -63,7 +69,7 @@ public final class Restore {
                 }
             }
             revision = points.resolve(asked);
-        } catch (BackupException e) {
+        } catch (BackupException | EncryptionException e) {
             throw new Failure(file + ": " + e.getMessage());
         }
         if (!KeyFiles.fit(layout.pki(), keys)) {

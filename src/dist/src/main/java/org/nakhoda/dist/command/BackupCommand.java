@@ -1,6 +1,8 @@
 package org.nakhoda.dist.command;
 
 import java.nio.file.Path;
+import java.util.Set;
+import org.nakhoda.api.encryption.KeyId;
 import org.nakhoda.dist.backup.Backup;
 import org.nakhoda.dist.progress.Progress;
 import picocli.CommandLine.Command;
@@ -22,8 +24,9 @@ final class BackupCommand extends ClusterCommand {
 
     @Override
     public Integer call() throws Exception {
+        Set<KeyId> needed;
         try (Progress progress = Progress.onStandardOutput()) {
-            new Backup(layout(), progress).write(file, withKeys);
+            needed = new Backup(layout(), progress).write(file, withKeys).encryptionKeys();
         }
         System.out.println();
         if (withKeys) {
@@ -32,6 +35,10 @@ final class BackupCommand extends ClusterCommand {
         } else {
             System.out.println("It holds the cluster's Secrets. The keys and certificates are not in it: keep "
                     + layout().pki() + " too, or use --with-keys.");
+        }
+        if (!needed.isEmpty()) {
+            System.out.println("Restoring it needs " + KeyId.inWords(needed)
+                    + ": keep the file of encryption-provider-config, apart from the backup.");
         }
         return 0;
     }

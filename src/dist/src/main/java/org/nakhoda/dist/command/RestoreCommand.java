@@ -2,6 +2,8 @@ package org.nakhoda.dist.command;
 
 import java.nio.file.Path;
 import org.nakhoda.api.backup.AsOf;
+import org.nakhoda.api.encryption.EncryptionConfiguration;
+import org.nakhoda.api.encryption.EncryptionException;
 import org.nakhoda.api.settings.Settings;
 import org.nakhoda.dist.backup.Restore;
 import org.nakhoda.dist.cluster.Distribution;
@@ -38,7 +40,7 @@ final class RestoreCommand extends ClusterCommand {
         AsOf asked = asked();
         try (Progress progress = Progress.onStandardOutput()) {
             progress.begin("checking " + file);
-            Restore.Placed placed = new Restore(layout).place(file, asked);
+            Restore.Placed placed = new Restore(layout, encryption(settings)).place(file, asked);
             progress.done("backup", "whole, from " + placed.header().created());
             Start start = new Start(settings, Distribution.current(), progress);
             start.run();
@@ -47,6 +49,14 @@ final class RestoreCommand extends ClusterCommand {
             System.out.print(UpCommand.summary(settings, start.server(), true));
         }
         return 0;
+    }
+
+    private static EncryptionConfiguration encryption(Settings settings) throws Failure {
+        try {
+            return EncryptionConfiguration.of(settings);
+        } catch (EncryptionException e) {
+            throw new Failure(e.getMessage());
+        }
     }
 
     private AsOf asked() throws Failure {

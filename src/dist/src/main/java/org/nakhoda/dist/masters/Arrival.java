@@ -34,6 +34,7 @@ public final class Arrival {
     private final Settings settings;
     private final Layout layout;
     private final MastersApi masters;
+    private final ApiProbe own;
     private final Progress progress;
     private final Duration patience;
 
@@ -64,13 +65,15 @@ public final class Arrival {
             }
         });
         servers.add(ApiProbe.localServer(settings.apiAddress(), settings.apiPort()));
-        return new Arrival(settings, new MastersApi(servers, layout.pki()), progress, PATIENCE);
+        return new Arrival(
+                settings, new MastersApi(servers, layout.pki()), ApiProbe.of(settings, layout), progress, PATIENCE);
     }
 
-    Arrival(Settings settings, MastersApi masters, Progress progress, Duration patience) {
+    Arrival(Settings settings, MastersApi masters, ApiProbe own, Progress progress, Duration patience) {
         this.settings = settings;
         this.layout = new Layout(settings.dataDir());
         this.masters = masters;
+        this.own = own;
         this.progress = progress;
         this.patience = patience;
     }
@@ -107,6 +110,7 @@ public final class Arrival {
                 moved = System.nanoTime();
             }
             processes.require();
+            requireNoLastingFault();
             if (System.nanoTime() - moved > patience.toNanos()) {
                 throw new Failure(stage.text + ": nothing has moved for " + patience.toMinutes() + " minutes"
                         + (trouble.isEmpty() ? "" : " (" + trouble + ")")
@@ -117,6 +121,15 @@ public final class Arrival {
                         + settings.masterPorts().database());
             }
             Thread.sleep(POLL.toMillis());
+        }
+    }
+
+    /** Such as a missing encryption key, with which this master would never vote. */
+    private void requireNoLastingFault() throws Failure, InterruptedException {
+        ApiProbe.Answer answer = own.answer("/readyz");
+        if (answer.lasting()) {
+            throw new Failure(answer.message().orElse(answer.body())
+                    + ". Run `nakhoda down`, mend that, and run `nakhoda join` again");
         }
     }
 

@@ -15,6 +15,7 @@ import java.time.Instant;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 import java.util.zip.GZIPInputStream;
 import org.junit.jupiter.api.BeforeEach;
@@ -27,6 +28,8 @@ import org.nakhoda.api.backup.BackupRecord.Event;
 import org.nakhoda.api.backup.BackupRecord.KeyFile;
 import org.nakhoda.api.backup.BackupRecord.StoredObject;
 import org.nakhoda.api.backup.BackupWriter;
+import org.nakhoda.api.encryption.EncryptionConfiguration;
+import org.nakhoda.api.encryption.KeyId;
 import org.nakhoda.api.meta.GroupResource;
 import org.nakhoda.api.meta.ResourceKey;
 import org.nakhoda.api.meta.Revision;
@@ -52,10 +55,10 @@ class BackupFilesTest {
     }
 
     /** What a cluster sends: an object that was added at revision 6 and changed at 7. */
-    private static byte[] sent() throws IOException {
+    private static byte[] sent(KeyId... needed) throws IOException {
         ByteArrayOutputStream lines = new ByteArrayOutputStream();
-        BackupWriter writer =
-                new BackupWriter(lines, new BackupHeader("test", CREATED, "", Optional.empty(), new Revision(7)));
+        BackupWriter writer = new BackupWriter(
+                lines, new BackupHeader("test", CREATED, "", Optional.empty(), new Revision(7), Set.of(needed)));
         writer.write(new StoredObject(KEY, "u", new Revision(7), DOCUMENT));
         writer.write(event(7, "MODIFIED", Optional.of(new Revision(6))));
         writer.write(event(6, "ADDED", Optional.empty()));
@@ -74,6 +77,10 @@ class BackupFilesTest {
 
     private static KeyFile key(String name, String text) {
         return new KeyFile(name, text.getBytes(StandardCharsets.UTF_8));
+    }
+
+    private Restore restore() {
+        return new Restore(layout, EncryptionConfiguration.NONE);
     }
 
     private String unpacked() throws IOException {
@@ -117,22 +124,32 @@ class BackupFilesTest {
     void a_backup_is_put_where_the_first_start_finds_it() throws Exception {
         write(sent());
 
-        Restore.Placed placed = new Restore(layout).place(file, new AsOf.Newest());
+        Restore.Placed placed = restore().place(file, new AsOf.Newest());
 
         assertThat(placed.asOf()).isEqualTo(new Revision(7));
         assertThat(placed.withKeys()).isFalse();
         assertThat(files(layout.restore())).containsExactly("backup.gz");
         assertThat(layout.restore().resolve("backup.gz")).hasSameBinaryContentAs(file);
-        assertThatThrownBy(() -> new Restore(layout).place(file, new AsOf.Newest()))
+        assertThatThrownBy(() -> restore().place(file, new AsOf.Newest()))
                 .isInstanceOf(Failure.class)
                 .hasMessageContaining("has begun already");
+    }
+
+    @Test
+    void a_backup_whose_encryption_key_is_missing_is_refused_before_anything_is_written() throws Exception {
+        write(sent(new KeyId("aesgcm", "of: May", "0123")));
+
+        assertThatThrownBy(() -> restore().place(file, new AsOf.Newest()))
+                .isInstanceOf(Failure.class)
+                .hasMessageContainingAll("the aesgcm key \"of: May\" (0123)", "--encryption-provider-config");
+        assertThat(layout.data()).doesNotExist();
     }
 
     @Test
     void a_time_becomes_the_revision_of_then() throws Exception {
         write(sent());
 
-        new Restore(layout).place(file, AsOf.parse("2026-03-01T12:59:56.5+01:00"));
+        restore().place(file, AsOf.parse("2026-03-01T12:59:56.5+01:00"));
 
         assertThat(layout.restore().resolve("as-of")).hasContent("6\n");
     }
@@ -142,7 +159,7 @@ class BackupFilesTest {
         write(sent());
 
         for (String asked : List.of("2026-03-01T11:00:00Z", "2026-03-01T13:00:00Z", "8", "4")) {
-            assertThatThrownBy(() -> new Restore(layout).place(file, AsOf.parse(asked)))
+            assertThatThrownBy(() -> restore().place(file, AsOf.parse(asked)))
                     .isInstanceOf(Failure.class)
                     .hasMessageContaining("can be restored as of revision 5 to 7, which is from 2026-03-01T11:59:56Z to"
                             + " 2026-03-01T12:00:00Z");
@@ -154,14 +171,13 @@ class BackupFilesTest {
     void keys_come_back_unless_others_are_there() throws Exception {
         write(sent(), key("ca.key", "one"), key("sa.pub", "two"));
 
-        assertThat(new Restore(layout).place(file, new AsOf.Newest()).withKeys())
-                .isTrue();
+        assertThat(restore().place(file, new AsOf.Newest()).withKeys()).isTrue();
         assertThat(layout.pki().resolve("ca.key")).hasContent("one");
         assertThat(layout.pki().resolve("sa.pub")).hasContent("two");
 
         Files.delete(layout.restore().resolve("backup.gz"));
         Files.writeString(layout.pki().resolve("ca.key"), "another");
-        assertThatThrownBy(() -> new Restore(layout).place(file, new AsOf.Newest()))
+        assertThatThrownBy(() -> restore().place(file, new AsOf.Newest()))
                 .isInstanceOf(Failure.class)
                 .hasMessageContaining("move that folder away");
     }
@@ -170,7 +186,7 @@ class BackupFilesTest {
     void a_key_cannot_leave_its_folder() throws Exception {
         write(sent(), key("../evil", "one"));
 
-        assertThatThrownBy(() -> new Restore(layout).place(file, new AsOf.Newest()))
+        assertThatThrownBy(() -> restore().place(file, new AsOf.Newest()))
                 .isInstanceOf(BackupException.class)
                 .hasMessageContaining("impossible name");
         assertThat(layout.data().resolve("evil")).doesNotExist();
@@ -181,7 +197,7 @@ class BackupFilesTest {
         write(sent());
         Files.createDirectories(layout.database());
 
-        assertThatThrownBy(() -> new Restore(layout).place(file, new AsOf.Newest()))
+        assertThatThrownBy(() -> restore().place(file, new AsOf.Newest()))
                 .isInstanceOf(Failure.class)
                 .hasMessageContaining("there is a cluster in")
                 .hasMessageContaining("down --purge");
@@ -194,7 +210,7 @@ class BackupFilesTest {
         byte[] whole = Files.readAllBytes(file);
         Files.write(file, Arrays.copyOf(whole, whole.length - 30));
 
-        assertThatThrownBy(() -> new Restore(layout).place(file, new AsOf.Newest()))
+        assertThatThrownBy(() -> restore().place(file, new AsOf.Newest()))
                 .isInstanceOf(Failure.class)
                 .hasMessageContaining("cut off");
         assertThat(layout.data()).doesNotExist();

@@ -15,6 +15,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.nakhoda.api.settings.Settings;
+import org.nakhoda.dist.cluster.ApiProbe;
 import org.nakhoda.dist.cluster.Failure;
 import org.nakhoda.dist.progress.Progress;
 
@@ -74,6 +75,17 @@ class ArrivalTest {
     }
 
     @Test
+    void aFaultOfTheStartThatNoWaitingMendsEndsIt() {
+        server.says(LIST, 200, two("{\"role\":\"Learner\"}")).says("GET /readyz", 503, """
+                {"kind": "Status", "message": "a key is missing", "details": {"causes": [{"reason": "NeedsRepair"}]}}
+                """);
+
+        assertThatThrownBy(() -> arrival(Duration.ZERO).await(() -> {}))
+                .isInstanceOf(Failure.class)
+                .hasMessageContaining("a key is missing");
+    }
+
+    @Test
     void anEndOfTheSupervisorEndsIt() {
         server.says(LIST, 200, two("{\"role\":\"Learner\"}"));
 
@@ -92,7 +104,12 @@ class ArrivalTest {
     private Arrival arrival(Duration patience) throws Exception {
         Settings settings = Settings.of(Map.of(
                 "data-dir", directory.resolve("two").toString(), "node-name", "two", "node-address", "127.0.0.1"));
-        return new Arrival(settings, new MastersApi(List.of(server.uri()), server.pki()), progress, patience);
+        return new Arrival(
+                settings,
+                new MastersApi(List.of(server.uri()), server.pki()),
+                new ApiProbe(server.uri(), server.pki()),
+                progress,
+                patience);
     }
 
     /** Without the time. */

@@ -1,0 +1,16 @@
+package org.nakhoda.db.store;
+
+import java.util.Optional;
+import java.util.Set;
+import org.nakhoda.api.encryption.KeyId;
+
+/**
+ * A master's encryption keys.
+ *
+ * @param configured those that it has
+ * @param use as the leader last knew it
+ * @param lack which are needed and not here and what to do, in words
+ */
+public record KeyStatus(Set<KeyId> configured, KeyUse use, Optional<String> lack) {
+    public static final KeyStatus NONE = new KeyStatus(Set.of(), KeyUse.NONE, Optional.empty());
+}

@@ -131,7 +131,9 @@ final class TestMasters implements AutoCloseable {
                 try {
                     open.get(leading.get()).masters().orElseThrow().transfer(name);
                 } catch (MastersException e) {
-                    if (e.reason() != MastersException.Reason.FAILED) {
+                    // after a transfer that failed the leader begins anew, and has heard of nobody yet
+                    if (e.reason() != MastersException.Reason.FAILED
+                            && e.reason() != MastersException.Reason.CONFLICT) {
                         throw e;
                     }
                 }

@@ -72,6 +72,7 @@ import org.nakhoda.node.server.Pages;
 import org.nakhoda.node.server.PodLookup;
 import org.nakhoda.node.server.Streams;
 import org.nakhoda.node.server.TokenAccess;
+import org.nakhoda.node.server.UnreadInput;
 import org.nakhoda.node.source.ApiPods;
 import org.nakhoda.node.source.MirrorStatuses;
 import org.nakhoda.node.source.StaticPods;
@@ -267,6 +268,7 @@ final class NodeAgent implements AutoCloseable {
                 new ContainerLogs(pods, statuses, reader, cri, clock),
                 figures,
                 client.getKubernetesSerialization());
+        opened(new UnreadInput(cri, executor)).start();
         TokenAccess tokens = new TokenAccess(new ClusterReviews(client, settings.nodeName()), clock);
         AgentServer server = opened(new AgentServer(identity, tokens, pages, new Streams(pods, reader, cri), executor));
         server.start(settings.kubeletPort());

@@ -1,5 +1,6 @@
 package org.nakhoda.node.cri;
 
+import com.google.protobuf.InvalidProtocolBufferException;
 import io.grpc.Context;
 import io.grpc.StatusRuntimeException;
 import java.nio.file.Path;
@@ -9,12 +10,14 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.nakhoda.api.json.Json;
 import org.nakhoda.node.cri.containerd.Envelope;
 import org.nakhoda.node.cri.containerd.EventsGrpc;
 import org.nakhoda.node.cri.containerd.SubscribeRequest;
+import org.nakhoda.node.cri.containerd.TaskExit;
 import org.nakhoda.node.cri.v1.*;
 
 /**
@@ -265,15 +268,26 @@ public final class Cri implements AutoCloseable {
 
     /** The same from containerd's own service, which is on the same socket. */
     public void followContainerdEvents(Consumer<String> sink) {
+        followTasks("start|exit|oom|delete", event -> sink.accept(TaskEvents.containerId(event)));
+    }
+
+    /**
+     * The same for the ends of commands that containerd ran in containers, of which CRI tells nothing.
+     *
+     * @param sink gets the ids of the container and of the command
+     */
+    public void followContainerdExecExits(BiConsumer<String, String> sink) {
+        followTasks("exit", event -> TaskEvents.exit(event)
+                .filter(exit -> !exit.getId().equals(exit.getContainerId()))
+                .ifPresent(exit -> sink.accept(exit.getContainerId(), exit.getId())));
+    }
+
+    private void followTasks(String topics, Consumer<Envelope> sink) {
         SubscribeRequest request = SubscribeRequest.newBuilder()
-                .addFilters("namespace==k8s.io,topic~=\"/tasks/(start|exit|oom|delete)\"")
+                .addFilters("namespace==k8s.io,topic~=\"/tasks/(" + topics + ")\"")
                 .build();
-        follow(() -> {
-            var events = EventsGrpc.newBlockingStub(channel.channel()).subscribe(request);
-            while (events.hasNext()) {
-                sink.accept(TaskEvents.containerId(events.next()));
-            }
-        });
+        follow(() ->
+                EventsGrpc.newBlockingStub(channel.channel()).subscribe(request).forEachRemaining(sink));
     }
 
     private static void follow(Runnable stream) {
@@ -315,12 +329,20 @@ public final class Cri implements AutoCloseable {
 
     /** Reads containerd's task events. */
     private static final class TaskEvents {
+        static Optional<TaskExit> exit(Envelope envelope) {
+            try {
+                return Optional.of(TaskExit.parseFrom(envelope.getEvent().getValue()));
+            } catch (InvalidProtocolBufferException e) {
+                return Optional.empty();
+            }
+        }
+
         static String containerId(Envelope envelope) {
             try {
                 return org.nakhoda.node.cri.containerd.TaskEvent.parseFrom(
                                 envelope.getEvent().getValue())
                         .getContainerId();
-            } catch (com.google.protobuf.InvalidProtocolBufferException e) {
+            } catch (InvalidProtocolBufferException e) {
                 throw new IllegalStateException(
                         "containerd sent an event that cannot be read: " + envelope.getTopic(), e);
             }

@@ -5,10 +5,16 @@ import static org.nakhoda.it.cluster.Eventually.eventually;
 
 import java.io.BufferedReader;
 import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
 import org.nakhoda.it.cluster.Kubectl;
+import org.nakhoda.it.cluster.Shell.Result;
 import org.nakhoda.it.cluster.TestCluster;
 
 /** What a pod gets from its node: volumes, environment, probes, restarts, limits, an orderly end. */
@@ -193,6 +199,31 @@ class NodeIT {
         kubectl.ok("-n %s delete pod polite", namespace);
 
         assertThat(log.lines()).containsExactly("goodbye");
+    }
+
+    /** The oldest kubectl speaks SPDY, the newest asks for a WebSocket. Repeated, for the end races with the input. */
+    @ParameterizedTest(name = "{0}")
+    @MethodSource("org.nakhoda.it.KubectlVersionsIT#outermost")
+    void a_command_that_leaves_its_input_unread_ends_with_its_own_words_and_status(Path binary, @TempDir Path folder)
+            throws IOException {
+        kubectl.apply(Manifests.pod(namespace, "deaf", "Never", "sleep 100000", ""));
+        ready("deaf");
+        Kubectl client = TestCluster.shared().kubectl(binary);
+        String moreThanSocketsHold = "x".repeat(32 << 20);
+        Path file = Files.writeString(folder.resolve("cargo"), moreThanSocketsHold);
+
+        for (int i = 0; i < 4; i++) {
+            // in a second, everything between the client and the command is full
+            String command = "sleep " + i % 2 + "; echo enough; exit 7";
+            Result exec = client.withInput(
+                    moreThanSocketsHold, "-n", namespace, "exec", "-i", "deaf", "--", "sh", "-c", command);
+            assertThat(exec.exit()).as(exec.err()).isEqualTo(7);
+            assertThat(exec.out()).isEqualTo("enough\n");
+
+            Result copy = client.run("-n", namespace, "cp", file.toString(), "deaf:/missing/cargo");
+            assertThat(copy.exit()).isNotZero();
+            assertThat(copy.err()).contains("No such file or directory", "command terminated with exit code");
+        }
     }
 
     private void ready(String pod) {

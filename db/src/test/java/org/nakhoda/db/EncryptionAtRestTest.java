@@ -22,7 +22,9 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import org.nakhoda.api.encryption.EncryptionConfiguration;
 import org.nakhoda.api.encryption.EncryptionException;
+import org.nakhoda.api.encryption.KeyId;
 import org.nakhoda.api.meta.Revision;
 import org.nakhoda.db.encryption.Encryption;
 import org.nakhoda.db.encryption.MasterKeys;
@@ -173,6 +175,58 @@ class EncryptionAtRestTest extends BackupScene {
         assertThat(forms(server)).containsOnly("new");
         reopen(NEW);
         assertThat(read("a")).isEqualTo("treasure one");
+    }
+
+    @Test
+    void aKmsPluginsKeyRotatesAndWritesGoOnWithoutThePlugin() throws Exception {
+        String provider;
+        try (TestKms kms = new TestKms()) {
+            provider = kms.provider();
+            committed(create(secret("a"), "treasure"));
+            reopen(provider);
+            awaitRewritten(store, "vault");
+            assertThat(forms(server)).containsOnly("vault");
+
+            kms.keys = List.of("ring:two");
+            assertThatThrownBy(() -> reopen(provider)).hasMessageContaining("the kms key \"vault\" (ring:one)");
+            kms.keys = List.of("ring:two", "ring:one");
+            reopen(provider);
+            awaitRewritten(store, "vault");
+            assertThat(store.keyStatus().use().needed()).containsOnly(new KeyId("kms", "vault", "ring:two"));
+
+            kms.keys = List.of("ring:two");
+            destroyAndPlace(compressed(backup()), "");
+            reopen(provider);
+            assertThat(read("a")).isEqualTo("treasure");
+        }
+
+        committed(create(secret("b"), "without the plugin"));
+        assertThat(forms(server)).containsOnly("vault");
+        assertThatThrownBy(() -> reopen(provider)).hasMessageContaining("does not tell its status");
+    }
+
+    @Test
+    void aKeyStaysNeededWhileItsPluginRefuses() throws Exception {
+        try (TestKms kms = new TestKms();
+                Connection connection = server.dataSource().getConnection()) {
+            reopen(kms.provider());
+            committed(create(secret("a"), "treasure"));
+            long epoch = store.epoch().orElseThrow();
+            store.close();
+            EncryptionConfiguration next = secrets(NEW, kms.provider());
+            Rewriting rewriting = new Rewriting(new Encryption(next), new MasterKeys(next));
+            rewriting.begin(connection, epoch);
+            kms.keys = List.of("ring:two");
+
+            assertThatThrownBy(() -> rewriting.step(connection, epoch, store.revision()))
+                    .hasMessageContaining("NOT_FOUND");
+
+            kms.keys = List.of("ring:one");
+            while (rewriting.pause().isPresent()) {
+                rewriting.step(connection, epoch, store.revision());
+            }
+            assertThat(forms(server)).containsOnly("new");
+        }
     }
 
     @Test

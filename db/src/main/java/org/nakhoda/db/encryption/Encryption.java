@@ -6,8 +6,8 @@ import java.util.Base64;
 import java.util.Optional;
 import org.nakhoda.api.encryption.EncryptionConfiguration;
 import org.nakhoda.api.encryption.EncryptionException;
-import org.nakhoda.api.encryption.EncryptionKey;
 import org.nakhoda.api.encryption.KeyId;
+import org.nakhoda.api.encryption.KmsPlugin;
 import org.nakhoda.api.meta.GroupResource;
 import org.nakhoda.api.meta.ResourceKey;
 
@@ -15,19 +15,35 @@ import org.nakhoda.api.meta.ResourceKey;
  * Turns a document into what is stored, and back. An encrypted one is the JSON string {@code "enc:v1:PROVIDER:NAME:FINGERPRINT:BASE64"}:
  * JSON, so that the views which cast documents go on working, and a string, so that no object of a client can pass for one.
  */
-public record Encryption(EncryptionConfiguration configuration) {
+public final class Encryption {
     public static final Encryption NONE = new Encryption(EncryptionConfiguration.NONE);
 
     private static final String MARK = "\"enc:v1:";
 
+    private final Envelopes envelopes = new Envelopes();
+    private final EncryptionConfiguration configuration;
+
+    /** @throws EncryptionException if a KMS plugin that is to write cannot be used */
+    public Encryption(EncryptionConfiguration configuration) {
+        this.configuration = configuration.withKmsKeys(envelopes::prepare);
+    }
+
+    public EncryptionConfiguration configuration() {
+        return configuration;
+    }
+
     /** What is stored for a document: the same array if its resource is not encrypted. */
     public byte[] encrypt(ResourceKey object, byte[] json) {
-        Optional<EncryptionKey> key = configuration.writing(object.resource());
+        Optional<KeyId> key = configuration.writing(object.resource());
         if (key.isEmpty()) {
             return json;
         }
-        String message = Base64.getEncoder().encodeToString(Ciphers.encrypt(key.get(), object, json));
-        return (head(key.get().id()) + message + '"').getBytes(StandardCharsets.US_ASCII);
+        KeyId id = key.get();
+        Optional<KmsPlugin> plugin = configuration.plugin(id);
+        byte[] message = plugin.isPresent()
+                ? envelopes.encrypt(plugin.get(), object, json)
+                : Ciphers.encrypt(configuration.key(id), object, json);
+        return (head(id) + Base64.getEncoder().encodeToString(message) + '"').getBytes(StandardCharsets.US_ASCII);
     }
 
     /**
@@ -45,9 +61,12 @@ public record Encryption(EncryptionConfiguration configuration) {
             throw damaged(object);
         }
         try {
-            EncryptionKey key = configuration.key(KeyId.parse(text.substring(MARK.length(), colon)));
-            return Ciphers.decrypt(
-                    key, object, Base64.getDecoder().decode(text.substring(colon + 1, text.length() - 1)));
+            KeyId id = KeyId.parse(text.substring(MARK.length(), colon));
+            byte[] message = Base64.getDecoder().decode(text.substring(colon + 1, text.length() - 1));
+            Optional<KmsPlugin> plugin = configuration.plugin(id);
+            return plugin.isPresent()
+                    ? envelopes.decrypt(plugin.get(), id, object, message)
+                    : Ciphers.decrypt(configuration.key(id), object, message);
         } catch (GeneralSecurityException | IllegalArgumentException e) {
             throw damaged(object);
         }
@@ -66,7 +85,7 @@ public record Encryption(EncryptionConfiguration configuration) {
     boolean upToDate(GroupResource resource, byte[] stored) {
         return configuration
                 .writing(resource)
-                .map(key -> startsWith(stored, head(key.id())))
+                .map(key -> startsWith(stored, head(key)))
                 .orElseGet(() -> !startsWith(stored, MARK));
     }
 

@@ -151,10 +151,12 @@ public final class Rewriting {
         return head.text().filter(text -> !encryption.upToDate(resource, text)).isPresent();
     }
 
-    /** What its key does not open is no reason to keep that key. */
+    /** What its key does not open is no reason to keep that key. A plugin that fails is, and fails the step. */
     private Optional<byte[]> rewrite(Row row, byte[] stored) {
         try {
             return Optional.of(encryption.rewrite(row.key(), stored));
+        } catch (KmsException e) {
+            throw e;
         } catch (EncryptionException e) {
             LOG.error("revision {} is not rewritten: {}", row.revision(), e.getMessage());
             return Optional.empty();

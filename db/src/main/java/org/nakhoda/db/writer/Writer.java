@@ -11,6 +11,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import org.hibernate.HibernateException;
+import org.nakhoda.api.encryption.EncryptionException;
 import org.nakhoda.api.meta.Revision;
 import org.nakhoda.db.store.CommitObserver;
 import org.nakhoda.db.store.Outcome;
@@ -216,6 +217,8 @@ public final class Writer implements AutoCloseable {
     private void rewrite() {
         try {
             journal.rewrite(epoch, feed.state().revision());
+        } catch (EncryptionException e) {
+            LOG.warn("rewriting documents has to wait: {}", e.getMessage());
         } catch (SQLException e) {
             LOG.warn("rewriting documents for the encryption configuration failed; it is tried again later", e);
             if (Failure.of(e) == Failure.UNKNOWN) {
@@ -354,7 +357,7 @@ public final class Writer implements AutoCloseable {
             feed.publish(unseen);
             enter(Phase.LEADING);
             LOG.warn("connected to the database again; {} events had been committed unseen", unseen.size());
-        } catch (SQLException | HibernateException e) {
+        } catch (SQLException | HibernateException | EncryptionException e) {
             LOG.debug("the database cannot be reached yet", e);
         }
     }

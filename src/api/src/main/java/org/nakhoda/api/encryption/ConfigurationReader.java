@@ -1,5 +1,6 @@
 package org.nakhoda.api.encryption;
 
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.HashMap;
@@ -10,6 +11,7 @@ import java.util.function.BiConsumer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import org.nakhoda.api.apiextensions.FormattedDuration;
 import org.nakhoda.api.encryption.EncryptionConfiguration.Rule;
 import org.nakhoda.api.json.Yaml;
 import org.nakhoda.api.json.YamlException;
@@ -17,7 +19,9 @@ import tools.jackson.databind.JsonNode;
 
 /** Reads one configuration strictly, for what is misspelled would stay plain text, and collects all faults. */
 final class ConfigurationReader {
-    private static final String PROVIDERS = "identity, aescbc, aesgcm and secretbox";
+    private static final String PROVIDERS = "identity, aescbc, aesgcm, secretbox and kms";
+    private static final String UNIX = "unix://";
+    private static final Duration KMS_TIMEOUT = Duration.ofSeconds(3);
     private static final Pattern LINE = Pattern.compile("line \\d+");
 
     /** A field that looks otherwise may be a secret with a slip before it, and is not quoted. */
@@ -27,6 +31,7 @@ final class ConfigurationReader {
     private final List<String> faults = new ArrayList<>();
     private final List<Rule> rules = new ArrayList<>();
     private final Map<KeyId, EncryptionKey> keys = new HashMap<>();
+    private final Map<String, KmsPlugin> plugins = new HashMap<>();
 
     ConfigurationReader(String source) {
         this.source = source;
@@ -44,7 +49,7 @@ final class ConfigurationReader {
             throw new EncryptionException(
                     EncryptionConfiguration.SETTING + " (" + source + ") cannot be used: " + String.join("; ", faults));
         }
-        return new EncryptionConfiguration(source, rules, keys);
+        return new EncryptionConfiguration(source, rules, keys, plugins);
     }
 
     private void document(JsonNode root) {
@@ -56,9 +61,9 @@ final class ConfigurationReader {
 
     private void entry(JsonNode entry, String path) {
         onlyFields(entry, path, "resources", "providers");
-        List<Optional<EncryptionKey>> firstKeys = new ArrayList<>();
+        List<Optional<KeyId>> firstKeys = new ArrayList<>();
         each(entry.path("providers"), path + ".providers", (provider, at) -> firstKeys.add(provider(provider, at)));
-        Optional<EncryptionKey> writing = firstKeys.isEmpty() ? Optional.empty() : firstKeys.get(0);
+        Optional<KeyId> writing = firstKeys.isEmpty() ? Optional.empty() : firstKeys.get(0);
         each(entry.path("resources"), path + ".resources", (name, at) -> ResourcePattern.parse(text(name))
                 .ifPresentOrElse(
                         pattern -> rule(new Rule(pattern, writing), at),
@@ -85,7 +90,7 @@ final class ConfigurationReader {
     }
 
     /** @return its first key */
-    private Optional<EncryptionKey> provider(JsonNode entry, String path) {
+    private Optional<KeyId> provider(JsonNode entry, String path) {
         String field = entry.isObject() && entry.size() == 1
                 ? entry.propertyNames().iterator().next()
                 : "";
@@ -97,23 +102,57 @@ final class ConfigurationReader {
             onlyFields(settings, at, "keys");
             each(settings.path("keys"), at + ".keys", (key, keyAt) -> key(provider.get(), key, keyAt)
                     .ifPresent(found::add));
-        } else if (field.equals("kms")) {
-            fault(at, "the provider kms is not supported, so use one of " + PROVIDERS);
+        } else if (field.equals(KmsPlugin.PROVIDER)) {
+            return Optional.of(plugin(settings, at).key(""));
         } else if (!field.equals("identity")) {
             fault(path, "give exactly one of " + PROVIDERS);
         } else if (!settings.isObject() || !settings.isEmpty()) {
             fault(at, "write identity: {}");
         }
         found.forEach(key -> keys.put(key.id(), key));
-        return found.stream().findFirst();
+        return found.stream().findFirst().map(EncryptionKey::id);
+    }
+
+    private KmsPlugin plugin(JsonNode kms, String path) {
+        onlyFields(kms, path, "apiVersion", "name", "endpoint", "timeout");
+        if (!text(kms.path("apiVersion")).equals("v2")) {
+            fault(path + ".apiVersion", "write v2, for KMS v1 is not supported");
+        }
+        String endpoint = text(kms.path("endpoint"));
+        if (!endpoint.startsWith(UNIX + "/")) {
+            fault(path + ".endpoint", "name the plugin's socket, like unix:///run/kms.sock");
+        }
+        Optional<Duration> timeout =
+                kms.has("timeout") ? positive(text(kms.path("timeout"))) : Optional.of(KMS_TIMEOUT);
+        if (timeout.isEmpty()) {
+            fault(path + ".timeout", "give a positive duration, like 3s");
+        }
+        KmsPlugin plugin = new KmsPlugin(name(kms, path), endpoint.replaceFirst(UNIX, ""), timeout.orElse(KMS_TIMEOUT));
+        if (!plugins.computeIfAbsent(plugin.name(), name -> plugin).equals(plugin)) {
+            fault(path + ".name", "another plugin has this name, so give each its own");
+        }
+        return plugin;
+    }
+
+    private static Optional<Duration> positive(String text) {
+        try {
+            return Optional.of(FormattedDuration.parse(text)).filter(duration -> duration.toNanos() > 0);
+        } catch (IllegalArgumentException e) {
+            return Optional.empty();
+        }
+    }
+
+    private String name(JsonNode named, String path) {
+        String name = text(named.path("name"));
+        if (name.isEmpty()) {
+            fault(path + ".name", "give a name, as a string");
+        }
+        return name;
     }
 
     private Optional<EncryptionKey> key(Provider provider, JsonNode key, String path) {
         onlyFields(key, path, "name", "secret");
-        String name = text(key.path("name"));
-        if (name.isEmpty()) {
-            fault(path + ".name", "give a name, as a string");
-        }
+        String name = name(key, path);
         String remedy = ", so make one with `head -c 32 /dev/urandom | base64`";
         byte[] secret;
         try {

@@ -3,10 +3,12 @@ package org.nakhoda.api.encryption;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.nakhoda.api.meta.GroupResource;
 import org.nakhoda.api.settings.Settings;
@@ -17,21 +19,24 @@ import org.nakhoda.api.settings.Settings;
  */
 public final class EncryptionConfiguration {
     /** Nothing is encrypted. */
-    public static final EncryptionConfiguration NONE = new EncryptionConfiguration("", List.of(), Map.of());
+    public static final EncryptionConfiguration NONE = new EncryptionConfiguration("", List.of(), Map.of(), Map.of());
 
     static final String SETTING = "encryption-provider-config";
 
     private final String source;
     private final List<Rule> rules;
     private final Map<KeyId, EncryptionKey> keys;
+    private final Map<String, KmsPlugin> plugins;
 
     /** @param key that writes; empty for {@code identity} */
-    record Rule(ResourcePattern resources, Optional<EncryptionKey> key) {}
+    record Rule(ResourcePattern resources, Optional<KeyId> key) {}
 
-    EncryptionConfiguration(String source, List<Rule> rules, Map<KeyId, EncryptionKey> keys) {
+    EncryptionConfiguration(
+            String source, List<Rule> rules, Map<KeyId, EncryptionKey> keys, Map<String, KmsPlugin> plugins) {
         this.source = source;
         this.rules = List.copyOf(rules);
         this.keys = Map.copyOf(keys);
+        this.plugins = Map.copyOf(plugins);
     }
 
     /** @throws EncryptionException if a file is named that cannot be used */
@@ -59,8 +64,26 @@ public final class EncryptionConfiguration {
         return new ConfigurationReader(source).read(text);
     }
 
+    /** The same, where each plugin that writes has said with which key: the file does not know that. */
+    public EncryptionConfiguration withKmsKeys(Function<KmsPlugin, KeyId> current) {
+        List<Rule> known = new ArrayList<>();
+        for (Rule rule : rules) {
+            known.add(new Rule(
+                    rule.resources(),
+                    rule.key().flatMap(this::plugin).map(current).or(rule::key)));
+        }
+        return new EncryptionConfiguration(source, known, keys, plugins);
+    }
+
+    /** The plugin to ask for a key; empty if it is none of a plugin that is configured. */
+    public Optional<KmsPlugin> plugin(KeyId id) {
+        return id.provider().equals(KmsPlugin.PROVIDER)
+                ? Optional.ofNullable(plugins.get(id.name()))
+                : Optional.empty();
+    }
+
     /** Empty if the resource is stored as plain text. */
-    public Optional<EncryptionKey> writing(GroupResource resource) {
+    public Optional<KeyId> writing(GroupResource resource) {
         for (int i = 0; i < rules.size(); i++) {
             if (rules.get(i).resources().covers(resource.resource(), resource.group())) {
                 return rules.get(i).key();
@@ -71,10 +94,7 @@ public final class EncryptionConfiguration {
 
     /** All keys that write some resource. */
     public Set<KeyId> writingKeys() {
-        return rules.stream()
-                .flatMap(rule -> rule.key().stream())
-                .map(EncryptionKey::id)
-                .collect(Collectors.toUnmodifiableSet());
+        return rules.stream().flatMap(rule -> rule.key().stream()).collect(Collectors.toUnmodifiableSet());
     }
 
     /** Two configurations for which this is equal write alike; empty if nothing is encrypted. */
@@ -83,11 +103,12 @@ public final class EncryptionConfiguration {
             return "";
         }
         return rules.stream()
-                .map(rule -> rule.resources() + "="
-                        + rule.key().map(key -> key.id().text()).orElse("identity"))
+                .map(rule ->
+                        rule.resources() + "=" + rule.key().map(KeyId::text).orElse("identity"))
                 .collect(Collectors.joining(" "));
     }
 
+    /** Those whose secrets stand in the file. */
     public Set<KeyId> keys() {
         return keys.keySet();
     }
@@ -112,8 +133,9 @@ public final class EncryptionConfiguration {
 
     /** Which of these keys are not here and what to do, in words; empty if all are. */
     public Optional<String> lack(Set<KeyId> needed, String what) {
-        List<KeyId> missing =
-                needed.stream().filter(id -> !keys.containsKey(id)).toList();
+        List<KeyId> missing = needed.stream()
+                .filter(id -> !keys.containsKey(id) && plugin(id).isEmpty())
+                .toList();
         return missing.isEmpty()
                 ? Optional.empty()
                 : Optional.of(what + " needs " + KeyId.inWords(missing) + ", but " + remedy(missing));

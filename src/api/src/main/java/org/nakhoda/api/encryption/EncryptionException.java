@@ -1,7 +1,7 @@
 package org.nakhoda.api.encryption;
 
-/** The configuration is wrong, lacks a key, or does not open a document. Waiting does not help; the message says what does. */
-public final class EncryptionException extends RuntimeException {
+/** The configuration is wrong, lacks a key, or does not open a document. The message says what to do. */
+public class EncryptionException extends RuntimeException {
     private static final long serialVersionUID = 1L;
 
     public EncryptionException(String message) {

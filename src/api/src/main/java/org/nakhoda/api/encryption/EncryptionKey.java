@@ -6,7 +6,7 @@ import java.util.HexFormat;
 import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
 
-/** One key of the configuration, with its secret. */
+/** A key with its secret. */
 public final class EncryptionKey {
     private static final String HMAC = "HmacSHA256";
     private static final int FINGERPRINT_BYTES = 8;
@@ -15,9 +15,9 @@ public final class EncryptionKey {
     private final byte[] secret;
     private final KeyId id;
 
-    EncryptionKey(Provider provider, String name, byte[] secret) {
+    public EncryptionKey(Provider provider, String name, byte[] secret) {
         this.provider = provider;
-        this.secret = secret;
+        this.secret = secret.clone();
         this.id = new KeyId(provider.field(), name, fingerprint(secret));
     }
 

@@ -10,7 +10,7 @@ import java.util.stream.Collectors;
  * How documents, backups and masters name a key without giving it away.
  *
  * @param provider as the configuration calls it, such as {@code aesgcm}
- * @param fingerprint tells two secrets of the same name apart
+ * @param fingerprint tells two secrets of the same name apart; for {@code kms} it is the plugin's own id of its key
  */
 public record KeyId(String provider, String name, String fingerprint) implements Comparable<KeyId> {
     /**
@@ -22,12 +22,16 @@ public record KeyId(String provider, String name, String fingerprint) implements
         if (parts.length != 3) {
             throw new IllegalArgumentException("a key is named by provider, name and fingerprint");
         }
-        return new KeyId(parts[0], URLDecoder.decode(parts[1], StandardCharsets.UTF_8), parts[2]);
+        return new KeyId(
+                parts[0],
+                URLDecoder.decode(parts[1], StandardCharsets.UTF_8),
+                URLDecoder.decode(parts[2], StandardCharsets.UTF_8));
     }
 
     /** {@code provider:name:fingerprint}, in ASCII that needs no escapes in JSON. */
     public String text() {
-        return provider + ":" + URLEncoder.encode(name, StandardCharsets.UTF_8) + ":" + fingerprint;
+        return provider + ":" + URLEncoder.encode(name, StandardCharsets.UTF_8) + ":"
+                + URLEncoder.encode(fingerprint, StandardCharsets.UTF_8);
     }
 
     /** For messages. */

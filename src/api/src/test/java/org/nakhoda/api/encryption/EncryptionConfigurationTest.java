@@ -41,7 +41,7 @@ class EncryptionConfigurationTest {
 
         assertThat(configuration
                         .writing(new GroupResource(group, resource))
-                        .map(key -> key.id().name())
+                        .map(KeyId::name)
                         .orElse("plain"))
                 .isEqualTo(name);
         assertThat(configuration.writingKeys()).extracting(KeyId::name).containsOnly("first", "group", "rest");
@@ -52,7 +52,7 @@ class EncryptionConfigurationTest {
         assertThatThrownBy(() -> parse("""
                 - resources: [Secrets, '*', 'secrets.*', events.events.k8s.io, '*.apps', deployments.apps]
                   providers:
-                  - kms: {apiVersion: v2, name: vault}
+                  - kms: {name: vault, endpoint: /run/kms.sock, timeout: 0s}
                   - secretbox: {keys: [{name: a, secret: SECRET}, {secret: '!SECRET'}, {name: c, secret:SECRET}]}
                   - {identity: {}, aesgcm: {}}
                   - aescbc: {key: []}
@@ -66,7 +66,9 @@ class EncryptionConfigurationTest {
                         "resources[0].resources[2]:",
                         "resources[3]: these are stored in the core group",
                         "resources[5]: deployments.apps has no effect after *.apps",
-                        "providers[0].kms: the provider kms is not supported",
+                        "providers[0].kms.apiVersion: write v2",
+                        "kms.endpoint:",
+                        "kms.timeout:",
                         "secretbox.keys[0].secret: it has 16 bytes instead of 32",
                         "keys[1].name:",
                         "keys[1].secret: it is not base64",

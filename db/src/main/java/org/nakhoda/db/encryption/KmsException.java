@@ -1,0 +1,14 @@
+package org.nakhoda.db.encryption;
+
+import org.nakhoda.api.encryption.EncryptionException;
+import org.nakhoda.api.encryption.KmsPlugin;
+
+/** A KMS plugin is silent or refuses. That says nothing about the document, which may open another time. */
+final class KmsException extends EncryptionException {
+    private static final long serialVersionUID = 1L;
+
+    KmsException(KmsPlugin plugin, String what) {
+        super("the kms plugin \"" + plugin.name() + "\" at " + plugin.socket() + " " + what
+                + "; see that it runs and may use the cluster's keys");
+    }
+}

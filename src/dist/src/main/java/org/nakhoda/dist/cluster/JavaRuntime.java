@@ -18,13 +18,20 @@ final class JavaRuntime {
         return Runtime.version().feature() >= 25;
     }
 
-    /** The flags that use a class archive, none if it was not made. */
+    /**
+     * The flags that use a class archive, none if it was not made. Its machine code is left out: that is for the processor on which
+     * the archive was made, and Java runs it on any other, where it may be an illegal instruction.
+     */
     static List<String> classArchive(Path archive) {
         if (!Files.isRegularFile(archive)) {
             return List.of();
         }
         return aheadOfTime()
-                ? List.of("-XX:AOTCache=" + archive, "-Xlog:aot=off")
+                ? List.of(
+                        "-XX:AOTCache=" + archive,
+                        "-Xlog:aot=off",
+                        "-XX:+UnlockDiagnosticVMOptions",
+                        "-XX:-AOTAdapterCaching")
                 : List.of("-XX:SharedArchiveFile=" + archive, "-Xlog:cds=off");
     }
 

@@ -8,6 +8,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import org.nakhoda.api.settings.Settings;
+import org.nakhoda.dist.host.HostName;
 import org.nakhoda.dist.host.Layout;
 import org.nakhoda.dist.host.PrivateFiles;
 import org.nakhoda.dist.payara.PayaraDomain;
@@ -41,9 +42,11 @@ public final class ClusterProcesses {
     private List<ChildSpec> all() throws IOException {
         List<ChildSpec> all = new ArrayList<>();
         if (!settings.worker()) {
+            List<String> command = new ArrayList<>(HostName.remedy());
+            command.addAll(List.of(JavaRuntime.command(), ARGUMENT_FILE + writeMasterArguments()));
             all.add(new ChildSpec(
                     MASTER,
-                    List.of(JavaRuntime.command(), ARGUMENT_FILE + writeMasterArguments()),
+                    command,
                     layout.log(MASTER),
                     () -> PayaraDomain.prepare(layout.payara(), distribution.payara(), settings)));
         }

@@ -92,7 +92,7 @@ final class MasterWarmUp {
     private Process start(Settings settings, Path archive, Path log) throws IOException {
         List<String> plain = ClusterProcesses.of(settings, distribution).get(0).command();
         List<String> command = new ArrayList<>(plain);
-        command.add(1, JavaRuntime.archiveOutput(archive));
+        command.add(command.indexOf(JavaRuntime.command()) + 1, JavaRuntime.archiveOutput(archive));
         return new ProcessBuilder(command)
                 .directory(distribution.root().toFile())
                 .redirectErrorStream(true)

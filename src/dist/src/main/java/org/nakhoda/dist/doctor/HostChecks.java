@@ -10,6 +10,7 @@ import org.nakhoda.dist.cluster.ClusterProcesses;
 import org.nakhoda.dist.cluster.DatabaseTrial;
 import org.nakhoda.dist.cluster.Distribution;
 import org.nakhoda.dist.cluster.Leftovers;
+import org.nakhoda.dist.host.HostName;
 import org.nakhoda.dist.host.HostPackages;
 import org.nakhoda.dist.host.Kernel;
 import org.nakhoda.dist.host.Layout;
@@ -43,6 +44,9 @@ public final class HostChecks {
         }
         checks.add(dataFolder());
         checks.add(new Check("ports", () -> portFaults(several)));
+        if (!settings.worker()) {
+            checks.add(Check.one("host name", HostName::fault));
+        }
         if (!settings.controlPlaneOnly()) {
             checks.add(new Check("networks", () -> HostNetworks.faults(settings, HostNetworks.here(settings))));
         }

@@ -90,16 +90,6 @@ final class PostgresClusterStore implements ClusterStore, SwitchedStore {
     /** Set while there are others, or may be. */
     private volatile Optional<MasterAccess> masters = Optional.empty();
 
-    /** What the store asks of the masters that it is one of. */
-    interface MasterAccess extends AutoCloseable {
-        Masters masters();
-
-        void awaitCurrent();
-
-        @Override
-        void close();
-    }
-
     /** Knows nothing yet, and takes no writes: {@link #lead} or the masters' group is to follow. */
     PostgresClusterStore(SwitchedServer server, Database database, ObjectIndexer indexer, StoreOptions options) {
         this.server = server;
@@ -292,6 +282,11 @@ final class PostgresClusterStore implements ClusterStore, SwitchedStore {
     @Override
     public void awaitCurrent() {
         masters.ifPresent(MasterAccess::awaitCurrent);
+    }
+
+    @Override
+    public boolean isCurrent() {
+        return masters.map(MasterAccess::isCurrent).orElse(true);
     }
 
     @Override

@@ -19,6 +19,7 @@ import org.nakhoda.db.masters.GroupFiles;
 import org.nakhoda.db.masters.MasterGroup;
 import org.nakhoda.db.masters.MasterStatus;
 import org.nakhoda.db.masters.Masters;
+import org.nakhoda.db.masters.Masters.Happening;
 import org.nakhoda.db.masters.MastersException;
 import org.nakhoda.db.masters.MastersException.Reason;
 import org.nakhoda.db.masters.Member;
@@ -44,7 +45,7 @@ import org.slf4j.LoggerFactory;
  * <p>Alone it needs no election and opens no port. When another comes, its database is started again as one that replicates,
  * which interrupts writes for a moment, as a change of leadership does.
  */
-final class StoreMasters implements PostgresClusterStore.MasterAccess {
+final class StoreMasters implements MasterAccess {
     private static final Logger LOG = LoggerFactory.getLogger(StoreMasters.class);
     private static final Duration OPENING = Duration.ofSeconds(60);
     private static final Duration POLL = Duration.ofMillis(20);
@@ -172,6 +173,12 @@ final class StoreMasters implements PostgresClusterStore.MasterAccess {
         if (grouped != null) {
             grouped.awaitCurrent();
         }
+    }
+
+    @Override
+    public boolean isCurrent() {
+        MasterGroup grouped = group;
+        return grouped == null || grouped.isCurrent();
     }
 
     @Override

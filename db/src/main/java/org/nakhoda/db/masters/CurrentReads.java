@@ -64,6 +64,14 @@ final class CurrentReads {
                 null);
     }
 
+    /** See {@link org.nakhoda.db.store.ClusterStore#isCurrent}. */
+    boolean isCurrent() {
+        Optional<Tenure> leading = tenure.get();
+        return leading.isPresent()
+                && leading.get().lease().holds()
+                && tenure.get().equals(leading);
+    }
+
     private boolean current(long deadline) throws InterruptedException {
         Optional<Tenure> leading = tenure.get();
         if (leading.isPresent()) {

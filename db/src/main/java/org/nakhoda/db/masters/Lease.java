@@ -50,12 +50,7 @@ final class Lease {
      * @return false if that could not be found out in time
      */
     boolean require() throws InterruptedException {
-        long age = clock.getAsLong() - confirmed;
-        if (age < VALID) {
-            if (age > RENEW && !renewing) {
-                renewing = true;
-                round().whenComplete((done, failure) -> renewing = false);
-            }
+        if (holds()) {
             return true;
         }
         try {
@@ -64,6 +59,16 @@ final class Lease {
         } catch (ExecutionException | TimeoutException e) {
             return false;
         }
+    }
+
+    /** Whether that is certain without asking. Has the lease renewed in good time, and does not wait for it. */
+    boolean holds() {
+        long age = clock.getAsLong() - confirmed;
+        if (age < VALID && age > RENEW && !renewing) {
+            renewing = true;
+            round().whenComplete((done, failure) -> renewing = false);
+        }
+        return age < VALID;
     }
 
     private CompletableFuture<Void> round() {

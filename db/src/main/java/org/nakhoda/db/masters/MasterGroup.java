@@ -228,6 +228,10 @@ public final class MasterGroup implements AutoCloseable {
         reads.awaitCurrent();
     }
 
+    public boolean isCurrent() {
+        return reads.isCurrent();
+    }
+
     /** Leaves Raft last, so that others see at once that this one is gone. Leadership is handed on before, if it can be. */
     @Override
     public void close() {

@@ -57,6 +57,11 @@ public interface ClusterStore extends AutoCloseable {
      */
     default void awaitCurrent() {}
 
+    /** Whether what {@link #awaitCurrent} waits for is certain already. Never waits. */
+    default boolean isCurrent() {
+        return false;
+    }
+
     /**
      * Writes all objects as of {@link #revision} and the history up to it, as {@link org.nakhoda.api.backup} says, not
      * compressed, and encrypted as in the database. Memory does not grow with the cluster; writes go on meanwhile.

@@ -6,6 +6,8 @@ import org.nakhoda.api.json.Json;
 import org.nakhoda.api.meta.GroupResource;
 import org.nakhoda.api.meta.ResourceKey;
 import org.nakhoda.api.status.ApiException;
+import org.nakhoda.apiserver.admission.AdmissionStep.AdmissionRequest;
+import org.nakhoda.apiserver.admission.AdmissionStep.Operation;
 import org.nakhoda.db.store.ClusterStore;
 import org.nakhoda.db.store.StoredObject;
 import tools.jackson.databind.JsonNode;
@@ -17,9 +19,11 @@ public final class PriorityAdmission implements AdmissionStep {
     private static final GroupResource PRIORITY_CLASSES = new GroupResource("scheduling.k8s.io", "priorityclasses");
 
     private final ClusterStore store;
+    private final StoredView<Optional<JsonNode>> globalDefault;
 
     public PriorityAdmission(ClusterStore store) {
         this.store = store;
+        this.globalDefault = new StoredView<>(store, List.of(PRIORITY_CLASSES), all -> lowestDefault(all.get(0)));
     }
 
     @Override
@@ -46,7 +50,8 @@ public final class PriorityAdmission implements AdmissionStep {
             return;
         }
         String own = request.object().path("metadata").path("name").asString("");
-        globalDefault()
+        globalDefault
+                .current()
                 .map(present -> present.path("metadata").path("name").asString(""))
                 .filter(present -> !present.equals(own))
                 .ifPresent(present -> {
@@ -68,7 +73,8 @@ public final class PriorityAdmission implements AdmissionStep {
             return;
         }
         String className = spec.path("priorityClassName").asString("");
-        Optional<JsonNode> chosen = className.isEmpty() ? globalDefault() : Optional.of(named(request, className));
+        Optional<JsonNode> chosen =
+                className.isEmpty() ? globalDefault.current() : Optional.of(named(request, className));
         int priority = chosen.map(c -> c.path("value").asInt(0)).orElse(0);
         JsonNode given = spec.path("priority");
         if (given.isIntegralNumber() && given.asInt() != priority) {
@@ -113,9 +119,9 @@ public final class PriorityAdmission implements AdmissionStep {
     }
 
     /** The lowest of the classes that call themselves default, should there be several. */
-    private Optional<JsonNode> globalDefault() {
+    private static Optional<JsonNode> lowestDefault(List<StoredObject> classes) {
         JsonNode lowest = null;
-        for (StoredObject object : store.list(PRIORITY_CLASSES, "").objects()) {
+        for (StoredObject object : classes) {
             JsonNode candidate = Json.parse(object.json());
             if (candidate.path("globalDefault").asBoolean(false)
                     && (lowest == null

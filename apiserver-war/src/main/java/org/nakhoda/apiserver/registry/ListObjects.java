@@ -28,7 +28,7 @@ final class ListObjects {
     ApiResponse handle(Call call) {
         Representation accepted = Representation.negotiate(call.request(), call.type());
         Selected selected = select(call);
-        return Responses.list(call, accepted, selected.position(), new StoredBytes(selected.objects));
+        return Responses.list(call, accepted, selected.position(), bytes(selected.objects));
     }
 
     /**
@@ -131,22 +131,13 @@ final class ListObjects {
         }
     }
 
-    /** The objects' bytes, seen through. */
-    private static final class StoredBytes extends java.util.AbstractList<byte[]> {
-        private final List<StoredObject> objects;
-
-        StoredBytes(List<StoredObject> objects) {
-            this.objects = objects;
+    /** In a loop of its own, in which the processor waits for the memory of many objects at once. */
+    private static List<byte[]> bytes(List<StoredObject> objects) {
+        Object[] all = objects.toArray();
+        List<byte[]> bytes = new ArrayList<>(all.length);
+        for (Object object : all) {
+            bytes.add(((StoredObject) object).json());
         }
-
-        @Override
-        public byte[] get(int index) {
-            return objects.get(index).json();
-        }
-
-        @Override
-        public int size() {
-            return objects.size();
-        }
+        return bytes;
     }
 }

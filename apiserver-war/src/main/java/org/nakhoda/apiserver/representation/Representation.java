@@ -109,7 +109,10 @@ public final class Representation {
         }
         Writer list = shape.list(type, position, objects, request);
         if (format == Format.JSON) {
-            long size = stored.stream().mapToLong(object -> object.length).sum();
+            long size = 0;
+            for (byte[] object : stored) {
+                size += object.length;
+            }
             return new Body.Streamed(format.contentType(), size, list);
         }
         ByteArrayOutputStream json = new ByteArrayOutputStream();

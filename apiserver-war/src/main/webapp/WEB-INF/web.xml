@@ -9,17 +9,12 @@
     <param-value>none</param-value>
   </context-param>
   <listener>
-    <listener-class>org.nakhoda.apiserver.http.MasterListener</listener-class>
+    <listener-class>org.nakhoda.apiserver.servlet.MasterListener</listener-class>
   </listener>
   <servlet>
     <servlet-name>api</servlet-name>
-    <servlet-class>org.nakhoda.apiserver.http.ApiServlet</servlet-class>
-    <init-param>
-      <param-name>jakarta.ws.rs.Application</param-name>
-      <param-value>org.nakhoda.apiserver.http.ApiApplication</param-value>
-    </init-param>
-    <!-- not loaded on start-up: the first probe loads it, after the deployment, when the application server no longer
-         hangs its tracing into JAX-RS, which would cost every request a tenth of its time -->
+    <servlet-class>org.nakhoda.apiserver.servlet.ApiServlet</servlet-class>
+    <!-- for the application server's own port, where that is open; the API's port is opened by the master itself -->
     <async-supported>true</async-supported>
   </servlet>
   <servlet-mapping>

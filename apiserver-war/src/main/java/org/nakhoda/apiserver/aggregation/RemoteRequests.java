@@ -2,7 +2,6 @@ package org.nakhoda.apiserver.aggregation;
 
 import java.util.List;
 import java.util.Optional;
-import org.nakhoda.apiserver.proxy.Passage;
 import org.nakhoda.apiserver.proxy.Relay;
 import org.nakhoda.apiserver.request.ApiRequest;
 import org.nakhoda.apiserver.request.ApiResponse;
@@ -67,15 +66,9 @@ public final class RemoteRequests implements Route, ResourceRequests, PassedOn {
         return services.remote(target.group(), target.version()).isPresent();
     }
 
-    /**
-     * The way of a request that is not answered here, for whoever makes a connection of it.
-     *
-     * @return empty if it is answered here
-     * @throws org.nakhoda.api.status.ApiException SERVICE_UNAVAILABLE if there is no server for it
-     */
-    public Optional<Passage> passage(ApiRequest request, RequestTarget target) {
-        return services.remote(target.group(), target.version())
-                .map(service -> servers.passage(service, request, false));
+    @Override
+    public boolean isAtHand(RequestTarget target) {
+        return here.isAtHand(target) && !remote(target);
     }
 
     /** Group, version, then up to a namespace, resource, name and subresource: what follows is the other server's alone. */

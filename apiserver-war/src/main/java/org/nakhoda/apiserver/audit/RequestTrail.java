@@ -29,7 +29,7 @@ import tools.jackson.databind.node.ObjectNode;
  * </pre>
  */
 final class RequestTrail implements AuditTrail {
-    private static final int SWITCHING_PROTOCOLS = 101;
+
     private static final Set<String> WITH_BODY = Set.of("create", "update", "patch", "delete", "deletecollection");
 
     private final AuditPolicy policy;
@@ -128,7 +128,7 @@ final class RequestTrail implements AuditTrail {
             emit(Stage.PANIC, backends::record);
         } else if (!authenticated) {
             emit(Stage.RESPONSE_STARTED, backends::record);
-        } else if (target.longRunning() || response.status() == SWITCHING_PROTOCOLS) {
+        } else if (target.longRunning() || response.status() == ApiResponse.SWITCHING) {
             emit(Stage.RESPONSE_STARTED, backends::record);
             body = completedAtItsEnd(body);
         } else {

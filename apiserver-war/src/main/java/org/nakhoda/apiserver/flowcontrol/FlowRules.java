@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import org.nakhoda.apiserver.authn.UserInfo;
@@ -104,6 +105,11 @@ final class FlowRules {
         @Override
         public Permit enter(RequestTarget target, UserInfo caller) {
             return seats.enter(level, counts, () -> schema.name() + "/" + schema.flow(target, caller));
+        }
+
+        @Override
+        public Optional<Permit> tryEnter() {
+            return seats.tryEnter(level, counts);
         }
     }
 }

@@ -8,6 +8,7 @@ import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Supplier;
@@ -21,7 +22,7 @@ import org.nakhoda.apiserver.request.FlowControl.Permit;
  * All levels' seats, and who waits for them. Who finds a seat takes no lock; the one lock here orders those that wait.
  *
  * <p>A request waits on the thread that it came on. Therefore few may wait at a time, whatever the queues could hold, and none
- * for long: the application server's threads are more than seats and waiters together, so that some are left for requests
+ * for long: the door's workers are more than seats and waiters together, so that some are left for requests
  * that need no seat.
  */
 final class Seats {
@@ -90,22 +91,24 @@ final class Seats {
      * @throws ApiException TOO_MANY_REQUESTS
      */
     Permit enter(PriorityLevel level, FlowCounts counts, Supplier<String> flow) {
-        Permit seat = level.limits().exempt() ? Permit.NONE : seat(level, counts, flow);
+        return tryEnter(level, counts).orElseGet(() -> counted(await(level, counts, flow.get()), counts));
+    }
+
+    /** Empty if the request would have to wait. */
+    Optional<Permit> tryEnter(PriorityLevel level, FlowCounts counts) {
+        if (level.limits().exempt()) {
+            return Optional.of(counted(Permit.NONE, counts));
+        }
+        Permit seat = level.waiting().get() == 0 ? take(level) : null;
+        return seat == null ? Optional.empty() : Optional.of(counted(seat, counts));
+    }
+
+    private static Permit counted(Permit seat, FlowCounts counts) {
         counts.begun();
         return () -> {
             counts.ended();
             seat.close();
         };
-    }
-
-    private Permit seat(PriorityLevel level, FlowCounts counts, Supplier<String> flow) {
-        if (level.waiting().get() == 0) {
-            Permit permit = take(level);
-            if (permit != null) {
-                return permit;
-            }
-        }
-        return await(level, counts, flow.get());
     }
 
     private Permit take(PriorityLevel level) {

@@ -11,6 +11,7 @@ import org.nakhoda.apiserver.http.UriText;
 import org.nakhoda.apiserver.proxy.PassedHeaders;
 import org.nakhoda.apiserver.request.ApiRequest;
 import org.nakhoda.apiserver.request.AuditTrail;
+import org.nakhoda.apiserver.request.RequestUri;
 import tools.jackson.databind.node.ObjectNode;
 
 /** A request on its way between two masters, with whoever called the first. */
@@ -42,15 +43,15 @@ final class ForwardedRequest {
         Letter letter = Letter.read(bytes);
         ObjectNode head = letter.head();
         String uri = head.path("uri").asString("");
-        int question = uri.indexOf('?');
+        RequestUri parts = RequestUri.of(uri);
         Map<String, String> headers = new HashMap<>();
         head.path("headers")
                 .properties()
                 .forEach(e -> headers.put(e.getKey(), e.getValue().asString("")));
         return new ApiRequest(
                 head.path("method").asString(""),
-                UriText.path(question < 0 ? uri : uri.substring(0, question)),
-                UriText.query(question < 0 ? null : uri.substring(question + 1)),
+                UriText.path(parts.path()),
+                UriText.query(parts.query()),
                 headers,
                 letter.body(),
                 new Credentials(sender, null, null, head.path("caller").asString("")),

@@ -1,72 +1,124 @@
 package org.nakhoda.apiserver.http;
 
-import jakarta.servlet.http.HttpServletRequest;
-import jakarta.ws.rs.core.Response;
-import jakarta.ws.rs.core.StreamingOutput;
+import java.io.BufferedOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
+import java.util.Map;
+import java.util.TreeMap;
 import java.util.zip.Deflater;
 import java.util.zip.GZIPOutputStream;
 import org.nakhoda.apiserver.request.ApiResponse;
 import org.nakhoda.apiserver.request.ApiResponse.Body;
 
-/** From an {@link ApiResponse} that is there, or is written at once, to HTTP. Large ones are compressed for clients that ask. */
-final class HttpAnswer {
+/** Makes an {@link ApiResponse} one that an engine can write as it is: with all headers but its length, and the body that HTTP wants. */
+public final class HttpAnswer {
     /** Below this size compression costs more than it saves; Kubernetes draws the line here too. */
     private static final long COMPRESSED_FROM = 128 * 1024;
 
-    private static final int BUFFER = 32 * 1024;
+    /** Up to this size a body is handed to the engine as a whole, above it piece by piece. */
+    private static final int PIECE = 64 * 1024;
+
+    private static final String LENGTH = "Content-Length";
 
     private HttpAnswer() {}
 
-    static Response of(HttpServletRequest request, ApiResponse answer) {
-        Response.ResponseBuilder http = Response.status(answer.status())
-                .header("Content-Type", answer.body().contentType())
-                .header("Date", HttpDate.now());
-        if (!answer.headers().containsKey("Cache-Control")) {
-            http.header("Cache-Control", "no-cache, private");
-        }
-        answer.eachHeader(http::header);
-        if (answer.body() instanceof Body.Whole whole) {
-            if (compressed(request, whole.bytes().length)) {
-                return gzip(http, out -> out.write(whole.bytes()));
-            }
-            return http.entity(whole.bytes()).build();
-        }
-        if (answer.body() instanceof Body.Streamed streamed) {
-            if (compressed(request, streamed.size())) {
-                return gzip(http, streamed.writer());
-            }
-            return http.entity((StreamingOutput) out -> streamed.writer().write(out))
-                    .build();
-        }
-        throw new IllegalArgumentException("frames are no answer to a " + request.getMethod());
+    /** For a refusal that the API has not seen. */
+    public static ApiResponse of(RequestHead head, ApiResponse answer) {
+        return of(head, answer, null, false);
     }
 
-    private static Response gzip(Response.ResponseBuilder http, ApiResponse.Writer writer) {
-        return http.header("Content-Encoding", "gzip")
-                .header("Vary", "Accept-Encoding")
-                .entity((StreamingOutput) out -> {
-                    try (Fast gzip = new Fast(out)) {
-                        writer.write(gzip);
-                    }
-                })
-                .build();
+    /**
+     * @param auditId null if the request has none
+     * @param mayWait whether the caller's thread can write a streamed body
+     */
+    static ApiResponse of(RequestHead head, ApiResponse answer, String auditId, boolean mayWait) {
+        Map<String, String> headers = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
+        Body body = answer.body();
+        headers.put("Date", HttpDate.now());
+        if (auditId != null) {
+            headers.put("Audit-Id", auditId);
+        }
+        if (!(body instanceof Body.Upgraded)) {
+            headers.put("Content-Type", body.contentType());
+            headers.put("Cache-Control", "no-cache, private");
+        }
+        headers.putAll(answer.headers());
+        if (head.method().equals("HEAD")) {
+            body = leftOut(body, headers);
+        } else if (mayWait) {
+            body = packed(head, body, headers);
+        }
+        return new ApiResponse(answer.status(), headers, body);
     }
 
-    private static boolean compressed(HttpServletRequest request, long size) {
-        if (size < COMPRESSED_FROM) {
-            return false;
+    /** The length that the engine has to announce; -1 for none. */
+    public static long length(ApiResponse answer) {
+        return answer.body() instanceof Body.Whole whole
+                        && mayHaveBody(answer)
+                        && !answer.headers().containsKey(LENGTH)
+                ? whole.bytes().length
+                : -1;
+    }
+
+    /** RFC 9110, section 6.4.1. */
+    public static boolean mayHaveBody(ApiResponse answer) {
+        return answer.status() != 204 && answer.status() != 304;
+    }
+
+    private static Body leftOut(Body body, Map<String, String> headers) {
+        if (body instanceof Body.Whole whole) {
+            headers.putIfAbsent(LENGTH, Integer.toString(whole.bytes().length));
+            return new Body.Whole(body.contentType(), new byte[0]);
         }
-        String accepted = request.getHeader("accept-encoding");
-        return accepted != null && accepted.contains("gzip");
+        body.drop();
+        return new Body.Streamed(body.contentType(), out -> {
+            if (body instanceof Body.Streamed streamed) {
+                streamed.writer().write(OutputStream.nullOutputStream());
+            }
+        });
+    }
+
+    private static Body packed(RequestHead head, Body body, Map<String, String> headers) {
+        if (body instanceof Body.Whole whole && whole.bytes().length > PIECE) {
+            headers.put(LENGTH, Integer.toString(whole.bytes().length));
+            return compressed(
+                    head,
+                    new Body.Streamed(body.contentType(), whole.bytes().length, out -> out.write(whole.bytes())),
+                    headers);
+        }
+        return body instanceof Body.Streamed streamed ? compressed(head, streamed, headers) : body;
+    }
+
+    private static Body compressed(RequestHead head, Body.Streamed body, Map<String, String> headers) {
+        String accepted = head.header("accept-encoding");
+        if (body.size() < COMPRESSED_FROM
+                || accepted == null
+                || !accepted.contains("gzip")
+                || headers.containsKey("Content-Encoding")) {
+            return body;
+        }
+        headers.remove(LENGTH);
+        headers.put("Content-Encoding", "gzip");
+        headers.merge("Vary", "Accept-Encoding", (others, one) -> others + "\n" + one);
+        return new Body.Streamed(body.contentType(), out -> new Gzip(out).all(body.writer()));
     }
 
     /** The quickest level: on a local network the bytes are cheaper than the cycles. */
-    private static final class Fast extends GZIPOutputStream {
-        Fast(OutputStream out) throws IOException {
-            super(out, BUFFER);
+    private static final class Gzip extends GZIPOutputStream {
+        Gzip(OutputStream out) throws IOException {
+            super(new BufferedOutputStream(out), PIECE / 2);
             def.setLevel(Deflater.BEST_SPEED);
+        }
+
+        /** What breaks off gets no end that would make it look whole. */
+        void all(ApiResponse.Writer writer) throws IOException {
+            try {
+                writer.write(this);
+                finish();
+                out.flush();
+            } finally {
+                def.end();
+            }
         }
     }
 }

@@ -1,2 +1,2 @@
-/** HTTP in, HTTP out: turns servlet requests into {@code ApiRequest}s and answers back. Knows no kind and no verb. */
+/** The JAX-RS application, through which all HTTP comes in: from a request as an engine has read it to the answer that it is to write. */
 package org.nakhoda.apiserver.http;

@@ -1,6 +1,8 @@
 package org.nakhoda.apiserver.proxy;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.concurrent.Flow;
@@ -21,6 +23,9 @@ final class FollowedPage implements FrameSource, Flow.Subscriber<List<ByteBuffer
 
     @GuardedBy("lock")
     private boolean ended;
+
+    @GuardedBy("lock")
+    private Throwable fault;
 
     @GuardedBy("lock")
     private Runnable signal;
@@ -65,7 +70,10 @@ final class FollowedPage implements FrameSource, Flow.Subscriber<List<ByteBuffer
     }
 
     @Override
-    public void onError(Throwable fault) {
+    public void onError(Throwable why) {
+        synchronized (lock) {
+            fault = why;
+        }
         end();
     }
 
@@ -88,6 +96,9 @@ final class FollowedPage implements FrameSource, Flow.Subscriber<List<ByteBuffer
         byte[] taken;
         Flow.Subscription more;
         synchronized (lock) {
+            if (piece == null && fault != null) {
+                throw new UncheckedIOException(new IOException("the other server's answer broke off", fault));
+            }
             taken = piece;
             piece = null;
             more = taken == null || ended ? null : subscription;
@@ -101,7 +112,7 @@ final class FollowedPage implements FrameSource, Flow.Subscriber<List<ByteBuffer
     @Override
     public boolean ended() {
         synchronized (lock) {
-            return ended && piece == null;
+            return ended && piece == null && fault == null;
         }
     }
 

@@ -4,6 +4,7 @@ import java.net.http.HttpClient;
 import java.util.List;
 import org.nakhoda.apiserver.authn.FrontProxyHeaders.Header;
 import org.nakhoda.apiserver.extension.ServiceEndpoints.Endpoint;
+import org.nakhoda.apiserver.request.RequestUri;
 
 /**
  * How a request goes on to another server.
@@ -37,8 +38,7 @@ public record Passage(
 
     /** The path alone. */
     String path() {
-        int question = uri.indexOf('?');
-        return question < 0 ? uri : uri.substring(0, question);
+        return RequestUri.of(uri).path();
     }
 
     /** The URI that is asked for there. */

@@ -11,6 +11,7 @@ import java.util.TreeMap;
 import org.nakhoda.apiserver.authn.FrontProxyHeaders;
 import org.nakhoda.apiserver.authn.FrontProxyHeaders.Header;
 import org.nakhoda.apiserver.request.ApiRequest;
+import org.nakhoda.apiserver.request.Upgrades;
 
 /** Which headers go on with a request, and come back with its answer: those that are not about one connection (RFC 9110, 7.6.1). */
 public final class PassedHeaders {
@@ -30,7 +31,6 @@ public final class PassedHeaders {
     private static final Set<String> OF_THE_REQUEST = Set.of("authorization", "content-length", "expect", "host");
 
     private static final String ENCODINGS = "accept-encoding";
-    private static final String BEARER_PROTOCOL = "base64url.bearer.authorization.k8s.io.";
 
     private PassedHeaders() {}
 
@@ -59,7 +59,8 @@ public final class PassedHeaders {
                     && !dropped.contains(name)
                     && !FrontProxyHeaders.claimed(name)
                     && !name.startsWith("impersonate-")) {
-                String passed = name.equals("sec-websocket-protocol") ? withoutToken(value) : value;
+                String passed =
+                        name.equals(Upgrades.PROTOCOLS) ? String.join(", ", Upgrades.protocols(request)) : value;
                 if (!passed.isEmpty() || value.isEmpty()) {
                     headers.add(new Header(name, passed));
                 }
@@ -67,20 +68,6 @@ public final class PassedHeaders {
         });
         headers.addAll(added);
         return headers;
-    }
-
-    /** A browser's token comes as one of the WebSocket's protocols. */
-    private static String withoutToken(String protocols) {
-        if (!protocols.contains(BEARER_PROTOCOL)) {
-            return protocols;
-        }
-        List<String> others = new ArrayList<>();
-        for (String protocol : protocols.split(",", -1)) {
-            if (!protocol.strip().startsWith(BEARER_PROTOCOL)) {
-                others.add(protocol.strip());
-            }
-        }
-        return String.join(", ", others);
     }
 
     /** @param answered by name; the result has each value of a header in a line, as {@code ApiResponse} wants them */

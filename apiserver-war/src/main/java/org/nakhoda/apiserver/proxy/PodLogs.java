@@ -9,6 +9,7 @@ import org.nakhoda.api.status.Reason;
 import org.nakhoda.api.validation.FieldErrors;
 import org.nakhoda.apiserver.request.ApiRequest;
 import org.nakhoda.apiserver.request.ApiResponse;
+import org.nakhoda.apiserver.request.Upgrades;
 import org.nakhoda.db.store.ClusterStore;
 
 /** Answers {@code GET pods/log} from the agent of the pod's node. */
@@ -47,7 +48,7 @@ public final class PodLogs {
         String path = StreamKind.path("containerLogs", namespace, name, container) + StreamKind.query(parameters);
         String follow = request.parameter("follow").orElse("false");
         boolean following = follow.equals("true") || follow.equals("1");
-        return following
+        return following || Upgrades.asked(request).equals(Upgrades.WEBSOCKET)
                 ? pages.follow(agent, path, refusal -> refused(refusal, name, container))
                 : pages.fetch(agent, path, refusal -> refused(refusal, name, container));
     }

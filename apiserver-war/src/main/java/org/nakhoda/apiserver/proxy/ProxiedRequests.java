@@ -7,7 +7,6 @@ import org.nakhoda.db.store.ClusterStore;
 
 /** Requests below {@code proxy} of a pod, of a service or of a node. */
 public final class ProxiedRequests {
-    private static final String PROXY = "proxy";
 
     private final PodProxy pods;
     private final ServiceProxy services;
@@ -19,18 +18,8 @@ public final class ProxiedRequests {
         this.nodes = new NodeProxy(store, dialer, relay);
     }
 
-    /** Whether a request is one of these. */
-    public static boolean handles(RequestTarget target) {
-        return target.subresource().equals(PROXY)
-                && target.group().isEmpty()
-                && switch (target.resource()) {
-                    case "pods", "services", "nodes" -> true;
-                    default -> false;
-                };
-    }
-
     /**
-     * @param target one that is {@link #handles handled}
+     * @param target of the subresource {@code proxy}
      * @throws org.nakhoda.api.status.ApiException if there is nothing that the request could be passed on to
      */
     public Passage passage(ApiRequest request, RequestTarget target) {

@@ -29,6 +29,8 @@ import org.nakhoda.apiserver.request.ApiRequest;
 import org.nakhoda.apiserver.request.ApiResponse;
 import org.nakhoda.apiserver.request.ApiResponse.FrameSource;
 import org.nakhoda.apiserver.request.PercentEncoding;
+import org.nakhoda.apiserver.request.RequestUri;
+import org.nakhoda.apiserver.request.Upgrades;
 import org.nakhoda.apiserver.request.Upload;
 
 /**
@@ -70,16 +72,14 @@ public final class Relay {
             List<String> rest) {
         List<String> before = request.path().subList(0, request.path().size() - rest.size());
         String above = PercentEncoding.plainPath(before);
-        String uri = request.uriAfter(before.size());
-        int question = uri.indexOf('?');
-        String page = question < 0 ? uri : uri.substring(0, question);
+        RequestUri uri = RequestUri.of(request.uri()).after(before.size());
         return new Passage(
                 client,
                 dialer,
                 scheme,
                 servers,
-                uri,
-                List.of(new Header("X-Forwarded-Uri", PercentEncoding.repaired(above + page))),
+                uri.toString(),
+                List.of(new Header("X-Forwarded-Uri", PercentEncoding.repaired(above + uri.path()))),
                 request.method().equals("GET"),
                 above,
                 true);
@@ -89,6 +89,9 @@ public final class Relay {
      * @throws ApiException SERVICE_UNAVAILABLE if no server can be reached
      */
     public static ApiResponse pass(ApiRequest request, Passage passage) {
+        if (!Upgrades.asked(request).isEmpty() && !request.method().equals("HEAD")) {
+            return PassedUpgrade.pass(request, passage, Relay::unreachable);
+        }
         boolean reads = request.method().equals("GET") || request.method().equals("HEAD");
         if (passage.path().isEmpty() && reads) {
             // a page's relative addresses lead below it only if its own ends with a slash
@@ -192,7 +195,7 @@ public final class Relay {
     }
 
     /** What a client learns when no server can be reached. */
-    public static ApiException unreachable(Exception fault) {
+    private static ApiException unreachable(Exception fault) {
         return ApiException.of(Reason.SERVICE_UNAVAILABLE, "error trying to reach service: " + fault);
     }
 

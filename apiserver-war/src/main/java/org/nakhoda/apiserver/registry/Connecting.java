@@ -1,8 +1,6 @@
 package org.nakhoda.apiserver.registry;
 
 import java.util.List;
-import java.util.Optional;
-import org.nakhoda.api.catalogue.Catalogue;
 import org.nakhoda.api.catalogue.ResourceType;
 import org.nakhoda.api.catalogue.Subresource;
 import org.nakhoda.api.json.Json;
@@ -10,46 +8,35 @@ import org.nakhoda.api.status.ApiException;
 import org.nakhoda.apiserver.admission.AdmissionStep;
 import org.nakhoda.apiserver.admission.AdmissionStep.Operation;
 import org.nakhoda.apiserver.admission.ObjectKind;
+import org.nakhoda.apiserver.authz.Authorizer;
+import org.nakhoda.apiserver.authz.Refusal;
 import org.nakhoda.apiserver.request.ApiRequest;
 import org.nakhoda.apiserver.request.RequestTarget;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
-/** Asks admission about connections: to a pod's streams, and through the proxies. Their parameters are the object (PodExecOptions). */
+/** Asks the authorizer and admission about connections: to a pod's streams, and through the proxies. Their parameters are the object (PodExecOptions). */
 public final class Connecting {
-    private final Catalogue catalogue;
     private final AdmissionChain admission;
+    private final Authorizer authorizer;
 
-    public Connecting(Catalogue catalogue, List<AdmissionStep> admission) {
-        this.catalogue = catalogue;
+    public Connecting(List<AdmissionStep> admission, Authorizer authorizer) {
+        this.authorizer = authorizer;
         this.admission = new AdmissionChain(admission, List.of());
     }
 
-    /**
-     * @param target any; one that is no connection is none of this class's business
-     * @throws ApiException if the connection is refused
-     */
-    public void admit(ApiRequest request, RequestTarget target) {
-        if (!isConnection(target.subresource())) {
-            return;
+    /** @throws ApiException if the connection is refused */
+    public void admit(ApiRequest request, RequestTarget target, ResourceType type) {
+        if (!target.subresource().equals("proxy") && target.verb().equals("get")) {
+            // a WebSocket begins with a GET, but to run a command is no reading
+            Refusal.unlessAllowed(authorizer, target.withVerb("create").attributes(request.caller(), ""));
         }
-        Optional<ResourceType> type = catalogue.byResource(target.group(), target.version(), target.resource());
-        if (type.isEmpty() || !type.get().subresources().contains(target.subresource())) {
-            return;
-        }
-        Subresource subresource = Subresource.of(type.get(), target.subresource());
+        Subresource subresource = Subresource.of(type, target.subresource());
         ObjectKind kind = new ObjectKind(subresource.group(), subresource.version(), subresource.kind());
         ObjectNode options = Json.object().put("kind", kind.kind()).put("apiVersion", kind.apiVersion());
         read(request, target, options);
-        Call call = Call.of(request, target, type.get());
+        Call call = Call.of(request, target, type);
         admission.ask(AdmissionChain.request(Operation.CONNECT, call, kind, options, null));
-    }
-
-    private static boolean isConnection(String subresource) {
-        return switch (subresource) {
-            case "exec", "attach", "portforward", "proxy" -> true;
-            default -> false;
-        };
     }
 
     private static void read(ApiRequest request, RequestTarget target, ObjectNode options) {

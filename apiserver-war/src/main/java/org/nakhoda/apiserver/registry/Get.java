@@ -1,5 +1,6 @@
 package org.nakhoda.apiserver.registry;
 
+import org.nakhoda.api.meta.ResourceKey;
 import org.nakhoda.api.status.ApiException;
 import org.nakhoda.apiserver.request.ApiResponse;
 import org.nakhoda.db.store.ClusterStore;
@@ -7,6 +8,8 @@ import org.nakhoda.db.store.StoredObject;
 
 /** Reads one object: its stored bytes, as they are. */
 final class Get {
+    private static final int SMALL_BYTES = 32 * 1024;
+
     private final ClusterStore store;
     private final ReadBarrier barrier;
 
@@ -18,6 +21,11 @@ final class Get {
     ApiResponse handle(Call call) {
         await(call);
         return Responses.object(call, 200, current(call).json());
+    }
+
+    /** Whether the object is small or not there, and nobody has to be asked whether that is the newest. */
+    boolean isAtHand(ResourceKey key) {
+        return store.get(key).map(object -> object.json().length <= SMALL_BYTES).orElse(true) && store.isCurrent();
     }
 
     /** Waits for what the request asks to see at least. */

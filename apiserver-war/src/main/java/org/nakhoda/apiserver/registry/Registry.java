@@ -1,14 +1,19 @@
 package org.nakhoda.apiserver.registry;
 
 import java.time.Clock;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
 import org.nakhoda.api.catalogue.Catalogue;
 import org.nakhoda.api.catalogue.Exposure;
 import org.nakhoda.api.catalogue.ResourceType;
+import org.nakhoda.api.meta.ResourceKey;
 import org.nakhoda.apiserver.admission.AdmissionStep;
 import org.nakhoda.apiserver.allocation.WriteHook;
 import org.nakhoda.apiserver.authz.Authorizer;
 import org.nakhoda.apiserver.registry.Update.Part;
+import org.nakhoda.apiserver.representation.StoredShape;
 import org.nakhoda.apiserver.request.ApiRequest;
 import org.nakhoda.apiserver.request.ApiResponse;
 import org.nakhoda.apiserver.request.Refusals;
@@ -31,13 +36,7 @@ public final class Registry implements ResourceRequests {
     private final Patching patch;
     private final Delete delete;
     private final DeleteCollection deleteCollection;
-    private final Scaling scaling;
     private final Binding binding;
-    private final Eviction eviction;
-    private final Finalizing finalizing;
-    private final EphemeralContainers ephemeralContainers;
-    private final Resizing resizing;
-    private final Approval approval;
 
     /**
      * @param admission in the order in which they run
@@ -56,7 +55,7 @@ public final class Registry implements ResourceRequests {
             Clock clock) {
         this.catalogue = catalogue;
         this.clock = clock;
-        this.handlers = List.copyOf(handlers);
+
         this.watches = watches;
         Commits commits = new Commits(store, catalogue);
         AdmissionChain chain = new AdmissionChain(admission, hooks);
@@ -70,13 +69,18 @@ public final class Registry implements ResourceRequests {
         this.patch = new Patching(upsert, update);
         this.delete = new Delete(store, commits, chain, clock);
         this.deleteCollection = new DeleteCollection(list, delete);
-        this.scaling = new Scaling(catalogue, get, update, chain);
         this.binding = new Binding(catalogue, update, chain, clock);
-        this.eviction = new Eviction(store, catalogue, get, update, delete, chain, clock);
-        this.finalizing = new Finalizing(update);
-        this.ephemeralContainers = new EphemeralContainers(get, update);
-        this.resizing = new Resizing(get, update);
-        this.approval = new Approval(get, update, clock);
+        List<SubresourceHandler> all = new ArrayList<>(handlers);
+        all.addAll(List.of(
+                new OfStored("status", this::status),
+                new OfStored("scale", new Scaling(catalogue, get, update, chain)::handle),
+                new OfStored("binding", this::binding),
+                new OfStored("eviction", new Eviction(store, catalogue, get, update, delete, chain, clock)::handle),
+                new OfStored("ephemeralcontainers", new EphemeralContainers(get, update)::handle),
+                new OfStored("resize", new Resizing(get, update)::handle),
+                new OfStored("approval", new Approval(get, update, clock)::handle),
+                new OfStored("finalize", new Finalizing(update)::handle)));
+        this.handlers = List.copyOf(all);
     }
 
     @Override
@@ -91,13 +95,39 @@ public final class Registry implements ResourceRequests {
             }
             target = target.object("", target.name());
         }
+        Optional<SubresourceHandler> handler = handler(type, target.subresource());
+        if (handler.isPresent()) {
+            return handler.get().handle(request, target, type);
+        }
+        if (!target.subresource().isEmpty()) {
+            throw Refusals.noSuchPath();
+        }
+        return main(Call.of(request, target, type, clock.instant(), catalogue));
+    }
+
+    private Optional<SubresourceHandler> handler(ResourceType type, String subresource) {
         for (SubresourceHandler handler : handlers) {
-            if (handler.handles(type, target.subresource())) {
-                return handler.handle(request, target, type);
+            if (handler.handles(type, subresource)) {
+                return Optional.of(handler);
             }
         }
-        Call call = Call.of(request, target, type, clock.instant(), catalogue);
-        return target.subresource().isEmpty() ? main(call) : subresource(call);
+        return Optional.empty();
+    }
+
+    @Override
+    public boolean isAtHand(RequestTarget target) {
+        if (!target.resourceRequest()
+                || !target.verb().equals("get")
+                || !target.subresource().isEmpty()) {
+            return false;
+        }
+        return catalogue
+                .byResource(target.group(), target.version(), target.resource())
+                .filter(type ->
+                        !StoredShape.isReadTogether(type) && handler(type, "").isEmpty())
+                .filter(type -> get.isAtHand(new ResourceKey(
+                        type.storageResource(), type.namespaced() ? target.namespace() : "", target.name())))
+                .isPresent();
     }
 
     @Override
@@ -142,22 +172,28 @@ public final class Registry implements ResourceRequests {
         throw Refusals.noSuchPath();
     }
 
-    private ApiResponse subresource(Call call) {
-        if (!call.type().subresources().contains(call.target().subresource())
-                || call.type().namespaced() && call.namespace().isEmpty()) {
-            throw Refusals.noSuchPath();
+    /** A subresource that reads or changes the stored object, of every kind that declares it. */
+    private final class OfStored implements SubresourceHandler {
+        private final String name;
+        private final Function<Call, ApiResponse> verbs;
+
+        OfStored(String name, Function<Call, ApiResponse> verbs) {
+            this.name = name;
+            this.verbs = verbs;
         }
-        return switch (call.target().subresource()) {
-            case "status" -> status(call);
-            case "scale" -> scaling.handle(call);
-            case "binding" -> binding(call);
-            case "eviction" -> eviction.handle(call);
-            case "ephemeralcontainers" -> ephemeralContainers.handle(call);
-            case "resize" -> resizing.handle(call);
-            case "approval" -> approval.handle(call);
-            case "finalize" -> finalizing.handle(call);
-            default -> throw Refusals.noSuchPath();
-        };
+
+        @Override
+        public boolean handles(ResourceType type, String subresource) {
+            return subresource.equals(name) && type.subresources().contains(name);
+        }
+
+        @Override
+        public ApiResponse handle(ApiRequest request, RequestTarget target, ResourceType type) {
+            if (type.namespaced() && target.namespace().isEmpty()) {
+                throw Refusals.noSuchPath();
+            }
+            return verbs.apply(Call.of(request, target, type, clock.instant(), catalogue));
+        }
     }
 
     private ApiResponse status(Call call) {

@@ -1,5 +1,6 @@
 package org.nakhoda.apiserver.request;
 
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -78,18 +79,6 @@ public record ApiRequest(
         return uri == null ? PercentEncoding.uri(path, query) : uri;
     }
 
-    /** What follows the first {@code segments} segments of the path, as it was written, and the query with its question mark. */
-    public String uriAfter(int segments) {
-        String whole = uri();
-        int question = whole.indexOf('?');
-        int end = question < 0 ? whole.length() : question;
-        int at = 0;
-        for (int i = 0; i < segments && at >= 0; i++) {
-            at = whole.indexOf('/', at + 1);
-        }
-        return at < 0 || at > end ? whole.substring(end) : whole.substring(at);
-    }
-
     public String pathText() {
         return "/" + String.join("/", path);
     }
@@ -116,6 +105,13 @@ public record ApiRequest(
 
     public ApiRequest withMethod(String other) {
         return new ApiRequest(other, path, query, headers, body, credentials, caller, uri, upload, audit);
+    }
+
+    /** The same read, of whatever state is in memory. Its URI stays what the client wrote. */
+    ApiRequest ofAnyRevision() {
+        Map<String, List<String>> any = new HashMap<>(query);
+        any.put("resourceVersion", List.of("0"));
+        return new ApiRequest(method, path, any, headers, body, credentials, caller, uri(), upload, audit);
     }
 
     public ApiRequest withCaller(UserInfo user) {

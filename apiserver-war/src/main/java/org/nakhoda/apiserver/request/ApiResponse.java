@@ -1,6 +1,7 @@
 package org.nakhoda.apiserver.request;
 
 import java.io.IOException;
+import java.io.InputStream;
 import java.io.OutputStream;
 import java.util.HashMap;
 import java.util.Map;
@@ -18,9 +19,15 @@ import tools.jackson.databind.JsonNode;
 public record ApiResponse(int status, Map<String, String> headers, Body body) {
     public static final String JSON = "application/json";
 
+    /** The status of an {@link Body.Upgraded} answer. */
+    public static final int SWITCHING = 101;
+
     /** What is sent. */
     public sealed interface Body {
         String contentType();
+
+        /** Frees what a body over time holds, if nobody is going to send it. May wait. */
+        default void drop() {}
 
         /** Bytes that are there already. */
         @SuppressWarnings("ArrayRecordComponent") // sent, never compared
@@ -38,7 +45,40 @@ public record ApiResponse(int status, Map<String, String> headers, Body body) {
         }
 
         /** Frames that come over time, such as a watch. */
-        record Frames(String contentType, FrameSource source) implements Body {}
+        record Frames(String contentType, FrameSource source) implements Body {
+            @Override
+            public void drop() {
+                source.close();
+            }
+        }
+
+        /** The client's connection ceases to be HTTP. */
+        sealed interface Upgraded extends Body {
+            @Override
+            default String contentType() {
+                return "application/octet-stream";
+            }
+        }
+
+        /** A WebSocket on which this server speaks: each piece of the source is one message. */
+        record Messages(boolean text, FrameSource source) implements Upgraded {
+            @Override
+            public void drop() {
+                source.close();
+            }
+        }
+
+        /**
+         * A connection to another server, whose bytes are carried both ways.
+         *
+         * @param end closes it, also while others read and write; run once, and may wait for a moment
+         */
+        record Tunnel(InputStream in, OutputStream out, Runnable end) implements Upgraded {
+            @Override
+            public void drop() {
+                end.run();
+            }
+        }
     }
 
     /** Writes a body; flushes where a reader is to see what is there. */
@@ -52,8 +92,17 @@ public record ApiResponse(int status, Map<String, String> headers, Body body) {
      * asks for a signal when there is nothing, and holds no thread between. One thread at a time calls it.
      */
     public interface FrameSource extends AutoCloseable {
-        /** What is there now, as one piece to be written and flushed; null if there is nothing now. */
+        /**
+         * What is there now, as one piece to be written and flushed; null if there is nothing now.
+         *
+         * @throws java.io.UncheckedIOException if it is another server's and has broken off
+         */
         byte[] poll();
+
+        /** Whether {@link #poll} may wait for another server. */
+        default boolean mayWait() {
+            return false;
+        }
 
         /** Whether nothing will come any more. Asked after {@link #poll} returned null. */
         boolean ended();
@@ -81,7 +130,7 @@ public record ApiResponse(int status, Map<String, String> headers, Body body) {
     }
 
     /** The same answer with further headers. */
-    ApiResponse with(Map<String, String> further) {
+    public ApiResponse with(Map<String, String> further) {
         if (further.isEmpty()) {
             return this;
         }

@@ -1,6 +1,7 @@
 package org.nakhoda.apiserver.request;
 
 import java.util.Map;
+import java.util.Optional;
 import org.nakhoda.apiserver.authn.UserInfo;
 
 /** Limits how many requests are worked on at a time. */
@@ -24,6 +25,11 @@ public interface FlowControl {
             public Permit enter(RequestTarget target, UserInfo caller) {
                 return Permit.NONE;
             }
+
+            @Override
+            public Optional<Permit> tryEnter() {
+                return Optional.of(Permit.NONE);
+            }
         };
 
         /** What the client is told of the decision. */
@@ -35,6 +41,9 @@ public interface FlowControl {
          * @throws org.nakhoda.api.status.ApiException TOO_MANY_REQUESTS
          */
         Permit enter(RequestTarget target, UserInfo caller);
+
+        /** Takes a place if one is free now. */
+        Optional<Permit> tryEnter();
     }
 
     /** A place among the requests in flight; closed once. */

@@ -1,6 +1,8 @@
 package org.nakhoda.apiserver.request;
 
+import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
+import org.nakhoda.apiserver.request.ApiResponse.Body;
 import org.nakhoda.apiserver.request.ApiResponse.FrameSource;
 
 /** Tells when an answer over time ends. */
@@ -9,9 +11,31 @@ final class ObservedFrames implements FrameSource {
     private final Runnable onEnd;
     private final AtomicBoolean closed = new AtomicBoolean();
 
-    ObservedFrames(FrameSource source, Runnable onEnd) {
+    private ObservedFrames(FrameSource source, Runnable onEnd) {
         this.source = source;
         this.onEnd = onEnd;
+    }
+
+    /** The same body, but that it tells when it ends; empty if it is none over time. */
+    static Optional<Body> of(Body body, Runnable onEnd) {
+        if (body instanceof Body.Frames frames) {
+            return Optional.of(new Body.Frames(frames.contentType(), new ObservedFrames(frames.source(), onEnd)));
+        }
+        if (body instanceof Body.Messages messages) {
+            return Optional.of(new Body.Messages(messages.text(), new ObservedFrames(messages.source(), onEnd)));
+        }
+        if (body instanceof Body.Tunnel tunnel) {
+            return Optional.of(new Body.Tunnel(tunnel.in(), tunnel.out(), () -> {
+                tunnel.end().run();
+                onEnd.run();
+            }));
+        }
+        return Optional.empty();
+    }
+
+    @Override
+    public boolean mayWait() {
+        return source.mayWait();
     }
 
     @Override

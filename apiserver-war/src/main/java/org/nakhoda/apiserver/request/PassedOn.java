@@ -6,7 +6,6 @@ package org.nakhoda.apiserver.request;
  */
 @FunctionalInterface
 public interface PassedOn {
-    PassedOn NEVER = path -> 0;
 
     /**
      * @param path as it was written

@@ -45,11 +45,11 @@ public final class PercentEncoding {
 
     /** The same URI, with the characters escaped that a client should have escaped; what is escaped stays as it is. */
     public static String repaired(String uri) {
-        int question = uri.indexOf('?');
+        int pathEnd = RequestUri.of(uri).path().length();
         StringBuilder legal = new StringBuilder(uri.length());
         for (int i = 0; i < uri.length(); ) {
             int character = uri.codePointAt(i);
-            boolean inQuery = question >= 0 && i > question;
+            boolean inQuery = i > pathEnd;
             if (character < 128 && (isLegal(character) || (inQuery && (character == '[' || character == ']')))) {
                 legal.append((char) character);
             } else {

@@ -2,6 +2,7 @@ package org.nakhoda.apiserver.request;
 
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.nakhoda.api.status.ApiException;
 import org.nakhoda.api.status.Reason;
 import org.nakhoda.apiserver.authn.RequestAuthentication;
@@ -61,8 +62,40 @@ public final class Pipeline implements ApiHandler {
     /** Answers a request. Blocks while a write waits for its commit; never throws. */
     @Override
     public ApiResponse handle(ApiRequest arrived) {
+        return handle(arrived, RequestTarget.of(arrived), null);
+    }
+
+    /**
+     * Answers a GET of one small object where nothing has to be waited for: no revision, no leader, no seat, no disk.
+     *
+     * @return empty for any other request, of which nothing was done, counted or audited
+     */
+    public Optional<ApiResponse> handleAtOnce(ApiRequest request) {
+        RequestTarget target = RequestTarget.of(request);
+        if (request.credentials().impersonated() != null
+                || !request.parameter("resourceVersion").orElse("0").equals("0")
+                || !resources.isAtHand(target)
+                || audit.mayBlock(request, target)) {
+            return Optional.empty();
+        }
+        UserInfo caller;
+        try {
+            caller = authenticate(request);
+        } catch (ApiException refusedAgainLater) {
+            return Optional.empty();
+        }
+        FlowControl.Flow flow = flowControl.flow(request, target, caller);
+        return flow.tryEnter().map(permit -> {
+            try (permit) {
+                // memory was current after the request had come: to ask for that again might mean to wait
+                return handle(request.ofAnyRevision().withCaller(caller), target, flow);
+            }
+        });
+    }
+
+    /** @param seated the flow in which the request has its place already; null if it has none */
+    private ApiResponse handle(ApiRequest arrived, RequestTarget target, FlowControl.Flow seated) {
         long start = System.nanoTime();
-        RequestTarget target = RequestTarget.of(arrived);
         AuditTrail trail = arrived.audit() == AuditTrail.NONE ? audit.begin(arrived, target) : arrived.audit();
         ApiRequest request = arrived.withAudit(trail);
         UserInfo caller = request.caller();
@@ -77,7 +110,10 @@ public final class Pipeline implements ApiHandler {
             // what a part of this process asks for is done here or not at all
             boolean own = request.caller() != null;
             response = own ? null : forwarding.instead(known, target).orElse(null);
-            if (response == null) {
+            if (seated != null) {
+                flow = seated;
+                response = answer(known, target, FlowControl.Flow.UNLIMITED);
+            } else if (response == null) {
                 flow = flowControl.flow(known, target, caller);
                 response = own ? answer(known, target, flow) : answerOrForward(known, target, flow);
             }
@@ -87,15 +123,14 @@ public final class Pipeline implements ApiHandler {
         response = trail.answered(response).with(flow.headers());
         int status = response.status();
         observer.answered(request, target, caller, status, System.nanoTime() - start);
-        if (response.body() instanceof Body.Frames frames) {
-            Runnable ended = () -> {
+        Optional<Body> lasting = ObservedFrames.of(response.body(), () -> {
+            if (target.longRunning()) {
                 observer.ended(target, status);
-                trail.ended();
-            };
-            return new ApiResponse(
-                    status,
-                    response.headers(),
-                    new Body.Frames(frames.contentType(), new ObservedFrames(frames.source(), ended)));
+            }
+            trail.ended();
+        });
+        if (lasting.isPresent()) {
+            return new ApiResponse(status, response.headers(), lasting.get());
         }
         if (target.longRunning()) {
             observer.ended(target, status);
@@ -117,18 +152,6 @@ public final class Pipeline implements ApiHandler {
         } catch (StoreException e) {
             return forwarding.after(e, request, target).orElseThrow(() -> e);
         }
-    }
-
-    /**
-     * The first half of the way, for requests that end in a raw connection instead of a response.
-     *
-     * @return the request with its caller
-     * @throws ApiException if the caller is not known or not allowed
-     */
-    public ApiRequest admit(ApiRequest request, RequestTarget target) {
-        ApiRequest known = request.withCaller(actingAs(authenticate(request), request, target));
-        authorize(known, target);
-        return known;
     }
 
     private UserInfo authenticate(ApiRequest request) {
@@ -186,8 +209,7 @@ public final class Pipeline implements ApiHandler {
         } else {
             LOG.error("{} {} failed", request.method(), request.pathText(), fault);
             request.audit().panicked();
-            refusal = ApiException.of(
-                    Reason.INTERNAL_ERROR, "Internal error occurred: the server's log says more about the fault");
+            refusal = Refusals.internal();
         }
         return new ApiResponse(refusal.code(), headers(refusal, target), refusals.of(request, refusal));
     }

@@ -17,6 +17,11 @@ public final class Refusals {
                 Reason.METHOD_NOT_ALLOWED, "the server does not allow this method on the requested resource");
     }
 
+    public static ApiException internal() {
+        return ApiException.of(
+                Reason.INTERNAL_ERROR, "Internal error occurred: the server's log says more about the fault");
+    }
+
     /** What a write without an outcome means to the client: whether, and how soon, to try again. */
     static ApiException of(StoreException e) {
         return switch (e.reason()) {

@@ -2,6 +2,7 @@ package org.nakhoda.apiserver.request;
 
 import java.util.List;
 import java.util.Map;
+import java.util.regex.Pattern;
 import org.nakhoda.apiserver.authn.UserInfo;
 import org.nakhoda.apiserver.authz.Authorizer.Attributes;
 
@@ -25,6 +26,14 @@ public record RequestTarget(
         String namespace,
         String name,
         List<String> rest) {
+
+    private static final Pattern PODS_STREAM =
+            Pattern.compile("/api/v1/namespaces/[^/]+/pods/[^/]+/(log|exec|attach|portforward)/?");
+
+    /** Whether a path, as it was written, leads to what a pod's agent answers. */
+    public static boolean isOfPodsStream(String path) {
+        return path.contains("/pods/") && PODS_STREAM.matcher(path).matches();
+    }
 
     public boolean resourceRequest() {
         return !resource.isEmpty();
@@ -74,6 +83,10 @@ public record RequestTarget(
                 true,
                 "",
                 collection ? request.parameter("fieldSelector").orElse("") : "");
+    }
+
+    public RequestTarget withVerb(String other) {
+        return new RequestTarget(other, group, version, resource, subresource, namespace, name, rest);
     }
 
     /** The same request, about one object of the collection. */

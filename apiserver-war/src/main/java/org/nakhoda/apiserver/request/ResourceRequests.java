@@ -9,6 +9,9 @@ public interface ResourceRequests {
      */
     ApiResponse handle(ApiRequest request, RequestTarget target);
 
+    /** Whether this is a read of one small object whose newest state is in memory at this moment. Never waits. */
+    boolean isAtHand(RequestTarget target);
+
     /** The HTTP methods that a resource's path serves; empty if it is none. */
     List<String> methods(RequestTarget target);
 }

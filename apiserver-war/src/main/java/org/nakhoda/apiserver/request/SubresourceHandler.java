@@ -3,7 +3,7 @@ package org.nakhoda.apiserver.request;
 import org.nakhoda.api.catalogue.ResourceType;
 
 /**
- * Answers a subresource that is not a view of the stored object: a token, a container's log. The pipeline has
+ * Answers a subresource (a status, a token, a log, a stream) or a kind that is not stored. The pipeline has
  * authenticated and authorized the caller before it asks.
  */
 public interface SubresourceHandler {

@@ -8,6 +8,7 @@ import java.time.Clock;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.function.Function;
@@ -19,7 +20,6 @@ import org.nakhoda.apiserver.admission.AdmissionStep;
 import org.nakhoda.apiserver.admission.policy.PolicyStatuses;
 import org.nakhoda.apiserver.admission.quota.ResourceQuotaAdmission;
 import org.nakhoda.apiserver.aggregation.Aggregation;
-import org.nakhoda.apiserver.aggregation.PassedOnRequests;
 import org.nakhoda.apiserver.aggregation.RemoteRequests;
 import org.nakhoda.apiserver.allocation.AddressObjects;
 import org.nakhoda.apiserver.allocation.Allocators;
@@ -57,6 +57,7 @@ import org.nakhoda.apiserver.forwarding.ForwardedWork;
 import org.nakhoda.apiserver.forwarding.ForwardedWrites;
 import org.nakhoda.apiserver.health.HealthCheck;
 import org.nakhoda.apiserver.health.HealthRoutes;
+import org.nakhoda.apiserver.http.Api;
 import org.nakhoda.apiserver.masters.MasterEvents;
 import org.nakhoda.apiserver.masters.MasterJoins;
 import org.nakhoda.apiserver.metrics.AdmissionMetrics;
@@ -68,8 +69,8 @@ import org.nakhoda.apiserver.metrics.StoreMetrics;
 import org.nakhoda.apiserver.openapi.OpenApiRoutes;
 import org.nakhoda.apiserver.proxy.AgentDialer;
 import org.nakhoda.apiserver.proxy.AgentReports;
-import org.nakhoda.apiserver.proxy.Passages;
 import org.nakhoda.apiserver.proxy.ProxiedRequests;
+import org.nakhoda.apiserver.proxy.ProxyPath;
 import org.nakhoda.apiserver.proxy.Relay;
 import org.nakhoda.apiserver.registry.Connecting;
 import org.nakhoda.apiserver.registry.Encoding;
@@ -78,7 +79,6 @@ import org.nakhoda.apiserver.representation.Representation;
 import org.nakhoda.apiserver.request.ApiRequest;
 import org.nakhoda.apiserver.request.ApiResponse;
 import org.nakhoda.apiserver.request.Pipeline;
-import org.nakhoda.apiserver.request.RequestTarget;
 import org.nakhoda.apiserver.request.Route;
 import org.nakhoda.apiserver.resourcemetrics.ResourceMetrics;
 import org.nakhoda.apiserver.serviceaccount.IssuerDiscovery;
@@ -86,6 +86,7 @@ import org.nakhoda.apiserver.serviceaccount.SecretTokens;
 import org.nakhoda.apiserver.serviceaccount.TokenRequests;
 import org.nakhoda.apiserver.serviceaccount.TokenSigner;
 import org.nakhoda.apiserver.watch.Watches;
+import org.nakhoda.apiserver.websocket.WebSocketAnswers;
 import org.nakhoda.db.ClusterStores;
 import org.nakhoda.db.store.ClusterStore;
 import org.nakhoda.db.store.ObjectIndexer;
@@ -94,20 +95,17 @@ import org.nakhoda.db.store.ObjectIndexer;
  * The API server without its container: the store and the pipeline over it, put together. Start order: store, pipeline, and
  * what the leading master does where this one leads; it stops in reverse.
  */
-public final class ApiServer implements AutoCloseable {
-    /** The application server has 96 threads for HTTP: what is left of them serves requests that need no seat. */
+public final class ApiServer implements Api, AutoCloseable {
+    /** The API's port has 128 workers: what is left of them serves requests that need no seat. */
     private static final PriorityAndFairness.Limits REQUESTS_IN_FLIGHT =
-            new PriorityAndFairness.Limits(64, 24, Duration.ofSeconds(5));
+            new PriorityAndFairness.Limits(64, 56, Duration.ofSeconds(5));
 
     private final ClusterStore store;
     private final AuditLog audit;
     private final RbacAuthorizer rbac;
     private final NodeAuthorizer nodes;
     private final List<AdmissionStep> admission;
-    private final AgentDialer dialer;
-    private final ProxiedRequests proxied;
-    private final PassedOnRequests passages;
-    private final Connecting connecting;
+    private final RemoteRequests requests;
     private final Pipeline pipeline;
     private final Allocators allocators;
     private final AddressObjects addresses;
@@ -145,8 +143,8 @@ public final class ApiServer implements AutoCloseable {
         this.rbac = new RbacAuthorizer(store);
         this.nodes = new NodeAuthorizer(store, Bootstrap.nodeRules());
         Authorizer authorizer = new AuthorizerChain(List.of(nodes, rbac));
-        this.dialer = AgentDialer.load(pki, executor);
-        this.proxied = new ProxiedRequests(store, dialer, new Relay(executor));
+        AgentDialer dialer = AgentDialer.load(pki, executor);
+        ProxiedRequests proxied = new ProxiedRequests(store, dialer, new Relay(executor));
         TokenSigner signer = TokenSigner.load(issuer, pki.resolve("sa.key"));
         this.allocators = new Allocators(store, settings, new SecureRandom());
         this.admission = AdmissionPlugins.of(
@@ -158,7 +156,7 @@ public final class ApiServer implements AutoCloseable {
                 new AdmissionMetrics(metrics.registry()),
                 clock,
                 executor);
-        this.connecting = new Connecting(catalogue, admission);
+
         ResourceMetrics usage =
                 new ResourceMetrics(store, new AgentReports(store, dialer)::read, clock, executor, timer);
         Registry registry = new Registry(
@@ -175,7 +173,7 @@ public final class ApiServer implements AutoCloseable {
                                         store,
                                         settings,
                                         VersionInfo.ofThisBuild().program()))
-                        .nodes(store, dialer, proxied, connecting)
+                        .nodes(store, dialer, proxied, new Connecting(admission, authorizer))
                         .usage(store, usage)
                         .all(),
                 new Watches(store, timer),
@@ -191,8 +189,7 @@ public final class ApiServer implements AutoCloseable {
                 timer,
                 () -> store.epoch().isPresent(),
                 clock);
-        RemoteRequests requests = aggregation.requests(registry);
-        this.passages = new PassedOnRequests(proxied, requests);
+        this.requests = aggregation.requests(new WebSocketAnswers(registry));
         MasterCertificates masterCertificates = MasterCertificates.load(pki.resolve("masters-ca.crt"));
         this.readiness = new Readiness(store, this::leading);
         this.pipeline = new Pipeline(
@@ -329,29 +326,24 @@ public final class ApiServer implements AutoCloseable {
         aggregation.start();
     }
 
+    @Override
     public ApiResponse handle(ApiRequest request) {
         return pipeline.handle(request);
     }
 
-    /** See {@link Pipeline#admit}; a connection is also a matter of admission. */
-    public ApiRequest admit(ApiRequest request) {
-        RequestTarget target = RequestTarget.of(request);
-        ApiRequest known = pipeline.admit(request, target);
-        connecting.admit(known, target);
-        return known;
+    @Override
+    public Optional<ApiResponse> handleAtOnce(ApiRequest request) {
+        return pipeline.handleAtOnce(request);
+    }
+
+    @Override
+    public int segments(String path) {
+        int proxied = ProxyPath.segments(path);
+        return proxied > 0 ? proxied : requests.segments(path);
     }
 
     public ClusterStore store() {
         return store;
-    }
-
-    /** Who answers what this server does not. */
-    public Passages passages() {
-        return passages;
-    }
-
-    public AgentDialer dialer() {
-        return dialer;
     }
 
     /** Whether the components of this process may work: this master leads, and the default objects are there. */
@@ -366,18 +358,19 @@ public final class ApiServer implements AutoCloseable {
 
     @Override
     public void close() {
-        readiness.close();
-        duties.close();
-        nameConflicts.close();
-        aggregation.close();
-        metrics.close();
-        flowControl.close();
-        addresses.close();
-        policyStatuses.close();
-        allocators.close();
-        nodes.close();
-        rbac.close();
-        store.close();
-        audit.close();
+        Closing.all(
+                readiness,
+                duties,
+                nameConflicts,
+                aggregation,
+                metrics,
+                flowControl,
+                addresses,
+                policyStatuses,
+                allocators,
+                nodes,
+                rbac,
+                store,
+                audit);
     }
 }

@@ -3,7 +3,10 @@ package org.nakhoda.apiserver.start;
 import jakarta.annotation.PreDestroy;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.enterprise.inject.Produces;
+import java.io.IOException;
+import java.security.GeneralSecurityException;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -11,9 +14,10 @@ import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.LongConsumer;
 import org.nakhoda.api.settings.Settings;
+import org.nakhoda.apiserver.http.Api;
 import org.nakhoda.apiserver.invm.InVmControlPlane;
-import org.nakhoda.apiserver.proxy.Passages;
 import org.nakhoda.apiserver.request.ApiRequest;
 import org.nakhoda.apiserver.request.ApiResponse;
 import org.nakhoda.client.ControlPlane;
@@ -35,7 +39,7 @@ import org.slf4j.LoggerFactory;
  * a master once it is.
  */
 @ApplicationScoped
-public class Master {
+public class Master implements Api {
     private static final Logger LOG = LoggerFactory.getLogger(Master.class);
 
     private static final long FIRST_PAUSE_MILLIS = 500;
@@ -44,27 +48,54 @@ public class Master {
     private final ExecutorService executor = Executors.newCachedThreadPool(new Named("master"));
     private final ScheduledThreadPoolExecutor timer = new ScheduledThreadPoolExecutor(1, new Named("timer"));
     private volatile ApiServer server;
+    private volatile Entrance entrance;
     private volatile boolean stopped;
     private volatile StartFault fault = StartFault.STARTING;
 
     /** Begins to start; returns at once. */
     public void start() {
         timer.setRemoveOnCancelPolicy(true);
+        executor.execute(() -> listen(FIRST_PAUSE_MILLIS));
         executor.execute(() -> attempt(FIRST_PAUSE_MILLIS));
+    }
+
+    /** The port is open before the store is, so that clients learn what the master waits for. */
+    private void listen(long pauseMillis) {
+        try {
+            Entrance opened = Entrance.open(settings(), this);
+            entrance = opened;
+            LOG.info("listening on port {}", opened.door().port());
+            if (stopped) {
+                opened.close();
+            }
+        } catch (IOException | GeneralSecurityException | RuntimeException | Error e) {
+            again("the API's port could not be opened", e, pauseMillis, this::listen);
+        }
     }
 
     private void attempt(long pauseMillis) {
         try {
             open();
         } catch (RuntimeException | Error e) {
-            if (stopped) {
-                return;
+            if (!stopped) {
+                fault = fault.then(e);
             }
-            fault = fault.then(e);
-            LOG.error("the API server could not start; trying again in {} ms: {}", pauseMillis, root(e), e);
-            long next = Math.min(2 * pauseMillis, LONGEST_PAUSE_MILLIS);
-            timer.schedule(() -> executor.execute(() -> attempt(next)), pauseMillis, TimeUnit.MILLISECONDS);
+            again("the API server could not start", e, pauseMillis, this::attempt);
         }
+    }
+
+    private void again(String what, Throwable why, long pauseMillis, LongConsumer step) {
+        if (!stopped) {
+            LOG.error("{}; trying again in {} ms: {}", what, pauseMillis, root(why), why);
+            long next = Math.min(2 * pauseMillis, LONGEST_PAUSE_MILLIS);
+            timer.schedule(() -> executor.execute(() -> step.accept(next)), pauseMillis, TimeUnit.MILLISECONDS);
+        }
+    }
+
+    private static Settings settings() {
+        return ProcessSettings.load(System.getProperties())
+                .orElseThrow(() -> new IllegalStateException("the system property " + Settings.FILE_PROPERTY
+                        + " must name the settings file that the launcher writes"));
     }
 
     private static Throwable root(Throwable fault) {
@@ -79,10 +110,7 @@ public class Master {
         long begin = System.nanoTime();
         ApiServer current = server;
         if (current == null) {
-            Settings settings = ProcessSettings.load(System.getProperties())
-                    .orElseThrow(() -> new IllegalStateException("the system property " + Settings.FILE_PROPERTY
-                            + " must name the settings file that the launcher writes"));
-            current = ApiServer.open(settings, timer, executor);
+            current = ApiServer.open(settings(), timer, executor);
             server = current;
         }
         current.bootstrap();
@@ -93,6 +121,7 @@ public class Master {
      * Answers a request; while there is no server yet, with 503. That it lives is said already then: one of several masters may
      * have to wait long for the others or for their state, and a restart would not help.
      */
+    @Override
     public ApiResponse handle(ApiRequest request) {
         ApiServer current = server;
         if (current != null) {
@@ -104,10 +133,21 @@ public class Master {
                 : ApiResponse.of(why.refusal());
     }
 
-    /** Who answers what this server does not; nobody while there is no server yet. */
-    public Passages passages() {
+    @Override
+    public Optional<ApiResponse> handleAtOnce(ApiRequest request) {
         ApiServer current = server;
-        return current == null ? Passages.NONE : current.passages();
+        return current == null ? Optional.empty() : current.handleAtOnce(request);
+    }
+
+    @Override
+    public int segments(String path) {
+        ApiServer current = server;
+        return current == null ? 0 : current.segments(path);
+    }
+
+    /** Empty until the API's port is open. */
+    public Optional<Entrance> entrance() {
+        return Optional.ofNullable(entrance);
     }
 
     /** How the scheduler and the controllers in this process reach the cluster. */
@@ -127,7 +167,7 @@ public class Master {
         return current != null && current.serving();
     }
 
-    /** Where frames are written to clients. */
+    /** Where frames are written to clients of the application server's port. */
     public Executor framesExecutor() {
         return executor;
     }
@@ -144,9 +184,10 @@ public class Master {
         ApiServer current = server;
         server = null;
         fault = StartFault.STOPPED;
-        if (current != null) {
-            current.close();
-        }
+        Entrance open = entrance;
+        entrance = null;
+        // writes that are under way still get their answers
+        Closing.all(current, open);
         timer.shutdownNow();
         executor.shutdownNow();
     }

@@ -12,6 +12,7 @@ import org.nakhoda.apiserver.authz.AccessReviews;
 import org.nakhoda.apiserver.masters.MasterJoins;
 import org.nakhoda.apiserver.proxy.AgentDialer;
 import org.nakhoda.apiserver.proxy.PodLogs;
+import org.nakhoda.apiserver.proxy.PodStreams;
 import org.nakhoda.apiserver.proxy.ProxiedRequests;
 import org.nakhoda.apiserver.proxy.Relay;
 import org.nakhoda.apiserver.registry.ComponentStatuses;
@@ -75,10 +76,17 @@ final class Subresources {
     Subresources nodes(ClusterStore store, AgentDialer dialer, ProxiedRequests proxied, Connecting connecting) {
         PodLogs logs = new PodLogs(store, dialer);
         handlers.add(new Handler(
-                "pods", "log", (request, target) -> logs.answer(request, target.namespace(), target.name())));
+                "pods", "log", (request, target, type) -> logs.answer(request, target.namespace(), target.name())));
+        PodStreams streams = new PodStreams(store, dialer);
+        for (String stream : PodStreams.SUBRESOURCES) {
+            handlers.add(new Handler("pods", stream, (request, target, type) -> {
+                connecting.admit(request, target, type);
+                return streams.answer(request, target);
+            }));
+        }
         for (String resource : List.of("nodes", "pods", "services")) {
-            handlers.add(new Handler(resource, "proxy", (request, target) -> {
-                connecting.admit(request, target);
+            handlers.add(new Handler(resource, "proxy", (request, target, type) -> {
+                connecting.admit(request, target, type);
                 return Relay.pass(request, proxied.passage(request, target));
             }));
         }
@@ -109,7 +117,7 @@ final class Subresources {
     /** A subresource of the core group that somebody else than the registry answers. */
     private record Handler(String resource, String subresource, Answer answer) implements SubresourceHandler {
         interface Answer {
-            ApiResponse of(ApiRequest request, RequestTarget target);
+            ApiResponse of(ApiRequest request, RequestTarget target, ResourceType type);
         }
 
         @Override
@@ -119,7 +127,7 @@ final class Subresources {
 
         @Override
         public ApiResponse handle(ApiRequest request, RequestTarget target, ResourceType type) {
-            return answer.of(request, target);
+            return answer.of(request, target, type);
         }
     }
 }

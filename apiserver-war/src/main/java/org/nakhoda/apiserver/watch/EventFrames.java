@@ -40,6 +40,11 @@ final class EventFrames {
         return type.conversion() != null && type.conversion().isOutdated();
     }
 
+    /** Whether another server is asked for the shape of objects. */
+    boolean areConvertedElsewhere() {
+        return StoredShape.isReadTogether(type);
+    }
+
     private byte[] shaped(StoredObject object) {
         return StoredShape.read(type, object.json());
     }

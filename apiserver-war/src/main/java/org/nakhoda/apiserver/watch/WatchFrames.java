@@ -13,7 +13,6 @@ import org.nakhoda.api.status.ApiException;
 import org.nakhoda.apiserver.registry.ReadRevision;
 import org.nakhoda.apiserver.request.ApiResponse.FrameSource;
 import org.nakhoda.db.store.Listing;
-import org.nakhoda.db.store.StoreEvent;
 import org.nakhoda.db.store.StoredObject;
 import org.nakhoda.db.store.WatchStream;
 
@@ -28,7 +27,9 @@ import org.nakhoda.db.store.WatchStream;
  */
 final class WatchFrames implements FrameSource {
     private static final long BOOKMARK_NANOS = TimeUnit.MINUTES.toNanos(1);
-    private static final int PIECE_BYTES = 64 * 1024;
+    private static final int PIECE_BYTES = 32 * 1024;
+
+    /** So many objects are looked at for one piece, selected or not: the caller's thread has other watches, too. */
     private static final int BATCH = 256;
 
     private final WatchStream stream;
@@ -40,6 +41,11 @@ final class WatchFrames implements FrameSource {
 
     private List<StoredObject> initial;
     private int sent;
+
+    /** What was drained and is not all written yet; null if there is none. */
+    private WatchStream.Batch batch;
+
+    private int written;
     private boolean markDue;
     private ApiException fault;
     private Revision reached;
@@ -127,7 +133,8 @@ final class WatchFrames implements FrameSource {
         if (fault != null) {
             return;
         }
-        while (out.size() < PIECE_BYTES && sent < initial.size()) {
+        int end = Math.min(initial.size(), sent + BATCH);
+        while (out.size() < PIECE_BYTES && sent < end) {
             frames.initial(initial.get(sent++), out);
         }
         if (sent == initial.size() && !initial.isEmpty()) {
@@ -144,19 +151,29 @@ final class WatchFrames implements FrameSource {
     }
 
     private void drain(ByteArrayOutputStream out) {
-        WatchStream.Batch batch = stream.drain(BATCH);
+        if (batch == null) {
+            batch = stream.drain(BATCH);
+            written = 0;
+        }
         if (!batch.events().isEmpty() && frames.areOutdated()) {
             ended = true;
             return;
         }
-        for (StoreEvent event : batch.events()) {
-            frames.change(event, out);
+        while (out.size() < PIECE_BYTES && written < batch.events().size()) {
+            frames.change(batch.events().get(written++), out);
         }
-        if (batch.upTo().isAfter(reached)) {
-            reached = batch.upTo();
+        if (written == batch.events().size()) {
+            finish(batch, out);
+            batch = null;
         }
-        if (batch.state() != WatchStream.State.OPEN) {
-            if (batch.state() == WatchStream.State.OVERRUN) {
+    }
+
+    private void finish(WatchStream.Batch done, ByteArrayOutputStream out) {
+        if (done.upTo().isAfter(reached)) {
+            reached = done.upTo();
+        }
+        if (done.state() != WatchStream.State.OPEN) {
+            if (done.state() == WatchStream.State.OVERRUN) {
                 frames.error(ReadRevision.expired(reached), out);
             }
             ended = true;
@@ -172,6 +189,11 @@ final class WatchFrames implements FrameSource {
     }
 
     @Override
+    public boolean mayWait() {
+        return frames.areConvertedElsewhere();
+    }
+
+    @Override
     public boolean ended() {
         return ended;
     }
@@ -179,7 +201,7 @@ final class WatchFrames implements FrameSource {
     @Override
     public void onReady(Runnable signal) {
         waiting.set(signal);
-        if (ended || sent < initial.size() || markDue || System.nanoTime() - deadline >= 0) {
+        if (ended || batch != null || sent < initial.size() || markDue || System.nanoTime() - deadline >= 0) {
             signal();
         } else if (!subscribed) {
             subscribed = true;

@@ -60,7 +60,13 @@ public final class TestCertificates {
      */
     public void signed(String alias, String subject, String signer, String names, KeyPurposeId... purposes)
             throws GeneralSecurityException, IOException {
-        KeyPair keys = keys();
+        signed(alias, keys(), subject, signer, names, purposes);
+    }
+
+    /** The same for a key that is there. */
+    public void signed(
+            String alias, KeyPair keys, String subject, String signer, String names, KeyPurposeId... purposes)
+            throws GeneralSecurityException, IOException {
         Certificate[] above = store.getCertificateChain(signer);
         X500Principal issuer = ((X509Certificate) above[0]).getSubjectX500Principal();
         X509v3CertificateBuilder certificate = certificate(issuer, new X500Principal(subject), keys, names);

@@ -4,8 +4,11 @@ import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.security.GeneralSecurityException;
+import java.security.KeyPair;
 import java.security.KeyStore;
+import java.security.cert.Certificate;
 import java.security.cert.X509Certificate;
 import java.util.Base64;
 import java.util.UUID;
@@ -33,7 +36,7 @@ public final class TestPki {
         }
         KeyStore none = KeyStore.getInstance("PKCS12");
         none.load(null, PASSWORD);
-        save(none);
+        save(none, store);
         change(keys -> {
             keys.authority("ca", "CN=test-ca", "");
             keys.signed("agent", "CN=system:node:n1,O=system:nodes", "ca", "ip:127.0.0.1");
@@ -111,13 +114,15 @@ public final class TestPki {
     private void change(Maker maker) throws GeneralSecurityException, IOException {
         KeyStore all = load();
         maker.make(new TestCertificates(all, PASSWORD));
-        save(all);
+        save(all, store);
     }
 
-    private void save(KeyStore all) throws GeneralSecurityException, IOException {
-        try (OutputStream out = Files.newOutputStream(store)) {
-            all.store(out, PASSWORD);
+    private static void save(KeyStore keys, Path file) throws GeneralSecurityException, IOException {
+        Path incoming = file.resolveSibling("incoming.p12");
+        try (OutputStream out = Files.newOutputStream(incoming)) {
+            keys.store(out, PASSWORD);
         }
+        Files.move(incoming, file, StandardCopyOption.ATOMIC_MOVE);
     }
 
     private static void pem(Path file, String type, byte[] der) throws IOException {
@@ -131,7 +136,22 @@ public final class TestPki {
         return KeyStore.getInstance(store.toFile(), PASSWORD);
     }
 
-    SSLContext agentTls() throws GeneralSecurityException, IOException {
+    /** The key stores of the API's port, with a new certificate each time, which is returned. */
+    public Certificate apiServer() throws GeneralSecurityException, IOException {
+        change(keys -> keys.signed("apiserver", "CN=kube-apiserver", "ca", "ip:127.0.0.1"));
+        Files.writeString(store.resolveSibling("keystore.password"), new String(PASSWORD));
+        save(trusted(), store.resolveSibling("truststore.p12"));
+        save(identity("apiserver"), store.resolveSibling("apiserver.p12"));
+        return load().getCertificate("apiserver");
+    }
+
+    /** Of a client with a certificate for this key. */
+    public SSLContext clientTls(String subject, KeyPair pair) throws GeneralSecurityException, IOException {
+        change(keys -> keys.signed("user", pair, subject, "ca", "", KeyPurposeId.id_kp_clientAuth));
+        return tls("user");
+    }
+
+    public SSLContext agentTls() throws GeneralSecurityException, IOException {
         return tls("agent");
     }
 
@@ -147,18 +167,26 @@ public final class TestPki {
         return keys("client").getKeyManagers()[0];
     }
 
-    private KeyManagerFactory keys(String alias) throws GeneralSecurityException, IOException {
+    private KeyStore identity(String alias) throws GeneralSecurityException, IOException {
         KeyStore identity = KeyStore.getInstance("PKCS12");
         identity.load(null, PASSWORD);
         KeyStore all = load();
         identity.setKeyEntry(alias, all.getKey(alias, PASSWORD), PASSWORD, all.getCertificateChain(alias));
+        return identity;
+    }
+
+    private KeyManagerFactory keys(String alias) throws GeneralSecurityException, IOException {
         KeyManagerFactory keys = KeyManagerFactory.getInstance(KeyManagerFactory.getDefaultAlgorithm());
-        keys.init(identity, PASSWORD);
+        keys.init(identity(alias), PASSWORD);
         return keys;
     }
 
     /** A server for this address that takes certificates of the cluster's and, if there is one, of the masters' authority. */
     private SSLContext tls(String alias) throws GeneralSecurityException, IOException {
+        return clientTls(keys(alias).getKeyManagers());
+    }
+
+    private KeyStore trusted() throws GeneralSecurityException, IOException {
         KeyStore all = load();
         KeyStore trusted = KeyStore.getInstance("PKCS12");
         trusted.load(null, PASSWORD);
@@ -166,10 +194,15 @@ public final class TestPki {
         if (all.containsAlias("masters-ca")) {
             trusted.setCertificateEntry("masters-ca", all.getCertificate("masters-ca"));
         }
+        return trusted;
+    }
+
+    /** Trusts these authorities, and shows what it is given. */
+    public SSLContext clientTls(KeyManager... shown) throws GeneralSecurityException, IOException {
         TrustManagerFactory trust = TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
-        trust.init(trusted);
+        trust.init(trusted());
         SSLContext tls = SSLContext.getInstance("TLS");
-        tls.init(keys(alias).getKeyManagers(), trust.getTrustManagers(), null);
+        tls.init(shown, trust.getTrustManagers(), null);
         return tls;
     }
 }

@@ -2,20 +2,17 @@ package org.nakhoda.apiserver.story;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.io.InputStream;
-import java.net.Socket;
-import java.nio.charset.StandardCharsets;
-import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.nakhoda.apiserver.authn.Authenticator.Credentials;
 import org.nakhoda.apiserver.authn.UserInfo;
-import org.nakhoda.apiserver.extension.ServiceEndpoints.Endpoint;
-import org.nakhoda.apiserver.proxy.Passage;
-import org.nakhoda.apiserver.proxy.Passages;
+import org.nakhoda.apiserver.http.UriText;
 import org.nakhoda.apiserver.request.ApiRequest;
+import org.nakhoda.apiserver.request.ApiResponse;
+import org.nakhoda.apiserver.request.ApiResponse.Body;
+import org.nakhoda.apiserver.request.PassedOn;
 import tools.jackson.databind.JsonNode;
 
 /** What else servers are for that extend the API: their part of OpenAPI v2, and connections that are upgraded. */
@@ -83,35 +80,27 @@ class AggregatedServersTest {
             register("upgraded.example.com", server);
             String path = "/apis/upgraded.example.com/v1/namespaces/n/echoes/x/tunnel/a//b%2Fc";
             UserInfo carol = new UserInfo("carol", "", Set.of(UserInfo.GROUP_MASTERS), Map.of());
-            Passages passages = RunningApi.server().passages();
+            PassedOn passages = RunningApi.server();
             assertThat(passages.segments(path)).isEqualTo(8);
             assertThat(passages.segments("/apis/apps/v1/namespaces/n/deployments/x/tunnel"))
                     .isZero();
 
-            Passage passage = passages.passage(new ApiRequest(
+            // the server speaks nothing but HTTP, and says so with what it was asked
+            ApiResponse refused = RunningApi.server()
+                    .handle(new ApiRequest(
                             "GET",
-                            List.of("apis", "upgraded.example.com", "v1", "namespaces", "n", "echoes", "x", "tunnel"),
+                            UriText.path(path, 8),
                             Map.of(),
-                            Map.of(),
+                            Map.of("connection", "Upgrade", "upgrade", "SPDY/3.1"),
                             new byte[0],
                             new Credentials(null, null),
                             carol,
-                            path))
-                    .orElseThrow();
+                            path));
 
-            assertThat(passage.uri()).isEqualTo(path);
-            assertThat(passage.added())
-                    .anyMatch(header -> header.name().equals("X-Remote-User")
-                            && header.value().equals("carol"));
-            Endpoint endpoint = passage.servers().get(0);
-            try (Socket socket = passage.dialer().dial(endpoint.address(), endpoint.port())) {
-                socket.getOutputStream()
-                        .write(("GET " + path + " HTTP/1.1\r\nHost: x\r\nConnection: close\r\n\r\n")
-                                .getBytes(StandardCharsets.US_ASCII));
-                InputStream in = socket.getInputStream();
-                assertThat(new String(in.readAllBytes(), StandardCharsets.UTF_8))
-                        .contains("CN=front-proxy-client", "a//b%2Fc");
-            }
+            assertThat(refused.status()).isEqualTo(400);
+            assertThat(((Body.Whole) refused.body()).bytes())
+                    .asString()
+                    .contains("CN=front-proxy-client", "a//b%2Fc", "carol");
             admin.delete(APISERVICES + "/v1.upgraded.example.com").expect(200);
         }
     }

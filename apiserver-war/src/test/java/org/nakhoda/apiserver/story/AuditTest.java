@@ -30,7 +30,7 @@ import org.nakhoda.api.protobuf.ProtobufDecoder;
 import org.nakhoda.api.protobuf.ProtobufEncoder;
 import org.nakhoda.apiserver.authn.Authenticator.Credentials;
 import org.nakhoda.apiserver.authn.UserInfo;
-import org.nakhoda.apiserver.request.ApiResponse.FrameSource;
+import org.nakhoda.apiserver.request.ApiResponse.Body;
 import org.nakhoda.apiserver.request.AuditTrail;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
@@ -294,16 +294,21 @@ class AuditTest {
         assertThat(last("/authenticationMetadata/impersonationConstraint")).isEqualTo("impersonate:user-info");
     }
 
-    @Test
+    @ParameterizedTest
+    @CsvSource({"'', 200", "websocket, 101"})
     @Timeout(60)
-    void a_watch_is_complete_when_it_ends() throws Exception {
+    void a_watch_is_complete_when_it_ends(String upgrade, String code) throws Exception {
+        Map<String, String> headers = Map.of(
+                "connection", "upgrade", "upgrade", upgrade, "sec-websocket-key", "a", "sec-websocket-version", "13");
         try (WatchService changes = folder.getFileSystem().newWatchService()) {
             folder.register(changes, StandardWatchEventKinds.ENTRY_MODIFY);
-            FrameSource watch = admin.watch(MAPS + "?watch=true");
+            Body watch = admin.respond("GET", MAPS + "?watch=true", headers, new byte[0])
+                    .body();
+            assertThat(last("/responseStatus/code")).isEqualTo(code);
             assertThat(stages("b")).containsExactly("RequestReceived", "ResponseStarted");
             long before = Files.size(folder.resolve("b"));
 
-            watch.close();
+            watch.drop();
 
             while (Files.size(folder.resolve("b")) == before
                     || !Files.readString(folder.resolve("b")).endsWith("\n")) {

@@ -19,6 +19,7 @@ import org.nakhoda.apiserver.request.ApiRequest;
 import org.nakhoda.apiserver.request.ApiResponse;
 import org.nakhoda.apiserver.request.ApiResponse.Body;
 import org.nakhoda.apiserver.request.ApiResponse.FrameSource;
+import org.nakhoda.apiserver.request.RequestUri;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -116,12 +117,12 @@ final class Client {
         return new Answer(response.status(), response.headers(), bytes(response.body()));
     }
 
-    private ApiResponse respond(String method, String uri, Map<String, String> headers, byte[] body) {
-        int question = uri.indexOf('?');
+    ApiResponse respond(String method, String uri, Map<String, String> headers, byte[] body) {
+        RequestUri parts = RequestUri.of(uri);
         return api.handle(new ApiRequest(
                 method,
-                UriText.path(question < 0 ? uri : uri.substring(0, question)),
-                UriText.query(question < 0 ? null : uri.substring(question + 1)),
+                UriText.path(parts.path()),
+                UriText.query(parts.query()),
                 new HashMap<>(headers),
                 body,
                 credentials,
@@ -146,7 +147,7 @@ final class Client {
             }
             return out.toByteArray();
         }
-        ((Body.Frames) body).source().close();
+        body.drop();
         return new byte[0];
     }
 

@@ -120,6 +120,8 @@ final class ExtensionServer implements AutoCloseable {
                 send(exchange, 200, "application/json", index);
             } else if (query != null && query.contains("watch=true")) {
                 watch(exchange);
+            } else if (exchange.getRequestHeaders().containsKey("Upgrade")) {
+                send(exchange, 400, "application/json", echo(exchange));
             } else if (path.contains("/echoes")) {
                 asked.add(exchange.getRequestMethod() + " " + exchange.getRequestURI());
                 send(

@@ -23,10 +23,11 @@ final class RunningApi {
     private final ExecutorService executor = Executors.newCachedThreadPool(new Daemons());
     private final ScheduledExecutorService timer = Executors.newScheduledThreadPool(1, new Daemons());
     private final ApiServer server;
+    private final Path data;
 
     private RunningApi() {
         try {
-            Path data = DataFolder.make();
+            data = DataFolder.make();
             server = ApiServer.open(Settings.of(DataFolder.settings(data)), timer, executor);
             server.bootstrap();
             Runtime.getRuntime().addShutdownHook(new Thread(() -> {
@@ -42,6 +43,10 @@ final class RunningApi {
 
     static ApiServer server() {
         return INSTANCE.server;
+    }
+
+    static Path pki() {
+        return INSTANCE.data.resolve("pki");
     }
 
     static ExecutorService executor() {

@@ -46,10 +46,10 @@ class ApiOverHttpsIT {
     }
 
     @Test
-    void who_prefers_http_2_is_served_over_http_1() {
+    void who_prefers_http_2_is_served_over_it() {
         HttpResponse<String> version = send("GET", "/version", "", "");
 
-        assertThat(version.version()).isEqualTo(HttpClient.Version.HTTP_1_1);
+        assertThat(version.version()).isEqualTo(HttpClient.Version.HTTP_2);
         assertThat(Json.parse(version.body()).path("major").asString()).isEqualTo("1");
     }
 

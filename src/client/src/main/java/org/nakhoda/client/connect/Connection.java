@@ -108,6 +108,8 @@ public final class Connection {
      * watches are plain HTTP answers, each with a connection of its own.
      */
     private static ConfigBuilder lasting(ConfigBuilder builder) {
+        // Java's client does not ping: over HTTP/2 all requests would wait on one connection that has fallen silent
+        builder.withHttp2Disable(true);
         return builder.withOnlyHttpWatches(true)
                 .withWatchList(false)
                 .withRequestRetryBackoffLimit(0)

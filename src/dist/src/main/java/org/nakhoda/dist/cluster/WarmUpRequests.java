@@ -30,7 +30,6 @@ final class WarmUpRequests {
         this.server = server;
         this.client = HttpClient.newBuilder()
                 .sslContext(ApiProbe.sslContext(pki))
-                .version(HttpClient.Version.HTTP_1_1)
                 .connectTimeout(PATIENCE)
                 .build();
     }
@@ -42,7 +41,7 @@ final class WarmUpRequests {
                 "containers":[{"name":"main","image":"localhost/none:1","resources":{"requests":{"cpu":"10m"}}}]}}"""));
         times(20, i -> get("/api/v1/namespaces/default/events?watch=true&timeoutSeconds=1"));
         times(1500, i -> body("POST", CONFIG_MAPS, JSON, configMap("c" + i)));
-        times(4000, i -> get(PODS + "/one"));
+        times(8000, i -> get(PODS + "/one"));
         times(
                 300,
                 i -> body(

@@ -22,9 +22,6 @@ public final class PayaraDomain {
 
     private PayaraDomain() {}
 
-    private static final String OPEN_LISTENER =
-            "set configs.config.server-config.network-config.network-listeners.network-listener.https-listener.enabled=true";
-
     /** @param server the unpacked server, see {@link PayaraServer} */
     public static void prepare(Path domain, Path server, Settings settings) throws IOException {
         FileTree.delete(domain);
@@ -40,23 +37,10 @@ public final class PayaraDomain {
                 branding.resolve("glassfish-version.properties"),
                 config.resolve("branding/glassfish-version.properties"));
         Files.copy(template.resolve("keyfile"), config.resolve("admin-keyfile"));
-        PrivateFiles.write(
-                config.resolve("domain.xml"),
-                fill(
-                        "domain.xml",
-                        Map.of("@api-address@", settings.apiAddress(), "@api-port@", "" + settings.apiPort())));
+        PrivateFiles.write(config.resolve("domain.xml"), fill("domain.xml", Map.of()));
         PrivateFiles.write(
                 config.resolve("logging.properties"),
                 fill("logging.properties", Map.of("@level@", julLevel(settings.logLevel()))));
-        PrivateFiles.write(afterDeployment(domain), OPEN_LISTENER + "\n");
-    }
-
-    /**
-     * The commands that the server runs when the application is there. Only then it listens: before, it would answer every
-     * request with a 404 of its own, which clients of Kubernetes take for an object that is gone.
-     */
-    static Path afterDeployment(Path domain) {
-        return domain.resolve("config/after-deployment");
     }
 
     /** The name that java.util.logging has for a level of ours. */

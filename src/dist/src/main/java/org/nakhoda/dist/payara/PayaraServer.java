@@ -80,8 +80,6 @@ public record PayaraServer(Path directory) {
                 "--deploy",
                 application.toString(),
                 "--contextroot",
-                "/",
-                "--postdeploycommandfile",
-                PayaraDomain.afterDeployment(domain).toString());
+                "/");
     }
 }

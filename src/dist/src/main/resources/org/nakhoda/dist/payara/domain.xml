@@ -77,27 +77,22 @@
       <availability-service/>
       <network-config>
         <protocols>
-          <protocol name="https-listener" security-enabled="true">
-            <!-- watches last for hours and connections for days: neither requests nor their number is bounded here.
-                 A DELETE may have a body, its options.
-                 HTTP/1.1 alone: over HTTP/2 the engine forgets values of headers that clients refer to, and ends their connection -->
-            <http default-virtual-server="server" xpowered-by="false" server-header="false" max-connections="-1" timeout-seconds="300" request-timeout-seconds="-1" connection-upload-timeout-millis="300000" header-buffer-length-bytes="65536" encoded-slash-enabled="true" allow-payload-for-undefined-http-methods="true" http2-enabled="false">
+          <protocol name="https-listener">
+            <http default-virtual-server="server" http2-enabled="false">
               <file-cache enabled="false"/>
             </http>
-            <ssl classname="com.sun.enterprise.security.ssl.GlassfishSSLImpl" cert-nickname="apiserver" client-auth="want" tls-enabled="false" tls11-enabled="false" tls12-enabled="true" tls13-enabled="true"/>
           </protocol>
         </protocols>
         <network-listeners>
-          <!-- opened when the application is there -->
-          <network-listener name="https-listener" enabled="false" address="@api-address@" port="@api-port@" protocol="https-listener" transport="tcp" thread-pool="http-thread-pool"/>
+          <!-- never opened: the application opens the API's port itself -->
+          <network-listener name="https-listener" enabled="false" address="127.0.0.1" port="8181" protocol="https-listener" transport="tcp" thread-pool="http-thread-pool"/>
         </network-listeners>
         <transports>
           <transport name="tcp" byte-buffer-type="HEAP" tcp-no-delay="true"/>
         </transports>
       </network-config>
       <thread-pools>
-        <!-- of one size: such a pool has a queue without a lock. A write holds its thread until its commit -->
-        <thread-pool name="http-thread-pool" min-thread-pool-size="96" max-thread-pool-size="96" max-queue-size="-1"/>
+        <thread-pool name="http-thread-pool"/>
         <thread-pool name="thread-pool-1" min-thread-pool-size="2" max-thread-pool-size="200"/>
       </thread-pools>
       <amx-configuration/>

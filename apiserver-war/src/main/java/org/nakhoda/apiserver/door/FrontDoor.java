@@ -1,0 +1,184 @@
+package org.nakhoda.apiserver.door;
+
+import io.netty.bootstrap.ServerBootstrap;
+import io.netty.channel.Channel;
+import io.netty.channel.ChannelFuture;
+import io.netty.channel.ChannelInitializer;
+import io.netty.channel.ChannelOption;
+import io.netty.channel.EventLoopGroup;
+import io.netty.channel.MultiThreadIoEventLoopGroup;
+import io.netty.channel.WriteBufferWaterMark;
+import io.netty.channel.nio.NioIoHandler;
+import io.netty.channel.socket.SocketChannel;
+import io.netty.channel.socket.nio.NioServerSocketChannel;
+import io.netty.handler.ssl.SslContext;
+import io.netty.handler.ssl.SslHandler;
+import io.netty.util.concurrent.DefaultThreadFactory;
+import io.netty.util.concurrent.EventExecutor;
+import io.netty.util.concurrent.FastThreadLocal;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.SynchronousQueue;
+import java.util.concurrent.ThreadFactory;
+import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
+import org.nakhoda.apiserver.http.HttpApi;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** The open port with its threads. Closing it ends all connections and leaves neither behind. */
+public final class FrontDoor implements AutoCloseable {
+    private static final Logger LOG = LoggerFactory.getLogger(FrontDoor.class);
+
+    /** The other processors are for workers, the compiler and the database. */
+    private static final int LOOPS =
+            Math.max(1, Math.min(4, Runtime.getRuntime().availableProcessors() / 2));
+
+    private static final Duration SWEEP = Duration.ofSeconds(1);
+    private static final Duration CLOSING = Duration.ofSeconds(5);
+
+    private final Limits limits;
+    private final SslContext tls;
+    private final EventLoopGroup loops;
+    private final ExecutorService threads;
+    private final Semaphore requests;
+    private final Map<EventExecutor, Hall> halls = new HashMap<>();
+    private final Set<Channel> connections = ConcurrentHashMap.newKeySet();
+    private final AtomicBoolean closed = new AtomicBoolean();
+    private volatile Channel port;
+
+    private FrontDoor(SslContext tls, HttpApi api, Limits limits) {
+        this.limits = limits;
+        this.tls = tls;
+        this.loops = new MultiThreadIoEventLoopGroup(LOOPS, named("door"), NioIoHandler.newFactory());
+        this.threads = new ThreadPoolExecutor(
+                0,
+                Integer.MAX_VALUE,
+                1,
+                TimeUnit.MINUTES,
+                new SynchronousQueue<>(),
+                named("door-worker"),
+                new ThreadPoolExecutor.DiscardPolicy());
+        this.requests = new Semaphore(limits.requests());
+        Semaphore tunnels = new Semaphore(limits.tunnels());
+        Workers workers = new Workers(threads, Limits.WORKERS, Limits.WORKERS_OF_A_CONNECTION);
+        Workers passers = new Workers(threads, Limits.WORKERS, Limits.WORKERS_OF_A_CONNECTION);
+        for (EventExecutor loop : loops) {
+            Hall hall = new Hall(
+                    api,
+                    workers,
+                    passers,
+                    threads,
+                    requests,
+                    tunnels,
+                    share(limits.idle()),
+                    share(limits.arriving()),
+                    share(limits.unread()));
+            halls.put(loop, hall);
+            loop.scheduleWithFixedDelay(hall::sweep, SWEEP.toMillis(), SWEEP.toMillis(), TimeUnit.MILLISECONDS);
+        }
+    }
+
+    /** @throws IOException if the port cannot be had */
+    public static FrontDoor open(InetSocketAddress address, ServerIdentity identity, HttpApi api, Limits limits)
+            throws IOException {
+        FrontDoor door = new FrontDoor(identity.context(), api, limits);
+        ChannelFuture bound = door.bootstrap().bind(address).awaitUninterruptibly();
+        door.port = bound.channel();
+        if (!bound.isSuccess()) {
+            door.close();
+            throw new IOException("cannot listen on " + address + " (settings api-address and api-port): "
+                    + bound.cause().getMessage());
+        }
+        return door;
+    }
+
+    private static Crowd share(Limits.Room room) {
+        return new Crowd(room.bytes() / LOOPS, room.patience(), System::nanoTime);
+    }
+
+    private static ThreadFactory named(String name) {
+        ThreadFactory netty = new DefaultThreadFactory(name, true);
+        return task -> {
+            Thread thread = netty.newThread(task);
+            thread.setContextClassLoader(FrontDoor.class.getClassLoader());
+            return thread;
+        };
+    }
+
+    private ServerBootstrap bootstrap() {
+        return new ServerBootstrap()
+                .group(loops)
+                .channel(NioServerSocketChannel.class)
+                .option(ChannelOption.SO_REUSEADDR, true)
+                .childOption(ChannelOption.TCP_NODELAY, true)
+                .childOption(ChannelOption.SO_KEEPALIVE, true)
+                .childOption(ChannelOption.WRITE_BUFFER_WATER_MARK, new WriteBufferWaterMark(64 * 1024, 128 * 1024))
+                .childHandler(new ChannelInitializer<SocketChannel>() {
+                    @Override
+                    protected void initChannel(SocketChannel channel) {
+                        admit(channel);
+                    }
+                });
+    }
+
+    private void admit(SocketChannel channel) {
+        if (connections.size() >= limits.connections() || channel.remoteAddress() == null) {
+            channel.close();
+            return;
+        }
+        connections.add(channel);
+        channel.closeFuture().addListener(ended -> connections.remove(channel));
+        SslHandler handshake = tls.newHandler(channel.alloc());
+        handshake.setHandshakeTimeoutMillis(Limits.HANDSHAKE.toMillis());
+        Connection connection = new Connection(channel, halls.get(channel.eventLoop()));
+        channel.pipeline().addLast(handshake, connection, new Negotiation(connection));
+    }
+
+    public int port() {
+        return ((InetSocketAddress) port.localAddress()).getPort();
+    }
+
+    /** What clients cost at a moment. */
+    public record Load(int connections, int requests, long bytes) {}
+
+    public Load load() {
+        long bytes = 0;
+        for (Map.Entry<EventExecutor, Hall> hall : halls.entrySet()) {
+            bytes += hall.getKey()
+                    .submit(hall.getValue()::bytesHeld)
+                    .syncUninterruptibly()
+                    .getNow();
+        }
+        return new Load(connections.size(), limits.requests() - requests.availablePermits(), bytes);
+    }
+
+    @Override
+    public void close() {
+        if (closed.getAndSet(true)) {
+            return;
+        }
+        port.close().awaitUninterruptibly();
+        connections.forEach(Channel::close);
+        loops.shutdownGracefully(0, CLOSING.toMillis(), TimeUnit.MILLISECONDS).awaitUninterruptibly(CLOSING.toMillis());
+        threads.shutdownNow();
+        try {
+            if (!threads.awaitTermination(CLOSING.toMillis(), TimeUnit.MILLISECONDS)) {
+                LOG.warn("some requests are still worked on, though their connections are closed");
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+
+        // the caller's thread may be the application server's, and would keep this application's classes
+        FastThreadLocal.removeAll();
+    }
+}

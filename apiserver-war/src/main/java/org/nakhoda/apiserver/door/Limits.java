@@ -1,0 +1,49 @@
+package org.nakhoda.apiserver.door;
+
+import java.time.Duration;
+
+/**
+ * What clients may cost together. The operations page states the figures.
+ *
+ * @param connections that are open
+ * @param requests that are open, watches too
+ * @param tunnels upgraded connections to other servers, each of which has two threads
+ * @param idle connections without a request
+ * @param arriving requests that nobody works on yet
+ * @param unread answers that their clients have not taken
+ */
+public record Limits(int connections, int requests, int tunnels, Room idle, Room arriving, Room unread) {
+    public static final Limits DEFAULT = new Limits(
+            20_000,
+            100_000,
+            2_000,
+            new Room(128 << 20, Duration.ofMinutes(5)),
+            new Room(128 << 20, Duration.ofMinutes(1)),
+            new Room(192 << 20, Duration.ofMinutes(15)));
+
+    /** Bytes of a request's address, and of its headers. */
+    static final int HEAD = 256 * 1024;
+
+    static final int HEADERS = 2_000;
+
+    /** Open requests of one HTTP/2 connection. */
+    static final int STREAMS = 1_000;
+
+    /** Streams that one connection may reset in {@link #RESET_SECONDS}: a client that ends all its watches resets them all. */
+    static final int RESETS = 10 * STREAMS;
+
+    static final int RESET_SECONDS = 10;
+
+    /** Requests that are worked on at a time; more than flow control has seats and waiters. */
+    static final int WORKERS = 128;
+
+    static final int WORKERS_OF_A_CONNECTION = 64;
+
+    /** Bytes that a client may send ahead of whoever reads its stream. */
+    static final int WINDOW = 256 * 1024;
+
+    static final Duration HANDSHAKE = Duration.ofSeconds(30);
+
+    /** For how many bytes there is room, and for how long without any progress. */
+    public record Room(long bytes, Duration patience) {}
+}

@@ -1,0 +1,112 @@
+package org.nakhoda.apiserver.servlet;
+
+import jakarta.inject.Inject;
+import jakarta.servlet.http.HttpServlet;
+import jakarta.servlet.http.HttpServletRequest;
+import jakarta.servlet.http.HttpServletResponse;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.ByteBuffer;
+import java.security.cert.X509Certificate;
+import java.util.Collections;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import org.nakhoda.api.status.ApiException;
+import org.nakhoda.api.status.Reason;
+import org.nakhoda.apiserver.http.GatheredBody;
+import org.nakhoda.apiserver.http.HttpAnswer;
+import org.nakhoda.apiserver.http.HttpApi;
+import org.nakhoda.apiserver.http.RequestHead;
+import org.nakhoda.apiserver.request.ApiResponse;
+import org.nakhoda.apiserver.request.ApiResponse.Body;
+import org.nakhoda.apiserver.request.RequestUri;
+import org.nakhoda.apiserver.request.Upgrades;
+import org.nakhoda.apiserver.request.Upload;
+import org.nakhoda.apiserver.start.Entrance;
+import org.nakhoda.apiserver.start.Master;
+
+/** The API at the application server's own port, where that is open: the same JAX-RS application, but no upgraded streams. */
+public class ApiServlet extends HttpServlet {
+    private static final long serialVersionUID = 1;
+    private static final String CERTIFICATES = "jakarta.servlet.request.X509Certificate";
+
+    @Inject
+    private transient Master master;
+
+    @Override
+    protected void service(HttpServletRequest request, HttpServletResponse response) throws IOException {
+        Optional<Entrance> entrance = master.entrance();
+        RequestHead head = head(request, entrance);
+        ApiResponse answer;
+        try {
+            answer = answer(
+                    request,
+                    head,
+                    entrance.orElseThrow(
+                            () -> ApiException.of(Reason.SERVICE_UNAVAILABLE, "the API server is starting")));
+        } catch (ApiException e) {
+            answer = HttpAnswer.of(head, ApiResponse.of(e));
+        }
+        response.setStatus(answer.status());
+        answer.eachHeader(response::addHeader);
+        if (answer.body() instanceof Body.Whole whole) {
+            if (HttpAnswer.length(answer) >= 0) {
+                response.setContentLength(whole.bytes().length);
+            }
+            response.getOutputStream().write(whole.bytes());
+        } else if (answer.body() instanceof Body.Streamed streamed) {
+            streamed.writer().write(response.getOutputStream());
+        } else {
+            ServletFrames.start(request.startAsync(), ((Body.Frames) answer.body()).source(), master.framesExecutor());
+        }
+    }
+
+    private static ApiResponse answer(HttpServletRequest request, RequestHead head, Entrance entrance)
+            throws IOException {
+        String connection = String.join(",", Collections.list(request.getHeaders("connection")));
+        if (!Upgrades.asked(head.header("upgrade"), connection).isEmpty()) {
+            throw ApiException.badRequest(
+                    "exec, attach, port-forward and WebSockets are not served at the application server's port: use the API's own, "
+                            + entrance.door().port());
+        }
+        HttpApi api = entrance.api();
+        long length = request.getContentLengthLong();
+        if (api.isPassedOn(head) && (length > 0 || head.header("transfer-encoding") != null)) {
+            return api.answer(head, new byte[0], new Upload(request.getInputStream(), length));
+        }
+        return api.answer(head, body(request.getInputStream()), null);
+    }
+
+    private static byte[] body(InputStream in) throws IOException {
+        GatheredBody body = new GatheredBody();
+        byte[] piece = new byte[8192];
+        int count = in.read(piece);
+        while (count >= 0 && body.add(ByteBuffer.wrap(piece, 0, count))) {
+            count = in.read(piece);
+        }
+        if (body.isTooLarge()) {
+            throw GatheredBody.tooLarge();
+        }
+        return body.bytes();
+    }
+
+    private static RequestHead head(HttpServletRequest request, Optional<Entrance> entrance) {
+        List<Map.Entry<String, String>> headers = Collections.list(request.getHeaderNames()).stream()
+                .map(name -> name.toLowerCase(Locale.ROOT))
+                .distinct()
+                .flatMap(name ->
+                        Collections.list(request.getHeaders(name)).stream().map(value -> Map.entry(name, value)))
+                .toList();
+        String path = request.getRequestURI().substring(request.getContextPath().length());
+        RequestUri uri = RequestUri.ofWire(new RequestUri(path, request.getQueryString()).toString());
+        // the application server may trust authorities that have no say in this cluster
+        X509Certificate[] chain = (X509Certificate[]) request.getAttribute(CERTIFICATES);
+        boolean ours = chain != null
+                && chain.length > 0
+                && entrance.isPresent()
+                && entrance.get().identity().trusts(chain);
+        return new RequestHead(request.getMethod(), uri, headers, ours ? chain[0] : null, request.getRemoteAddr());
+    }
+}

@@ -1,0 +1,95 @@
+package org.nakhoda.apiserver.story;
+
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.security.GeneralSecurityException;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
+import javax.net.ssl.SSLContext;
+import org.nakhoda.apiserver.door.FrontDoor;
+import org.nakhoda.apiserver.door.Limits;
+import org.nakhoda.apiserver.door.ServerIdentity;
+import org.nakhoda.apiserver.http.HttpApi;
+import org.nakhoda.apiserver.proxy.TestPki;
+
+/** A port of the {@link RunningApi}, and the clients that reach it. */
+final class RunningDoor implements AutoCloseable {
+    private static final HttpApi API = new HttpApi(RunningApi.server());
+
+    /** Of an account that may do everything. */
+    static final String TOKEN = token();
+
+    final TestPki pki;
+    private final FrontDoor door;
+    private final SSLContext tls;
+
+    RunningDoor() throws IOException, GeneralSecurityException {
+        this(Limits.DEFAULT);
+    }
+
+    RunningDoor(Limits limits) throws IOException, GeneralSecurityException {
+        pki = new TestPki(RunningApi.pki(), false);
+        pki.apiServer();
+        door = FrontDoor.open(new InetSocketAddress("127.0.0.1", 0), ServerIdentity.in(RunningApi.pki()), API, limits);
+        tls = pki.clientTls();
+    }
+
+    private static String token() {
+        String namespace = RunningApi.namespace();
+        RunningApi.admin()
+                .post("/apis/rbac.authorization.k8s.io/v1/clusterrolebindings", """
+                {metadata: {name: door}, roleRef: {kind: ClusterRole, name: cluster-admin},
+                 subjects: [{kind: ServiceAccount, name: default, namespace: %s}]}""".formatted(namespace))
+                .expect(201);
+        return RunningApi.admin()
+                .post(
+                        "/api/v1/namespaces/" + namespace + "/serviceaccounts/default/token",
+                        "{spec: {expirationSeconds: 86400}}")
+                .expect(201)
+                .at("/status/token")
+                .asString();
+    }
+
+    int port() {
+        return door.port();
+    }
+
+    FrontDoor.Load load() {
+        return door.load();
+    }
+
+    void await(Predicate<FrontDoor.Load> wanted) throws InterruptedException {
+        long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(60);
+        while (!wanted.test(door.load())) {
+            if (System.nanoTime() > deadline) {
+                throw new AssertionError("the door stays at " + door.load());
+            }
+            TimeUnit.MILLISECONDS.sleep(10);
+        }
+    }
+
+    HttpClient client(HttpClient.Version version) {
+        return HttpClient.newBuilder().sslContext(tls).version(version).build();
+    }
+
+    HttpRequest.Builder request(String uri) {
+        return HttpRequest.newBuilder(URI.create("https://127.0.0.1:" + port() + uri))
+                .header("Authorization", "Bearer " + TOKEN);
+    }
+
+    RawClient http1() throws IOException {
+        return new RawClient(tls, port(), "http/1.1");
+    }
+
+    RawHttp2 http2(int window) throws IOException {
+        return new RawHttp2(new RawClient(tls, port(), "h2"), window);
+    }
+
+    @Override
+    public void close() {
+        door.close();
+    }
+}

@@ -13,6 +13,7 @@ import org.nakhoda.dist.host.Layout;
 import org.nakhoda.dist.host.PrivateFiles;
 import org.nakhoda.dist.payara.PayaraDomain;
 import org.nakhoda.dist.payara.PayaraServer;
+import org.nakhoda.dist.payara.WebApplication;
 import org.nakhoda.dist.runtime.Containerd;
 import org.nakhoda.dist.supervise.ChildSpec;
 
@@ -78,6 +79,11 @@ public final class ClusterProcesses {
         command.addAll(JavaRuntime.classArchive(distribution.classArchive(NODE)));
         command.addAll(List.of(
                 "-XX:+ExitOnOutOfMemoryError",
+                // the optimizing compiler took half of an agent's start, for code that never runs again
+                "-XX:Tier4InvocationThreshold=100000",
+                "-XX:Tier4MinInvocationThreshold=20000",
+                "-XX:Tier4CompileThreshold=500000",
+                "-XX:Tier4BackEdgeThreshold=1000000",
                 "-Djava.util.logging.config.file=" + logging,
                 "-D" + Settings.FILE_PROPERTY + "=" + layout.settingsFile(),
                 "-cp",
@@ -106,6 +112,7 @@ public final class ClusterProcesses {
         List<String> arguments = new ArrayList<>(masterJvmOptions(MasterHeap.of(settings.masterHeap())));
         List<String> archive = JavaRuntime.classArchive(distribution.classArchive(MASTER));
         arguments.addAll(archive);
+        arguments.addAll(JavaRuntime.thrifty());
         if (!archive.isEmpty()) {
             // else it collects the whole heap when there are more classes than it expected, as when it is elected.
             // Not in the run that makes the archive: Java 25 crashes writing what a process has loaded that never did
@@ -121,10 +128,16 @@ public final class ClusterProcesses {
                 "-Djavax.net.ssl.trustStoreType=PKCS12",
                 "-Djavax.net.ssl.trustStorePassword=" + password,
                 "-D" + Settings.FILE_PROPERTY + "=" + layout.settingsFile()));
-        arguments.addAll(server.jvmOptions());
+        arguments.addAll(serverOptions(distribution));
         arguments.addAll(settings.masterJavaOptions());
         arguments.addAll(server.mainArguments(layout.payara(), distribution.apiServer()));
         return arguments;
+    }
+
+    /** Modules and class path of a master. */
+    static List<String> serverOptions(Distribution distribution) throws IOException {
+        WebApplication application = new WebApplication(distribution.apiServerArchive(), distribution.apiServer());
+        return new PayaraServer(distribution.payara()).jvmOptions(application.librariesOfOthers());
     }
 
     /** What a class archive is tied to besides the class path. */
@@ -142,10 +155,15 @@ public final class ClusterProcesses {
                 // that page
                 "-XX:+PerfDisableSharedMem",
                 "-Djava.net.preferIPv4Stack=true",
+                // the tests look for lost buffers; here it would cost a stack trace for every hundredth
+                "-Dio.netty.leakDetection.level=disabled",
+                // Java's TLS works on the heap
+                "-Dio.netty.noPreferDirect=true",
+                // smaller pieces for the optimizing compiler: a new master reaches its speed in a third of the time
+                "-XX:MaxInlineLevel=7",
+                "-XX:FreqInlineSize=120",
+                "-XX:InlineSmallCode=1000",
                 // webhooks behind services are dialled at an address and called by their name
-                "-Djdk.httpclient.allowRestrictedHeaders=host",
-                // a ticket is written on another thread than the first answer; where the two meet, the client sees a
-                // record that it cannot decrypt (3 of 100 short connections)
-                "-Djdk.tls.server.newSessionTicketCount=0");
+                "-Djdk.httpclient.allowRestrictedHeaders=host");
     }
 }

@@ -40,6 +40,11 @@ final class JavaRuntime {
         return (aheadOfTime() ? "-XX:AOTCacheOutput=" : "-XX:ArchiveClassesAtExit=") + archive;
     }
 
+    /** Flags by which a process gives back to the system what its compilers have used for a moment, where this Java has them. */
+    static List<String> thrifty() {
+        return Runtime.version().feature() >= 22 ? List.of("-XX:TrimNativeHeapInterval=30000") : List.of();
+    }
+
     /** Flags for small processes that should start at once and stay small. */
     static List<String> small(String heap) {
         return new ArrayList<>(List.of("-Xmx" + heap, "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1"));

@@ -50,8 +50,8 @@ public final class Preparation {
                 && Files.readString(madeFor).equals(options());
     }
 
-    private String options() {
-        return String.join("\n", new PayaraServer(distribution.payara()).jvmOptions());
+    private String options() throws IOException {
+        return String.join("\n", ClusterProcesses.serverOptions(distribution));
     }
 
     private static Path madeFor(Path archive) {

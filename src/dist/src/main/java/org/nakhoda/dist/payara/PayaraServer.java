@@ -6,6 +6,8 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import org.nakhoda.dist.process.Command;
 
 /**
@@ -34,6 +36,9 @@ public record PayaraServer(Path directory) {
     private static final List<String> EXPORTS =
             List.of("java.base/jdk.internal.ref", "java.naming/com.sun.jndi.ldap", "jdk.naming.dns/com.sun.jndi.dns");
 
+    /** Of a library that both have, the server's is taken, but for these. */
+    private static final Pattern NEWER_IN_OURS = Pattern.compile("jackson-annotations|nimbus-jose-jwt|snakeyaml");
+
     private Path bootJar() {
         return directory.resolve("launch-micro.jar");
     }
@@ -57,15 +62,25 @@ public record PayaraServer(Path directory) {
      * JVM options without heap, collector and archive. The class path is relative to the folder that the server is in, where
      * the process has to be started: a class archive keeps it as it is given, and tells classes from there where they come
      * from. The server asks for that, and a folder that was moved would give no answer.
+     *
+     * @param libraries see {@link WebApplication#librariesOfOthers}
      */
-    public List<String> jvmOptions() {
+    public List<String> jvmOptions(List<Path> libraries) {
         List<String> options = new ArrayList<>();
         OPENS.forEach(p -> options.add("--add-opens=" + p + "=ALL-UNNAMED"));
         EXPORTS.forEach(p -> options.add("--add-exports=" + p + "=ALL-UNNAMED"));
         options.add("-Dfish.payara.micro.BootJar=" + bootJar().toUri());
         options.add("-Dfish.payara.micro.UnpackDir=" + directory);
         options.add("-cp");
-        options.add(directory.getParent().relativize(bootJar()).toString());
+        List<Path> classPath = new ArrayList<>(List.of(bootJar()));
+        for (Path library : libraries) {
+            classPath.add(
+                    NEWER_IN_OURS.matcher(library.getFileName().toString()).lookingAt() ? 0 : classPath.size(),
+                    library);
+        }
+        options.add(classPath.stream()
+                .map(jar -> directory.getParent().relativize(jar).toString())
+                .collect(Collectors.joining(":")));
         return options;
     }
 

@@ -1,34 +1,42 @@
 package org.nakhoda.dist.payara;
 
+import java.io.BufferedOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipFile;
+import java.util.zip.ZipOutputStream;
 import org.nakhoda.dist.host.FileTree;
 
 /**
- * The web application, unpacked so that the server starts it sooner: it needs no scratch copy at each start, and libraries
- * without beans lie where the server does not read them.
+ * The web application, unpacked so that the server starts it sooner: it needs no scratch copy at each start, and sees the few
+ * classes only that it has to manage.
  *
- * <p>The server reads each class of each {@code .jar} of an application before it deploys it, also of those that it is told
- * not to scan; with some twenty thousand classes that is a fifth of the whole start. Under another suffix, named in the class
- * loader's extra class path, a library costs nothing until it is used.
+ * <p>Before it deploys an application the server reads each class of it, also of the libraries that it is told not to scan, and
+ * every class of its own class path that these lead to. So all else is set aside, in archives with another suffix. Nakhoda's own
+ * are on the extra class path of the application's loader. Others' are for the JVM's class path: only there a class archive keeps
+ * classes linked, and it has to be made anew when one of them changes, as ours do with every build.
  *
  * @param archive the WAR
  * @param directory where it is unpacked
  */
 public record WebApplication(Path archive, Path directory) {
-    private static final Path LIBRARIES = Path.of("WEB-INF", "lib");
-    private static final Path DESCRIPTOR = Path.of("WEB-INF", "payara-web.xml");
-    /** As the descriptor's scanning-include says it: these may hold beans. */
-    private static final String SCANNED = "nakhoda-";
-
+    private static final String LIBRARIES = "WEB-INF/lib/";
+    private static final String CLASSES = "WEB-INF/classes/";
+    private static final String DESCRIPTOR = "WEB-INF/payara-web.xml";
+    private static final String OURS = "nakhoda-";
+    private static final String ASIDE = ".aside";
     private static final String CLASS_LOADER = "<class-loader ";
+
+    /** A class that names none of these is no bean and no servlet. */
+    private static final Pattern MANAGED = Pattern.compile("jakarta/(ejb|enterprise|servlet)/");
 
     /** Whether it is there and of this archive; a package brings it unpacked, without the archive. */
     public boolean unpacked() throws IOException {
@@ -47,54 +55,87 @@ public record WebApplication(Path archive, Path directory) {
         Path incoming = directory.resolveSibling("." + directory.getFileName() + ".new");
         FileTree.delete(incoming);
         extract(incoming);
-        setLibrariesAside(incoming);
+        List<Path> ours = libraries(incoming, true);
+        for (Path library : ours) {
+            showManaged(library, incoming.resolve(CLASSES));
+        }
+        tellLoader(incoming, ours);
         Files.move(incoming, directory);
         Files.setLastModifiedTime(directory, Files.getLastModifiedTime(archive));
     }
 
+    /** Those that have to be on the JVM's class path. */
+    public List<Path> librariesOfOthers() throws IOException {
+        return libraries(directory, false);
+    }
+
     private void extract(Path target) throws IOException {
-        Files.createDirectories(target);
-        try (ZipFile zip = new ZipFile(archive.toFile())) {
-            for (ZipEntry entry : zip.stream().toList()) {
-                Path file = target.resolve(entry.getName()).normalize();
-                if (!file.startsWith(target)) {
-                    throw new IOException(archive + " holds a file outside itself: " + entry.getName());
-                }
-                if (entry.isDirectory()) {
-                    Files.createDirectories(file);
-                } else {
-                    Files.createDirectories(file.getParent());
-                    try (InputStream in = zip.getInputStream(entry)) {
+        Path packed = Files.createDirectories(target.resolve(LIBRARIES)).resolve(OURS + "apiserver.jar" + ASIDE);
+        try (ZipFile zip = new ZipFile(archive.toFile());
+                ZipOutputStream classes =
+                        new ZipOutputStream(new BufferedOutputStream(Files.newOutputStream(packed)))) {
+            for (ZipEntry entry : files(zip)) {
+                String name = entry.getName();
+                try (InputStream in = zip.getInputStream(entry)) {
+                    if (name.startsWith(CLASSES)) {
+                        classes.putNextEntry(new ZipEntry(name.substring(CLASSES.length())));
+                        in.transferTo(classes);
+                    } else {
+                        Path file = place(target, name.startsWith(LIBRARIES) ? name + ASIDE : name);
                         Files.copy(in, file);
+                        // a class archive knows its libraries by their dates
+                        Files.setLastModifiedTime(file, entry.getLastModifiedTime());
                     }
                 }
             }
         }
     }
 
-    private static void setLibrariesAside(Path application) throws IOException {
-        List<Path> libraries;
-        try (Stream<Path> files = Files.list(application.resolve(LIBRARIES))) {
-            libraries = files.filter(file -> !file.getFileName().toString().startsWith(SCANNED))
-                    .sorted()
-                    .toList();
+    private void showManaged(Path library, Path classes) throws IOException {
+        try (ZipFile zip = new ZipFile(library.toFile())) {
+            for (ZipEntry entry : files(zip)) {
+                try (InputStream in = zip.getInputStream(entry)) {
+                    byte[] bytes = entry.getName().endsWith(".class") ? in.readAllBytes() : new byte[0];
+                    if (MANAGED.matcher(new String(bytes, StandardCharsets.ISO_8859_1))
+                            .find()) {
+                        Files.write(place(classes, entry.getName()), bytes);
+                    }
+                }
+            }
         }
+    }
+
+    private static List<? extends ZipEntry> files(ZipFile zip) {
+        return zip.stream().filter(entry -> !entry.isDirectory()).toList();
+    }
+
+    private Path place(Path folder, String name) throws IOException {
+        Path file = folder.resolve(name).normalize();
+        if (!file.startsWith(folder)) {
+            throw new IOException(archive + " holds a file outside itself: " + name);
+        }
+        Files.createDirectories(file.getParent());
+        return file;
+    }
+
+    private static void tellLoader(Path application, List<Path> libraries) throws IOException {
         Path descriptor = application.resolve(DESCRIPTOR);
         String text = Files.readString(descriptor);
         if (!text.contains(CLASS_LOADER)) {
             throw new IOException(descriptor + " has no class-loader element to add libraries to");
         }
-        for (Path library : libraries) {
-            Files.move(library, aside(library));
-        }
         String classPath = libraries.stream()
-                .map(library -> application.relativize(aside(library)).toString())
+                .map(library -> application.relativize(library).toString())
                 .collect(Collectors.joining(":"));
         Files.writeString(
                 descriptor, text.replace(CLASS_LOADER, CLASS_LOADER + "extra-class-path=\"" + classPath + "\" "));
     }
 
-    private static Path aside(Path library) {
-        return library.resolveSibling(library.getFileName() + ".aside");
+    private static List<Path> libraries(Path application, boolean ours) throws IOException {
+        try (Stream<Path> files = Files.list(application.resolve(LIBRARIES))) {
+            return files.filter(file -> file.getFileName().toString().startsWith(OURS) == ours)
+                    .sorted()
+                    .toList();
+        }
     }
 }

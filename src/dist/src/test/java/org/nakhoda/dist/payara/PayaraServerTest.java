@@ -3,6 +3,7 @@ package org.nakhoda.dist.payara;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Path;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class PayaraServerTest {
@@ -11,6 +12,10 @@ class PayaraServerTest {
     void the_class_path_holds_wherever_the_distribution_is_moved() {
         PayaraServer server = new PayaraServer(Path.of("/opt/nakhoda/payara"));
 
-        assertThat(server.jvmOptions()).containsSequence("-cp", "payara/launch-micro.jar");
+        List<Path> libraries =
+                List.of(Path.of("/opt/nakhoda/lib/jackson-annotations-2"), Path.of("/opt/nakhoda/lib/netty-4"));
+
+        assertThat(server.jvmOptions(libraries))
+                .containsSequence("-cp", "lib/jackson-annotations-2:payara/launch-micro.jar:lib/netty-4");
     }
 }

@@ -3,8 +3,10 @@ package org.nakhoda.dist.payara;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
@@ -21,7 +23,9 @@ class WebApplicationTest {
             DESCRIPTOR,
             "<payara-web-app><class-loader delegate=\"false\"/></payara-web-app>",
             "WEB-INF/lib/nakhoda-scheduler-1.jar",
-            "beans",
+            zipped(Map.of("Bean.class", "Ljakarta/ejb/Singleton;", "Plugin.class", "plain")),
+            "WEB-INF/classes/Pipeline.class",
+            "plain",
             "WEB-INF/lib/jackson-core-3.jar",
             "no beans",
             "WEB-INF/lib/hibernate-core-6.jar",
@@ -31,18 +35,22 @@ class WebApplicationTest {
     private Path folder;
 
     @Test
-    void libraries_without_beans_are_found_by_the_class_loader_and_not_read_by_the_server() throws IOException {
+    void the_server_sees_beans_alone_and_all_else_is_found_by_a_class_loader() throws IOException {
         WebApplication application = application(CONTENTS);
 
         application.unpack();
 
         Path libraries = application.directory().resolve("WEB-INF/lib");
-        assertThat(libraries.resolve("nakhoda-scheduler-1.jar")).hasContent("beans");
-        assertThat(libraries.resolve("jackson-core-3.jar.aside")).hasContent("no beans");
+        assertThat(application.directory().resolve("WEB-INF/classes").toFile().list())
+                .containsExactly("Bean.class");
+        assertThat(libraries).isDirectoryNotContaining("glob:**.jar");
+        assertThat(application.librariesOfOthers())
+                .containsExactly(
+                        libraries.resolve("hibernate-core-6.jar.aside"), libraries.resolve("jackson-core-3.jar.aside"));
         assertThat(application.directory().resolve(DESCRIPTOR))
                 .content()
-                .contains("<class-loader extra-class-path=\"WEB-INF/lib/hibernate-core-6.jar.aside"
-                        + ":WEB-INF/lib/jackson-core-3.jar.aside\" delegate=\"false\"/>");
+                .contains("<class-loader extra-class-path=\"WEB-INF/lib/nakhoda-apiserver.jar.aside"
+                        + ":WEB-INF/lib/nakhoda-scheduler-1.jar.aside\" delegate=\"false\"/>");
     }
 
     @Test
@@ -71,23 +79,30 @@ class WebApplicationTest {
     }
 
     @Test
-    void an_archive_that_reaches_outside_itself_is_refused() {
+    void an_archive_that_reaches_outside_itself_is_refused() throws IOException {
         WebApplication application = application(Map.of("../outside", "x"));
 
         assertThatThrownBy(application::unpack).isInstanceOf(IOException.class).hasMessageContaining("../outside");
         assertThat(folder.resolve("outside")).doesNotExist();
     }
 
-    private WebApplication application(Map<String, String> contents) {
-        Path archive = folder.resolve("apiserver.war");
-        try (ZipOutputStream zip = new ZipOutputStream(Files.newOutputStream(archive))) {
+    private WebApplication application(Map<String, String> contents) throws IOException {
+        Path archive =
+                Files.writeString(folder.resolve("apiserver.war"), zipped(contents), StandardCharsets.ISO_8859_1);
+        return new WebApplication(archive, folder.resolve("apiserver"));
+    }
+
+    /** A character for each byte. */
+    private static String zipped(Map<String, String> contents) {
+        ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+        try (ZipOutputStream zip = new ZipOutputStream(bytes)) {
             for (Map.Entry<String, String> entry : contents.entrySet()) {
                 zip.putNextEntry(new ZipEntry(entry.getKey()));
-                zip.write(entry.getValue().getBytes(java.nio.charset.StandardCharsets.UTF_8));
+                zip.write(entry.getValue().getBytes(StandardCharsets.ISO_8859_1));
             }
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
-        return new WebApplication(archive, folder.resolve("apiserver"));
+        return bytes.toString(StandardCharsets.ISO_8859_1);
     }
 }

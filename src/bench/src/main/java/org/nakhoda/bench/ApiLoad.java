@@ -25,9 +25,10 @@ public final class ApiLoad {
     private static final int RUNS = 5;
     private static final int STORED_CONFIG_MAPS = 10_000;
     private static final int STORED_PODS = 5_000;
+    private static final Load FIRST_READS = new Load(32, 20_000);
     private static final Load READS = new Load(32, 30_000);
     /** A server in Java is slow until its compiler has seen what it does; the first run is reported, too. */
-    private static final Load WARM_UP = new Load(32, 400_000);
+    private static final Load WARM_UP = new Load(32, 200_000);
 
     private static final Load CREATES = new Load(64, 10_000);
     private static final Load LISTS = new Load(4, 100);
@@ -49,7 +50,7 @@ public final class ApiLoad {
             cluster.describe();
             System.out.printf(
                     "load: reads %d in flight, creations %d, lists %d; medians of %d runs%n%n",
-                    READS.connections(), CREATES.connections(), LISTS.connections(), RUNS);
+                    READS.inFlight(), CREATES.inFlight(), LISTS.inFlight(), RUNS);
             new ApiLoad(cluster).run();
             for (String process : Arrays.asList(arguments).subList(1, arguments.length)) {
                 Cluster.printMemory(process);
@@ -65,11 +66,12 @@ public final class ApiLoad {
         cluster.client().resource(one).create();
         String onePod = url(STORED_NAMESPACE, "pods") + "/one";
         awaitAccess(onePod);
+        Figures first = h2load.run(FIRST_READS, onePod, null);
         h2load.run(new Load(64, STORED_CONFIG_MAPS - 1), url(STORED_NAMESPACE, "configmaps"), configMap);
         h2load.run(new Load(64, STORED_PODS - 1), url(STORED_NAMESPACE, "pods"), pod);
 
         System.out.printf("| work | a second | traffic | median / p99 / longest | failed |%n|---|---|---|---|---|%n");
-        report("GET one pod, first run", h2load.run(READS, onePod, null));
+        report("GET one pod, first 20,000", first);
         h2load.run(WARM_UP, onePod, null);
         report("GET one pod", repeated(READS, onePod, null));
         report("create ConfigMap, first run", h2load.run(CREATES, url(NAMESPACE, "configmaps"), configMap));

@@ -16,14 +16,19 @@ final class H2load {
     private static final Pattern STATUS =
             Pattern.compile("status codes: (\\d+) 2xx, (\\d+) 3xx, (\\d+) 4xx, (\\d+) 5xx");
 
+    /** By the name that Kubernetes' clients have for it. Each request in flight has a connection then. */
+    private static final boolean HTTP_1 = System.getenv("DISABLE_HTTP2") != null;
+
+    private static final int CONNECTIONS = 4;
+
     private final String token;
 
     H2load(String token) {
         this.token = token;
     }
 
-    /** How many connections, with one request in flight on each, and requests in all. */
-    record Load(int connections, int requests) {}
+    /** How many requests are in flight, and how many there are in all. */
+    record Load(int inFlight, int requests) {}
 
     /**
      * @param rate answers a second
@@ -38,15 +43,21 @@ final class H2load {
         Path log = folder.resolve("requests.tsv");
         Path data = folder.resolve("body.json");
         try {
+            int connections = HTTP_1 ? load.inFlight() : Math.min(CONNECTIONS, load.inFlight());
             List<String> command = new ArrayList<>(List.of(
                     "h2load",
                     "-n",
                     Integer.toString(load.requests()),
                     "-c",
-                    Integer.toString(load.connections()),
+                    Integer.toString(connections),
+                    "-m",
+                    Integer.toString(load.inFlight() / connections),
                     "--log-file=" + log,
                     "-H",
                     "authorization: Bearer " + token));
+            if (HTTP_1) {
+                command.add("--h1");
+            }
             if (body != null) {
                 Files.write(data, body);
                 command.addAll(List.of("-H", "content-type: application/json", "-d", data.toString()));

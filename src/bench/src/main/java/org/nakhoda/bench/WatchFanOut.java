@@ -17,6 +17,7 @@ import java.security.cert.CertificateFactory;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Flow;
@@ -68,8 +69,8 @@ public final class WatchFanOut {
         try (Cluster cluster = new Cluster(Path.of(arguments[0]), List.of(NAMESPACE))) {
             cluster.describe();
             System.out.printf(
-                    "load: %d watchers, each with its connection, %d changes a second for %d s%n%n",
-                    watchers, rate, seconds);
+                    "load: %d watchers, %d for each client, %d changes a second for %d s%n%n",
+                    watchers, WATCHES_A_CLIENT, rate, seconds);
             new WatchFanOut(cluster, watchers, rate * seconds).run(Path.of(arguments[1]), rate);
         }
     }
@@ -90,7 +91,16 @@ public final class WatchFanOut {
         CountDownLatch open = new CountDownLatch(watchers);
         for (int i = 0; i < watchers; i++) {
             if (i % WATCHES_A_CLIENT == 0) {
-                clients.add(HttpClient.newBuilder().sslContext(trust).build());
+                HttpClient client = HttpClient.newBuilder()
+                        .sslContext(trust)
+                        .executor(Runnable::run)
+                        .build();
+                // requests that find no connection each make their own
+                client.send(
+                        HttpRequest.newBuilder(URI.create(cluster.server() + "/version"))
+                                .build(),
+                        HttpResponse.BodyHandlers.discarding());
+                clients.add(client);
             }
             HttpRequest request = HttpRequest.newBuilder(URI.create(cluster.server() + "/api/v1/namespaces/" + NAMESPACE
                             + "/configmaps?watch=1&resourceVersion="
@@ -111,7 +121,7 @@ public final class WatchFanOut {
             throw new IOException(
                     open.getCount() + " watches did not open within " + PATIENCE_SECONDS + " s", firstFault.get());
         }
-        change(rate);
+        change(rate, HttpClient.newBuilder().sslContext(trust).build(), token);
         all.await(PATIENCE_SECONDS, TimeUnit.SECONDS);
         long wanted = (long) watchers * changes;
         System.out.printf(
@@ -131,7 +141,13 @@ public final class WatchFanOut {
     }
 
     /** Evenly in time: a change that is late does not make the next ones late. */
-    private void change(int rate) throws InterruptedException {
+    private void change(int rate, HttpClient writer, String token) throws IOException, InterruptedException {
+        HttpRequest.Builder watched = HttpRequest.newBuilder(
+                        URI.create(cluster.server() + "/api/v1/namespaces/" + NAMESPACE + "/configmaps/watched"))
+                .header("Authorization", "Bearer " + token)
+                .header("Content-Type", "application/merge-patch+json");
+        writer.send(watched.build(), HttpResponse.BodyHandlers.discarding());
+        List<CompletableFuture<?>> answers = new ArrayList<>();
         long start = System.nanoTime();
         for (int i = 0; i < changes; i++) {
             long due = start + i * 1_000_000_000L / rate;
@@ -141,18 +157,13 @@ public final class WatchFanOut {
             }
             String number = String.format(Locale.ROOT, "%07d", i);
             sent[i] = System.nanoTime();
-            cluster.client()
-                    .configMaps()
-                    .inNamespace(NAMESPACE)
-                    .resource(new ConfigMapBuilder()
-                            .withNewMetadata()
-                            .withNamespace(NAMESPACE)
-                            .withName("watched")
-                            .endMetadata()
-                            .addToData("number", number)
-                            .build())
-                    .update();
+            String patch = "{\"data\":{\"number\":\"" + number + "\"}}";
+            answers.add(writer.sendAsync(
+                    watched.method("PATCH", HttpRequest.BodyPublishers.ofString(patch))
+                            .build(),
+                    HttpResponse.BodyHandlers.discarding()));
         }
+        answers.forEach(CompletableFuture::join);
         double seconds = (System.nanoTime() - start) / 1e9;
         System.out.printf(Locale.ROOT, "changes: %d in %.1f s%n", changes, seconds);
     }

@@ -5,6 +5,7 @@ import org.nakhoda.api.meta.ResourceKey;
 import org.nakhoda.api.status.ApiException;
 import org.nakhoda.apiserver.admission.AdmissionStep.AdmissionRequest;
 import org.nakhoda.apiserver.admission.AdmissionStep.Operation;
+import org.nakhoda.apiserver.admission.WriteHook;
 
 /** An IPAddress that somebody makes by hand reserves its address, unless a service has it. */
 final class AddressAllocation implements WriteHook {

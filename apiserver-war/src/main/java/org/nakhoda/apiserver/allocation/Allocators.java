@@ -6,6 +6,7 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.random.RandomGenerator;
 import org.nakhoda.api.settings.Settings;
+import org.nakhoda.apiserver.admission.WriteHook;
 import org.nakhoda.apiserver.bootstrap.SelfClient;
 import org.nakhoda.db.store.ClusterStore;
 

@@ -15,7 +15,7 @@ public interface Authenticator {
     /**
      * What a request shows of its caller. Any may be null.
      *
-     * @param impersonated whom the caller wants to act as; see {@link Impersonation}
+     * @param impersonated whom the caller wants to act as; see {@code Impersonation}
      * @param forwardedCaller for whom a master says that it sends the request on; see {@link ForwardedCaller}
      */
     record Credentials(

@@ -7,11 +7,11 @@ import java.util.Map;
 import org.nakhoda.api.json.Json;
 import org.nakhoda.apiserver.authn.Authenticator.Credentials;
 import org.nakhoda.apiserver.authn.ForwardedCaller;
-import org.nakhoda.apiserver.http.UriText;
 import org.nakhoda.apiserver.proxy.PassedHeaders;
 import org.nakhoda.apiserver.request.ApiRequest;
 import org.nakhoda.apiserver.request.AuditTrail;
 import org.nakhoda.apiserver.request.RequestUri;
+import org.nakhoda.apiserver.request.UriText;
 import tools.jackson.databind.node.ObjectNode;
 
 /** A request on its way between two masters, with whoever called the first. */

@@ -15,13 +15,14 @@ import org.nakhoda.api.status.ApiException;
 import org.nakhoda.api.status.Reason;
 import org.nakhoda.apiserver.authn.Authenticator.Credentials;
 import org.nakhoda.apiserver.authn.ForwardedCaller;
-import org.nakhoda.apiserver.authn.Impersonation;
 import org.nakhoda.apiserver.authn.UserInfo;
 import org.nakhoda.apiserver.request.ApiRequest;
+import org.nakhoda.apiserver.request.Impersonation;
 import org.nakhoda.apiserver.request.PassedOn;
 import org.nakhoda.apiserver.request.RequestUri;
 import org.nakhoda.apiserver.request.Upgrades;
 import org.nakhoda.apiserver.request.Upload;
+import org.nakhoda.apiserver.request.UriText;
 
 /** From HTTP to an {@link ApiRequest}. */
 final class RequestReader {

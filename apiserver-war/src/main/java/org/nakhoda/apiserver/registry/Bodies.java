@@ -14,6 +14,7 @@ import org.nakhoda.api.protobuf.ProtobufDecoder;
 import org.nakhoda.api.schema.Conformance;
 import org.nakhoda.api.status.ApiException;
 import org.nakhoda.api.status.Reason;
+import org.nakhoda.apiserver.representation.Encoding;
 import org.nakhoda.apiserver.representation.MediaRange;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JsonNode;

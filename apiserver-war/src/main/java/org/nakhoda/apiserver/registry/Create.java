@@ -9,7 +9,7 @@ import org.nakhoda.api.schema.Conformance;
 import org.nakhoda.api.status.ApiException;
 import org.nakhoda.apiserver.admission.AdmissionStep.AdmissionRequest;
 import org.nakhoda.apiserver.admission.AdmissionStep.Operation;
-import org.nakhoda.apiserver.allocation.WriteHook.Reservation;
+import org.nakhoda.apiserver.admission.WriteHook.Reservation;
 import org.nakhoda.apiserver.request.ApiResponse;
 import org.nakhoda.db.store.ClusterStore;
 import org.nakhoda.db.store.Document;

@@ -7,6 +7,7 @@ import org.nakhoda.api.meta.Revision;
 import org.nakhoda.api.status.ApiException;
 import org.nakhoda.api.status.Cause;
 import org.nakhoda.apiserver.request.ApiRequest;
+import org.nakhoda.apiserver.watch.ReadRevision;
 
 /**
  * Which state of a collection a list shows, and how much of it.

@@ -5,12 +5,14 @@ import java.util.Optional;
 import org.nakhoda.api.catalogue.ResourceType;
 import org.nakhoda.api.status.ApiException;
 import org.nakhoda.api.table.ListPosition;
+import org.nakhoda.apiserver.representation.Encoding;
 import org.nakhoda.apiserver.representation.Representation;
 import org.nakhoda.apiserver.request.ApiRequest;
 import org.nakhoda.apiserver.request.ApiResponse;
 import org.nakhoda.apiserver.request.Refusals;
 import org.nakhoda.apiserver.request.RequestTarget;
 import org.nakhoda.apiserver.request.SubresourceHandler;
+import org.nakhoda.apiserver.watch.Selection;
 import org.nakhoda.db.store.ClusterStore;
 import tools.jackson.databind.node.ObjectNode;
 

@@ -10,7 +10,7 @@ import org.nakhoda.api.catalogue.Exposure;
 import org.nakhoda.api.catalogue.ResourceType;
 import org.nakhoda.api.meta.ResourceKey;
 import org.nakhoda.apiserver.admission.AdmissionStep;
-import org.nakhoda.apiserver.allocation.WriteHook;
+import org.nakhoda.apiserver.admission.WriteHook;
 import org.nakhoda.apiserver.authz.Authorizer;
 import org.nakhoda.apiserver.registry.Update.Part;
 import org.nakhoda.apiserver.representation.StoredShape;
@@ -20,6 +20,7 @@ import org.nakhoda.apiserver.request.Refusals;
 import org.nakhoda.apiserver.request.RequestTarget;
 import org.nakhoda.apiserver.request.ResourceRequests;
 import org.nakhoda.apiserver.request.SubresourceHandler;
+import org.nakhoda.apiserver.watch.ReadBarrier;
 import org.nakhoda.apiserver.watch.Watches;
 import org.nakhoda.db.store.ClusterStore;
 

@@ -14,7 +14,7 @@ import org.nakhoda.api.status.ApiException;
 import org.nakhoda.api.validation.FieldErrors;
 import org.nakhoda.apiserver.admission.AdmissionStep.AdmissionRequest;
 import org.nakhoda.apiserver.admission.AdmissionStep.Operation;
-import org.nakhoda.apiserver.allocation.WriteHook.Reservation;
+import org.nakhoda.apiserver.admission.WriteHook.Reservation;
 import org.nakhoda.apiserver.representation.StoredShape;
 import org.nakhoda.db.store.ClusterStore;
 import org.nakhoda.db.store.Document;

@@ -6,7 +6,6 @@ import org.nakhoda.api.catalogue.ResourceType;
 import org.nakhoda.api.json.Json;
 import org.nakhoda.api.meta.Revision;
 import org.nakhoda.api.status.ApiException;
-import org.nakhoda.apiserver.registry.Selection;
 import org.nakhoda.apiserver.representation.EventType;
 import org.nakhoda.apiserver.representation.EventWriter;
 import org.nakhoda.apiserver.representation.StoredShape;

@@ -10,7 +10,6 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 import org.nakhoda.api.meta.Revision;
 import org.nakhoda.api.status.ApiException;
-import org.nakhoda.apiserver.registry.ReadRevision;
 import org.nakhoda.apiserver.request.ApiResponse.FrameSource;
 import org.nakhoda.db.store.Listing;
 import org.nakhoda.db.store.StoredObject;

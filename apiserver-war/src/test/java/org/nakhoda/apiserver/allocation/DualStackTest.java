@@ -16,6 +16,7 @@ import org.nakhoda.api.settings.IpRange;
 import org.nakhoda.api.settings.Settings;
 import org.nakhoda.apiserver.admission.AdmissionStep.AdmissionRequest;
 import org.nakhoda.apiserver.admission.AdmissionStep.Operation;
+import org.nakhoda.apiserver.admission.WriteHook;
 import org.nakhoda.apiserver.authn.UserInfo;
 import org.nakhoda.apiserver.memory.MemoryStore;
 import tools.jackson.databind.node.ObjectNode;

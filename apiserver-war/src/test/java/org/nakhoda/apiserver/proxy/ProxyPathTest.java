@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.nakhoda.apiserver.http.UriText;
+import org.nakhoda.apiserver.request.UriText;
 
 class ProxyPathTest {
     @ParameterizedTest

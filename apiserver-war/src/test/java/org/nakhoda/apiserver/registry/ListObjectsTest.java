@@ -19,6 +19,7 @@ import org.nakhoda.apiserver.memory.MemoryStore;
 import org.nakhoda.apiserver.registry.ListObjects.Selected;
 import org.nakhoda.apiserver.request.ApiRequest;
 import org.nakhoda.apiserver.request.RequestTarget;
+import org.nakhoda.apiserver.watch.ReadBarrier;
 import org.nakhoda.db.store.Listing;
 
 /** Over a store that keeps no state but the present one. */

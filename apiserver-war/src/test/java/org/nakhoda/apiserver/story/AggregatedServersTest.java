@@ -8,11 +8,11 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.nakhoda.apiserver.authn.Authenticator.Credentials;
 import org.nakhoda.apiserver.authn.UserInfo;
-import org.nakhoda.apiserver.http.UriText;
 import org.nakhoda.apiserver.request.ApiRequest;
 import org.nakhoda.apiserver.request.ApiResponse;
 import org.nakhoda.apiserver.request.ApiResponse.Body;
 import org.nakhoda.apiserver.request.PassedOn;
+import org.nakhoda.apiserver.request.UriText;
 import tools.jackson.databind.JsonNode;
 
 /** What else servers are for that extend the API: their part of OpenAPI v2, and connections that are upgraded. */

@@ -13,13 +13,13 @@ import org.nakhoda.api.json.Json;
 import org.nakhoda.api.json.Yaml;
 import org.nakhoda.apiserver.authn.Authenticator.Credentials;
 import org.nakhoda.apiserver.authn.UserInfo;
-import org.nakhoda.apiserver.http.UriText;
 import org.nakhoda.apiserver.request.ApiHandler;
 import org.nakhoda.apiserver.request.ApiRequest;
 import org.nakhoda.apiserver.request.ApiResponse;
 import org.nakhoda.apiserver.request.ApiResponse.Body;
 import org.nakhoda.apiserver.request.ApiResponse.FrameSource;
 import org.nakhoda.apiserver.request.RequestUri;
+import org.nakhoda.apiserver.request.UriText;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 

@@ -10,11 +10,11 @@ import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.nakhoda.apiserver.authn.Authenticator.Credentials;
-import org.nakhoda.apiserver.authn.Impersonation;
 import org.nakhoda.apiserver.authn.UserInfo;
-import org.nakhoda.apiserver.http.UriText;
 import org.nakhoda.apiserver.request.ApiRequest;
 import org.nakhoda.apiserver.request.ApiResponse;
+import org.nakhoda.apiserver.request.Impersonation;
+import org.nakhoda.apiserver.request.UriText;
 import org.nakhoda.apiserver.story.Client.Answer;
 
 /** Acting as somebody else, as {@code kubectl --as} asks for. */

@@ -22,12 +22,12 @@ import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.nakhoda.apiserver.authn.Authenticator.Credentials;
-import org.nakhoda.apiserver.authn.Impersonation;
 import org.nakhoda.apiserver.authn.UserInfo;
-import org.nakhoda.apiserver.http.UriText;
 import org.nakhoda.apiserver.request.ApiRequest;
 import org.nakhoda.apiserver.request.ApiResponse;
 import org.nakhoda.apiserver.request.ApiResponse.Body;
+import org.nakhoda.apiserver.request.Impersonation;
+import org.nakhoda.apiserver.request.UriText;
 
 /** The running API over plain HTTP, and the unmodified kubectls that ask it, as its administrator. */
 final class KubectlOverHttp implements AutoCloseable {

@@ -8,7 +8,7 @@ import org.nakhoda.api.catalogue.Tree;
 import org.nakhoda.api.json.Json;
 import org.nakhoda.api.meta.GroupResource;
 import org.nakhoda.api.quota.Quota;
-import org.nakhoda.apiserver.registry.Encoding;
+import org.nakhoda.apiserver.representation.Encoding;
 import org.nakhoda.db.store.ClusterStore;
 import org.nakhoda.db.store.Outcome;
 import org.nakhoda.db.store.StoredObject;

@@ -8,8 +8,8 @@ import org.nakhoda.api.quota.Measures;
 import org.nakhoda.api.status.ApiException;
 import org.nakhoda.apiserver.admission.AdmissionStep.AdmissionRequest;
 import org.nakhoda.apiserver.admission.AdmissionStep.Operation;
+import org.nakhoda.apiserver.admission.WriteHook;
 import org.nakhoda.apiserver.admission.quota.Charge.Ruling;
-import org.nakhoda.apiserver.allocation.WriteHook;
 import org.nakhoda.db.store.ClusterStore;
 
 /**

@@ -12,7 +12,7 @@ import org.nakhoda.api.json.Json;
 import org.nakhoda.api.meta.GroupResource;
 import org.nakhoda.apiserver.admission.AdmissionStep.AdmissionRequest;
 import org.nakhoda.apiserver.admission.AdmissionStep.Operation;
-import org.nakhoda.apiserver.allocation.WriteHook.Reservation;
+import org.nakhoda.apiserver.admission.WriteHook.Reservation;
 import org.nakhoda.apiserver.authn.UserInfo;
 import org.nakhoda.apiserver.memory.MemoryStore;
 import tools.jackson.databind.node.ObjectNode;

@@ -2,6 +2,7 @@ package org.nakhoda.it.architecture;
 
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
+import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.tngtech.archunit.base.DescribedPredicate;
@@ -71,6 +72,26 @@ class ArchitectureTest {
                         .dependOnClassesThat(otherModuleThan(arrow.getKey(), arrow.getValue()))
                         .check(ALL)))
                 .toList();
+    }
+
+    @Test
+    void the_api_servers_packages_have_no_cycles() {
+        slices().matching("org.nakhoda.apiserver.(*)..")
+                .should()
+                .beFreeOfCycles()
+                .check(ALL);
+    }
+
+    @Test
+    void in_the_api_server_each_http_engine_stays_in_its_package() {
+        Map.of("door", "io.netty..", "servlet", "jakarta.servlet..", "http", "org.glassfish..")
+                .forEach((home, engine) -> noClasses()
+                        .that(in("org.nakhoda.apiserver"))
+                        .and(notIn("org.nakhoda.apiserver." + home))
+                        .should()
+                        .dependOnClassesThat()
+                        .resideInAPackage(engine)
+                        .check(ALL));
     }
 
     @Test

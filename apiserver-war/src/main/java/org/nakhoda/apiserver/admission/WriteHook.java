@@ -1,4 +1,4 @@
-package org.nakhoda.apiserver.allocation;
+package org.nakhoda.apiserver.admission;
 
 import org.nakhoda.apiserver.admission.AdmissionStep.AdmissionRequest;
 

@@ -1,4 +1,4 @@
-package org.nakhoda.apiserver.registry;
+package org.nakhoda.apiserver.watch;
 
 import java.util.ArrayList;
 import java.util.HashMap;

@@ -1,12 +1,15 @@
-package org.nakhoda.apiserver.authz;
+package org.nakhoda.apiserver.admission;
 
 import java.util.ArrayList;
 import java.util.List;
 import org.nakhoda.api.meta.GroupResource;
 import org.nakhoda.api.status.ApiException;
-import org.nakhoda.apiserver.admission.AdmissionStep;
 import org.nakhoda.apiserver.authn.UserInfo;
+import org.nakhoda.apiserver.authz.Authorizer;
 import org.nakhoda.apiserver.authz.Authorizer.Attributes;
+import org.nakhoda.apiserver.authz.RbacAuthorizer;
+import org.nakhoda.apiserver.authz.RbacPolicy;
+import org.nakhoda.apiserver.authz.Rule;
 import tools.jackson.databind.node.ObjectNode;
 
 /**

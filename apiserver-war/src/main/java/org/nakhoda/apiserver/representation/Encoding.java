@@ -1,4 +1,4 @@
-package org.nakhoda.apiserver.registry;
+package org.nakhoda.apiserver.representation;
 
 import java.io.ByteArrayOutputStream;
 import java.util.HashMap;
@@ -30,7 +30,7 @@ public final class Encoding implements ObjectIndexer {
     private static final Set<String> PLACED =
             Set.of("name", "generateName", "namespace", "uid", "resourceVersion", "selfLink", "managedFields");
 
-    private static final Set<String> NEVER_INDEXED = Set.of(FieldOwnership.FIELD, "annotations");
+    private static final Set<String> NEVER_INDEXED = Set.of("managedFields", "annotations");
 
     private final Catalogue catalogue;
 
@@ -60,7 +60,7 @@ public final class Encoding implements ObjectIndexer {
                     write(json, field.getKey(), field.getValue());
                 }
             }
-            write(json, FieldOwnership.FIELD, metadata.get(FieldOwnership.FIELD));
+            write(json, "managedFields", metadata.get("managedFields"));
             json.writeEndObject();
             for (Map.Entry<String, JsonNode> field : object.properties()) {
                 switch (field.getKey()) {

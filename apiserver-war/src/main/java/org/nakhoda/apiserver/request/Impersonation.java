@@ -1,4 +1,4 @@
-package org.nakhoda.apiserver.authn;
+package org.nakhoda.apiserver.request;
 
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -8,7 +8,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import org.nakhoda.api.status.ApiException;
-import org.nakhoda.apiserver.request.PercentEncoding;
+import org.nakhoda.apiserver.authn.UserInfo;
 
 /**
  * Whom a caller wants to act as ({@code kubectl --as}), read from the headers that say so. Whether the caller may is not

@@ -1,4 +1,4 @@
-package org.nakhoda.apiserver.http;
+package org.nakhoda.apiserver.request;
 
 import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;

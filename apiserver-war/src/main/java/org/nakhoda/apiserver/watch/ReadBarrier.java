@@ -1,4 +1,4 @@
-package org.nakhoda.apiserver.registry;
+package org.nakhoda.apiserver.watch;
 
 import java.time.Duration;
 import java.util.Optional;

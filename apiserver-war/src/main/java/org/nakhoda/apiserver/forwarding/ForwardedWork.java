@@ -11,15 +11,15 @@ import org.nakhoda.db.masters.Delegate;
 /** The leading master's side of {@link ForwardedWrites}. */
 public final class ForwardedWork implements Delegate {
     private final ApiHandler requests;
-    private final Runnable rehearsal;
+    private final Runnable warmUp;
 
     /**
      * @param requests answers them as if they had come by HTTP
-     * @param rehearsal see {@link Delegate#rehearse}
+     * @param warmUp see {@link Delegate#warmUp}
      */
-    public ForwardedWork(ApiHandler requests, Runnable rehearsal) {
+    public ForwardedWork(ApiHandler requests, Runnable warmUp) {
         this.requests = requests;
-        this.rehearsal = rehearsal;
+        this.warmUp = warmUp;
     }
 
     @Override
@@ -34,7 +34,7 @@ public final class ForwardedWork implements Delegate {
     }
 
     @Override
-    public void rehearse() {
-        rehearsal.run();
+    public void warmUp() {
+        warmUp.run();
     }
 }

@@ -212,8 +212,8 @@ public final class ApiServer implements Api, AutoCloseable {
         this.timer = timer;
         this.addresses = allocators.objects(self, clock, executor, timer);
         Bootstrap bootstrap = new Bootstrap(pipeline::handle, store, catalogue, settings);
-        Rehearsal rehearsal = new Rehearsal(pipeline::handle, bootstrap);
-        store.masters().ifPresent(masters -> masters.perform(new ForwardedWork(pipeline, rehearsal)));
+        LeaderWarmUp warmUp = new LeaderWarmUp(pipeline::handle, bootstrap);
+        store.masters().ifPresent(masters -> masters.perform(new ForwardedWork(pipeline, warmUp)));
         ApiEndpoints endpoints = new ApiEndpoints(store, self, settings, executor, timer);
         TokenCleanup expired = new TokenCleanup(store, self, clock, executor, timer);
         MasterEvents events = new MasterEvents(store, self, clock, executor);

@@ -168,10 +168,10 @@ class FollowingTest {
     }
 
     @Test
-    void it_rehearses_leading_by_itself_and_changes_nothing() throws Exception {
+    void it_warms_up_for_leading_by_itself_and_changes_nothing() throws Exception {
         String kind = "/apis/admissionregistration.k8s.io/v1/mutatingwebhookconfigurations";
 
-        cluster.masters.delegate("b").rehearse();
+        cluster.masters.delegate("b").warmUp();
 
         assertThat(follower.admin().get("/metrics").text().lines())
                 .filteredOn(line -> line.startsWith("apiserver_request_total{")

@@ -16,5 +16,5 @@ public interface Delegate {
      * Does what a leader does in its first moments, over memory that is up to date and without changing anything: the first time takes
      * longer than any after it, and is better had before others wait for it. May take some seconds.
      */
-    default void rehearse() throws InterruptedException {}
+    default void warmUp() throws InterruptedException {}
 }

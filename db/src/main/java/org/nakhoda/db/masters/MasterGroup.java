@@ -93,7 +93,7 @@ public final class MasterGroup implements AutoCloseable {
                     opening.warmUp();
                     Delegate present = delegate;
                     if (present != null) {
-                        present.rehearse();
+                        present.warmUp();
                     }
                 });
         this.opening = opening;

@@ -16,8 +16,8 @@ import org.slf4j.LoggerFactory;
  * This does some dry runs, and looks at the default objects as the leader does before all else. Webhooks and policies are never
  * asked about the kind that is used.
  */
-final class Rehearsal implements Runnable {
-    private static final Logger LOG = LoggerFactory.getLogger(Rehearsal.class);
+final class LeaderWarmUp implements Runnable {
+    private static final Logger LOG = LoggerFactory.getLogger(LeaderWarmUp.class);
     private static final List<String> COLLECTION =
             List.of("apis", "admissionregistration.k8s.io", "v1", "mutatingwebhookconfigurations");
 
@@ -27,7 +27,7 @@ final class Rehearsal implements Runnable {
     private final ClusterApi api;
     private final Bootstrap bootstrap;
 
-    Rehearsal(ClusterApi api, Bootstrap bootstrap) {
+    LeaderWarmUp(ClusterApi api, Bootstrap bootstrap) {
         this.api = api;
         this.bootstrap = bootstrap;
     }
@@ -44,7 +44,7 @@ final class Rehearsal implements Runnable {
         } catch (IllegalStateException e) {
             LOG.debug("what is missing here is for the leader to make", e);
         }
-        LOG.info("rehearsed {} writes in {} ms", done, (System.nanoTime() - begin) / 1_000_000);
+        LOG.info("warmed up with {} writes in {} ms", done, (System.nanoTime() - begin) / 1_000_000);
     }
 
     private static ApiRequest write() {
@@ -56,7 +56,7 @@ final class Rehearsal implements Runnable {
                 Json.bytes(Json.object()
                         .put("apiVersion", "admissionregistration.k8s.io/v1")
                         .put("kind", "MutatingWebhookConfiguration")
-                        .set("metadata", Json.object().put("name", "rehearsal"))),
+                        .set("metadata", Json.object().put("name", "warm-up"))),
                 new Credentials(null, null),
                 Bootstrap.API_SERVER);
     }

@@ -53,6 +53,9 @@ final class BaseRules {
         String type = site.addressType();
         String address = ip + " daddr . meta l4proto . th dport vmap @";
         String port = "fib daddr type local meta l4proto . th dport vmap @";
+        String nodePort = site.nodePortNetworks().isEmpty()
+                ? port
+                : ip + " daddr " + Site.oneOf(site.nodePortNetworks()) + " " + port;
         Rules.Builder rules = new Rules.Builder();
         for (String map : List.of(SERVICES, HOST_ADDRESSES, UNSERVED, RESTRICTED)) {
             rules.map(map, "type " + type + " . inet_proto . inet_service : verdict;");
@@ -76,7 +79,8 @@ final class BaseRules {
             dispatch.add(ip + " daddr @" + CLUSTER_ADDRESSES + " " + ip + " saddr != " + Site.oneOf(site.podNetworks())
                     + " " + MASQUERADE);
         }
-        dispatch.addAll(List.of(address + SERVICES, port + NODE_PORTS, address + HOST_ADDRESSES, port + HOST_PORTS));
+        dispatch.addAll(
+                List.of(address + SERVICES, nodePort + NODE_PORTS, address + HOST_ADDRESSES, port + HOST_PORTS));
         rules.chain("dispatch", dispatch);
         rules.chain("postrouting", postrouting(site));
 
@@ -84,7 +88,7 @@ final class BaseRules {
                 "input",
                 "type filter hook input priority 0; policy accept;",
                 "ct state new " + address + UNSERVED,
-                "ct state new " + port + UNSERVED_NODE_PORTS);
+                "ct state new " + nodePort + UNSERVED_NODE_PORTS);
         rules.chain("forward", "type filter hook forward priority 0; policy accept;", "ct state new jump unanswered");
         rules.chain("local-out", "type filter hook output priority 0; policy accept;", "ct state new jump unanswered");
         rules.chain("unanswered", unanswered(site, address));

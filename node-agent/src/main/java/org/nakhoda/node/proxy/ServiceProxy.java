@@ -283,6 +283,7 @@ public final class ServiceProxy implements AutoCloseable {
                 zone,
                 ofFamily(settings.clusterCidrs(), family),
                 ofFamily(settings.serviceCidrs(), family),
+                ofFamily(settings.nodePortAddresses(), family),
                 settings.ownNetwork(),
                 family == Family.IPV4
                         ? settings.dnsServiceAddress()

@@ -10,6 +10,7 @@ import org.nakhoda.api.settings.IpRange.Family;
  * @param zone the node's label {@code topology.kubernetes.io/zone}, or empty
  * @param podNetworks where pods have their addresses; empty if that is not known for this family
  * @param serviceNetworks where cluster IPs come from
+ * @param nodePortNetworks those of the node's addresses that take node ports; empty for all
  * @param masquerades whether pods reach the world by the node's address; a network of somebody else's sees to that itself
  * @param dnsAddress the cluster IP at which the node itself answers as long as its service has no endpoints; may be empty
  */
@@ -20,12 +21,14 @@ record Site(
         String zone,
         List<String> podNetworks,
         List<String> serviceNetworks,
+        List<String> nodePortNetworks,
         boolean masquerades,
         String dnsAddress) {
 
     Site {
         podNetworks = List.copyOf(podNetworks);
         serviceNetworks = List.copyOf(serviceNetworks);
+        nodePortNetworks = List.copyOf(nodePortNetworks);
     }
 
     /** The family's keyword in nft, before {@code saddr} and {@code daddr}. */

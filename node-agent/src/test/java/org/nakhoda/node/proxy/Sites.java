@@ -14,12 +14,13 @@ final class Sites {
             "east",
             List.of("fd00:244::/56"),
             List.of("fd00:96::/108"),
+            List.of(),
             true,
             "fd00:96::a");
 
     private Sites() {}
 
-    static Site ipv4(boolean masquerades) {
+    static Site ipv4(boolean masquerades, String... nodePortNetworks) {
         return new Site(
                 Family.IPV4,
                 "here",
@@ -27,6 +28,7 @@ final class Sites {
                 "east",
                 List.of("10.244.0.0/16"),
                 List.of("10.96.0.0/16"),
+                List.of(nodePortNetworks),
                 masquerades,
                 "10.96.0.10");
     }

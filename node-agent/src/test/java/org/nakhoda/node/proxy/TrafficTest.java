@@ -71,6 +71,20 @@ class TrafficTest {
     }
 
     @Test
+    void node_ports_are_open_in_the_networks_alone_that_a_setting_names() throws IOException {
+        serve(port("tcp", false, Optional.empty(), ONE));
+        change(Map.of("node", BaseRules.of(Sites.ipv4(true, "10.244.0.0/24", "10.0.0.0/8"))));
+        try {
+            assertThat(network.ask(SmallNetwork.TWO, "tcp", "10.244.0.1", 30080))
+                    .startsWith("one sees ");
+            assertThat(network.ask(SmallNetwork.CLIENT, "tcp", "192.0.2.10", 30080))
+                    .isEqualTo("refused");
+        } finally {
+            change(Map.of("node", BaseRules.of(Sites.IPV4)));
+        }
+    }
+
+    @Test
     void where_nobody_answers_clients_are_refused_at_once_and_where_others_do_balancers_go_on() throws IOException {
         serve(port("tcp", true, Optional.empty()));
         assertThat(network.ask(SmallNetwork.TWO, "tcp", ADDRESS, 80)).isEqualTo("refused");

@@ -2,7 +2,9 @@ package org.nakhoda.api.settings;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import org.nakhoda.api.settings.IpRange.Family;
+import org.nakhoda.api.validation.Addresses;
 
 /** Reads the settings that name the cluster's networks: an IPv4 one each, and an IPv6 one beside it for both families. */
 final class Networks {
@@ -33,6 +35,41 @@ final class Networks {
             faults.add("cluster-cidr: " + e.getMessage());
         }
         return List.of();
+    }
+
+    /** See {@link Settings#balancerAddresses}. */
+    Optional<List<IpRange>> balancers(String text) {
+        return switch (text) {
+            case "none" -> Optional.empty();
+            case "nodes" -> Optional.of(List.of());
+            default -> Optional.of(ranges(Setting.LOAD_BALANCER, text, "nodes or none"));
+        };
+    }
+
+    /** See {@link Settings#nodePortAddresses}. */
+    List<IpRange> nodePorts(String text, List<String> nodeAddresses) {
+        return switch (text) {
+            case "" -> List.of();
+            case "primary" ->
+                nodeAddresses.stream()
+                        .filter(Addresses::isIp)
+                        .map(address ->
+                                IpRange.around(address, Family.of(address).bits()))
+                        .toList();
+            default -> ranges(Setting.NODE_PORT_ADDRESSES, text, "primary");
+        };
+    }
+
+    private List<IpRange> ranges(Setting setting, String text, String words) {
+        List<IpRange> ranges = new ArrayList<>();
+        for (String range : text.split(",", -1)) {
+            try {
+                ranges.add(IpRange.parse(range.strip()));
+            } catch (IllegalArgumentException e) {
+                faults.add(setting.key() + ": " + e.getMessage() + "; it may be " + words + ", too");
+            }
+        }
+        return List.copyOf(ranges);
     }
 
     /** Checks the prefix lengths of what each node gets of the pods' networks. */

@@ -39,6 +39,10 @@ public enum Setting {
             "who connects pods: nakhoda, or none for a network that is installed with manifests of its own"),
     NETWORK_POLICIES("network-policies", "true", "enforce NetworkPolicies; false for a network that does it itself"),
     NODE_PORT_RANGE("node-port-range", "30000-32767", "the ports of NodePort services"),
+    NODE_PORT_ADDRESSES(
+            "node-port-addresses",
+            "",
+            "the networks whose addresses on this machine take node ports, or primary for node-address; all unless set"),
     LOAD_BALANCER(
             "load-balancer",
             "nodes",

@@ -22,6 +22,7 @@ import org.nakhoda.api.validation.Addresses;
  * @param nodeAddresses the one that everybody uses, and an IPv6 one after it if there is one
  * @param clusterCidrs the IPv4 network of pods, and the IPv6 one after it if there is one
  * @param network {@code nakhoda}, or {@code none} for one that is installed in the cluster
+ * @param nodePortAddresses the networks in which this machine takes node ports; all addresses of a family that has none here
  * @param balancerAddresses where LoadBalancer services get their addresses; an empty list stands for the nodes' own, and
  *     nothing for none
  * @param cgroupRoot empty for the machine's own
@@ -42,6 +43,7 @@ public record Settings(
         String network,
         boolean networkPolicies,
         PortRange nodePortRange,
+        List<IpRange> nodePortAddresses,
         Optional<List<IpRange>> balancerAddresses,
         String clusterDomain,
         Optional<Database> externalDatabase,
@@ -160,10 +162,11 @@ public record Settings(
             int mask = number(Setting.NODE_CIDR_MASK, 8, 30);
             int maskIpv6 = number(Setting.NODE_CIDR_MASK_IPV6, 8, 126);
             networks.checkParts(pods, mask, maskIpv6);
+            List<String> addresses = nodeAddresses();
             Settings settings = new Settings(
                     Path.of(required(Setting.DATA_DIR)),
                     matching(Setting.NODE_NAME, NODE_NAME, "lower-case letters, digits, '-' and '.'"),
-                    nodeAddresses(),
+                    addresses,
                     required(Setting.API_ADDRESS),
                     number(Setting.API_PORT, 1, 65535),
                     number(Setting.KUBELET_PORT, 1, 65535),
@@ -175,7 +178,8 @@ public record Settings(
                     oneOf(Setting.NETWORK, Set.of(Setting.NETWORK.defaultValue(), "none")),
                     flag(Setting.NETWORK_POLICIES),
                     portRange(),
-                    balancerAddresses(),
+                    networks.nodePorts(text(Setting.NODE_PORT_ADDRESSES), addresses),
+                    networks.balancers(text(Setting.LOAD_BALANCER)),
                     text(Setting.CLUSTER_DOMAIN),
                     database(),
                     Optional.of(text(Setting.CRI_SOCKET))
@@ -323,22 +327,6 @@ public record Settings(
                 faults.add("node-address: beside an IPv4 address there may be an IPv6 one after a comma, and no other");
             }
             return addresses;
-        }
-
-        private Optional<List<IpRange>> balancerAddresses() {
-            String value = text(Setting.LOAD_BALANCER);
-            if (value.equals("none")) {
-                return Optional.empty();
-            }
-            List<IpRange> ranges = new ArrayList<>();
-            for (String range : value.equals("nodes") ? new String[0] : value.split(",", -1)) {
-                try {
-                    ranges.add(IpRange.parse(range.strip()));
-                } catch (IllegalArgumentException e) {
-                    faults.add("load-balancer: " + e.getMessage() + "; it may be nodes or none, too");
-                }
-            }
-            return Optional.of(List.copyOf(ranges));
         }
 
         private PortRange portRange() {

@@ -2,9 +2,11 @@ package org.nakhoda.api.settings;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.util.HashMap;
 import java.util.Map;
+import java.util.function.Function;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -15,6 +17,17 @@ class SettingsTest {
                 new HashMap<>(Map.of("data-dir", "/tmp/x", "node-name", "n", "node-address", "10.0.0.1"));
         values.putAll(more);
         return Settings.of(values);
+    }
+
+    @Test
+    void node_ports_are_bound_to_networks_or_to_the_nodes_own_address() {
+        Function<String, Settings> with = value -> Settings.of(
+                Map.of("data-dir", "/d", "node-name", "n", "node-address", "192.0.2.5", "node-port-addresses", value));
+
+        assertThat(with.apply("").nodePortAddresses()).isEmpty();
+        assertThat(with.apply("primary").nodePortAddresses()).hasToString("[192.0.2.5/32]");
+        assertThat(with.apply("10.0.0.0/8, fd00::/64").nodePortAddresses()).hasToString("[10.0.0.0/8, fd00::/64]");
+        assertThatThrownBy(() -> with.apply("eth0")).hasMessageContaining("node-port-addresses: \"eth0\"");
     }
 
     @Test

@@ -123,6 +123,8 @@ public final class SettingsFile {
             case NETWORK_POLICIES -> Boolean.toString(s.networkPolicies());
             case NODE_PORT_RANGE ->
                 s.nodePortRange().first() + "-" + s.nodePortRange().last();
+            case NODE_PORT_ADDRESSES ->
+                s.nodePortAddresses().stream().map(Object::toString).collect(Collectors.joining(","));
             case LOAD_BALANCER -> balancerAddresses(s);
             case CLUSTER_DOMAIN -> s.clusterDomain();
             case DATABASE_URL ->

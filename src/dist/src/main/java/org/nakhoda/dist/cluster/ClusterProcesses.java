@@ -76,7 +76,8 @@ public final class ClusterProcesses {
                             .replace("@level@", PayaraDomain.julLevel(settings.logLevel())));
         }
         List<String> command = new ArrayList<>(List.of(JavaRuntime.command(), "-Xmx192m", "-XX:+UseSerialGC"));
-        command.addAll(JavaRuntime.classArchive(distribution.classArchive(NODE)));
+        // of the same class path, with TLS, HTTP and JSON
+        command.addAll(JavaRuntime.classArchive(distribution.classArchive(Preparation.LAUNCHER)));
         command.addAll(List.of(
                 "-XX:+ExitOnOutOfMemoryError",
                 // the optimizing compiler took half of an agent's start, for code that never runs again

@@ -11,6 +11,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeSet;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Future;
+import java.util.concurrent.FutureTask;
 import javax.security.auth.x500.X500Principal;
 import org.nakhoda.api.settings.Settings;
 import org.nakhoda.dist.host.PrivateFiles;
@@ -48,11 +51,20 @@ public final class ClusterPki {
     public List<String> prepare(Settings settings) throws IOException, GeneralSecurityException {
         PrivateFiles.createDirectory(directory);
         List<String> made = new ArrayList<>();
+        boolean accounts = Files.exists(directory.resolve("sa.key")) && Files.exists(directory.resolve("sa.pub"));
+        // beside the administrator's: a new process takes a second or two for each RSA key
+        FutureTask<KeyPair> accountKey = new FutureTask<>(() -> CertificateAuthority.newKeyPair(Identity.Keys.RSA));
+        if (!accounts) {
+            new Thread(accountKey, "account key").start();
+        }
         authority("ca", "nakhoda-ca", made);
-        serviceAccountKey(made);
         Span needed = Span.of(clock.instant(), settings.nodeName());
         node(settings, needed, made);
         master(settings, needed, made);
+        if (!accounts) {
+            storeAccountKey(accountKey);
+            made.add("sa");
+        }
         return made;
     }
 
@@ -139,18 +151,22 @@ public final class ClusterPki {
         return authority;
     }
 
-    private void serviceAccountKey(List<String> made) throws IOException, GeneralSecurityException {
-        if (Files.exists(directory.resolve("sa.key")) && Files.exists(directory.resolve("sa.pub"))) {
-            return;
+    private void storeAccountKey(Future<KeyPair> coming) throws IOException, GeneralSecurityException {
+        KeyPair pair;
+        try {
+            pair = coming.get();
+        } catch (ExecutionException e) {
+            throw new GeneralSecurityException(e.getCause());
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new IOException("interrupted while the service accounts' key was made", e);
         }
-        KeyPair pair = CertificateAuthority.newKeyPair(Identity.Keys.RSA);
         PrivateFiles.write(
                 directory.resolve("sa.pub"),
                 Pem.encode("PUBLIC KEY", pair.getPublic().getEncoded()));
         PrivateFiles.write(
                 directory.resolve("sa.key"),
                 Pem.encode("PRIVATE KEY", pair.getPrivate().getEncoded()));
-        made.add("sa");
     }
 
     private void ensure(Identity identity, CertificateAuthority.Issued authority, Span needed, List<String> made)

@@ -5,6 +5,8 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.function.Consumer;
 import org.nakhoda.api.apiextensions.PrinterPath;
+import org.nakhoda.api.encryption.EncryptionConfiguration;
+import org.nakhoda.api.encryption.EncryptionException;
 import org.nakhoda.api.json.Json;
 import org.nakhoda.api.json.Yaml;
 import org.nakhoda.api.json.YamlException;
@@ -46,7 +48,8 @@ public final class ParserTarget {
             ParserTarget::fieldSelector,
             ParserTarget::cidr,
             ParserTarget::patches,
-            ParserTarget::printerPath);
+            ParserTarget::printerPath,
+            ParserTarget::encryption);
 
     private ParserTarget() {}
 
@@ -142,6 +145,14 @@ public final class ParserTarget {
             PrinterPath.parse(text(input)).all(Json.parse(OBJECT));
         } catch (IllegalArgumentException e) {
             // no path
+        }
+    }
+
+    private static void encryption(byte[] input) {
+        try {
+            EncryptionConfiguration.parse(text(input), "");
+        } catch (EncryptionException e) {
+            // no configuration
         }
     }
 

@@ -49,14 +49,18 @@ final class Http1 extends ChannelInboundHandlerAdapter implements Wire {
     /** For a client that is still sending to read what was sent last. */
     private static final Duration LINGER = Duration.ofSeconds(30);
 
-    /** Heads and pieces of bodies that a client may send ahead of its answers. */
-    private static final int AHEAD = 256;
+    /** Bytes that a client may send ahead of its answers. To stop reading instead would hide that it leaves. */
+    private static final int AHEAD = 4 << 20;
+
+    /** About what a header or a piece of a body takes beside its bytes. */
+    private static final int ENTRY = 128;
 
     private final Connection connection;
     private final Deque<Object> ahead = new ArrayDeque<>(0);
 
     private ChannelHandlerContext context;
     private Exchange exchange;
+    private int bytesAhead;
     private boolean arrived;
     private boolean keepAlive;
     private boolean chunks;
@@ -115,13 +119,25 @@ final class Http1 extends ChannelInboundHandlerAdapter implements Wire {
             return;
         }
         ahead.add(message);
-        reading(false);
-        if (ahead.size() > AHEAD) {
+        bytesAhead += size(message);
+        if (bytesAhead > AHEAD) {
             // a client sends again what has no answer when the connection ends (RFC 9112, section 9.3.2)
             dropAhead();
             keepAlive = false;
             closing = true;
         }
+        connection.decodedBut(bytesAhead);
+    }
+
+    private static int size(Object message) {
+        if (message instanceof HttpRequest request) {
+            int size = ENTRY + request.method().name().length() + request.uri().length();
+            for (Map.Entry<String, String> header : request.headers()) {
+                size += ENTRY + header.getKey().length() + header.getValue().length();
+            }
+            return size;
+        }
+        return ENTRY + ((HttpContent) message).content().readableBytes();
     }
 
     private boolean isListening() {
@@ -242,7 +258,7 @@ final class Http1 extends ChannelInboundHandlerAdapter implements Wire {
 
     @Override
     public void reading(boolean wanted) {
-        context.channel().config().setAutoRead(wanted && ahead.isEmpty());
+        context.channel().config().setAutoRead(wanted);
     }
 
     @Override
@@ -263,11 +279,13 @@ final class Http1 extends ChannelInboundHandlerAdapter implements Wire {
             return;
         }
         exchange = null;
-        connection.decoded();
         while (!ahead.isEmpty() && isListening()) {
+            bytesAhead -= size(ahead.element());
             take(ahead.remove());
         }
-        reading(true);
+        if (ahead.isEmpty()) {
+            connection.decoded();
+        }
     }
 
     /** To close with unread input would reset the connection, and the client would lose what it has not read yet. */
@@ -287,6 +305,7 @@ final class Http1 extends ChannelInboundHandlerAdapter implements Wire {
     private void dropAhead() {
         ahead.forEach(ReferenceCountUtil::release);
         ahead.clear();
+        bytesAhead = 0;
         reading(true);
     }
 

@@ -175,6 +175,8 @@ class FrontDoorTest {
         try (RawHttp2 two = door.http2(1000)) {
             try (RawClient one = door.http1()) {
                 one.ask("GET", configMaps + "?watch=1", "").head();
+                // also one that has asked for more, which waits behind the watch
+                one.ask("GET", "/version", "");
                 assertThat(two.outcome(two.ask("GET", configMaps + "?watch=1"))).isEqualTo("200");
                 assertThat(door.load().requests()).isEqualTo(2);
             }

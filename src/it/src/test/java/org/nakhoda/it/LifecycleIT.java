@@ -3,6 +3,9 @@ package org.nakhoda.it;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.nakhoda.it.cluster.Eventually.eventually;
 
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.nakhoda.it.cluster.Kubectl;
 import org.nakhoda.it.cluster.TestCluster;
@@ -17,6 +20,18 @@ class LifecycleIT {
 
         assertThat(again.exit()).isZero();
         assertThat(again.out()).contains("running");
+    }
+
+    @Test
+    void the_supervisor_is_found_again_after_systemd_has_deleted_its_pid_file() throws IOException {
+        TestCluster cluster = TestCluster.shared();
+        Path file = cluster.data().resolve("run/supervisor.pid");
+        String before = Files.readString(file);
+
+        Files.delete(file);
+
+        eventually(() -> assertThat(file).hasContent(before));
+        assertThat(cluster.nakhoda("up").orFail()).contains("running");
     }
 
     @Test

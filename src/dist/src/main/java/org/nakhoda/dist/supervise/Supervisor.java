@@ -34,6 +34,8 @@ public final class Supervisor {
     private static final Logger LOG = LoggerFactory.getLogger(Supervisor.class);
     private static final Duration LOG_CHECK = Duration.ofSeconds(10);
 
+    private static final Duration PID_CHECK = Duration.ofSeconds(1);
+
     private Supervisor() {}
 
     public static void main(String[] args) throws IOException, InterruptedException {
@@ -42,8 +44,10 @@ public final class Supervisor {
         try (Lock lock = Lock.take(layout.run().resolve("supervisor.lock"));
                 Lock node = settings.controlPlaneOnly() ? Lock.none() : Lock.take(nodeLock())) {
             LOG.info("supervising {} with {} and {}", layout.data(), lock, node);
-            new PidFile(layout.run(), COMPONENT)
-                    .write(ProcessRef.of(ProcessHandle.current().pid()).orElseThrow());
+            PidFile pidFile = new PidFile(layout.run(), COMPONENT);
+            ProcessRef self = ProcessRef.of(ProcessHandle.current().pid()).orElseThrow();
+            pidFile.write(self);
+            begin("pid file", () -> keep(pidFile, self));
             Predecessor.succeed(layout, Distribution.current());
             List<ChildSpec> children = ClusterProcesses.of(settings, Distribution.current());
             for (ChildSpec child : children) {
@@ -62,6 +66,25 @@ public final class Supervisor {
         Thread thread = new Thread(work, name);
         thread.setDaemon(true);
         thread.start();
+    }
+
+    /**
+     * systemd deletes the file after a start that took too long, and leaves this process running: no later command would find it,
+     * and none could start another.
+     */
+    private static void keep(PidFile pidFile, ProcessRef self) {
+        try {
+            while (true) {
+                Thread.sleep(PID_CHECK.toMillis());
+                if (pidFile.read().isEmpty()) {
+                    pidFile.write(self);
+                }
+            }
+        } catch (IOException e) {
+            LOG.error("the supervisor's pid file is gone and cannot be written again: {}", e.toString());
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
     }
 
     /** One node agent at a time in a network namespace: bridge, firewall table and service proxy are its. */

@@ -30,14 +30,7 @@ public final class LauncherWarmUp {
             Layout layout = new Layout(data);
             new SettingsResolver(System.getenv(), Machine.current()).resolve(Map.of(), Optional.empty());
             Settings settings = Settings.of(Map.of(
-                    "data-dir",
-                    data.toString(),
-                    "node-name",
-                    "warm-up",
-                    "node-address",
-                    "127.0.0.1",
-                    "api-port",
-                    "1"));
+                    "data-dir", data.toString(), "node-name", "warm-up", "node-address", "127.0.0.1", "api-port", "1"));
             new ClusterPki(layout.pki(), Clock.systemUTC()).prepare(settings);
             Files.createDirectories(layout.run());
             SettingsFile.write(layout.settingsFile(), settings);

@@ -35,6 +35,9 @@ public record WebApplication(Path archive, Path directory) {
     private static final String ASIDE = ".aside";
     private static final String CLASS_LOADER = "<class-loader ";
 
+    /** Ratis loads a class of ours by its name, and does not find it from another loader. */
+    private static final Pattern WITH_OURS = Pattern.compile(OURS + "|ratis-");
+
     /** A class that names none of these is no bean and no servlet. */
     private static final Pattern MANAGED = Pattern.compile("jakarta/(ejb|enterprise|servlet)/");
 
@@ -57,7 +60,9 @@ public record WebApplication(Path archive, Path directory) {
         extract(incoming);
         List<Path> ours = libraries(incoming, true);
         for (Path library : ours) {
-            showManaged(library, incoming.resolve(CLASSES));
+            if (library.getFileName().toString().startsWith(OURS)) {
+                showManaged(library, incoming.resolve(CLASSES));
+            }
         }
         tellLoader(incoming, ours);
         Files.move(incoming, directory);
@@ -133,7 +138,8 @@ public record WebApplication(Path archive, Path directory) {
 
     private static List<Path> libraries(Path application, boolean ours) throws IOException {
         try (Stream<Path> files = Files.list(application.resolve(LIBRARIES))) {
-            return files.filter(file -> file.getFileName().toString().startsWith(OURS) == ours)
+            return files.filter(file ->
+                            WITH_OURS.matcher(file.getFileName().toString()).lookingAt() == ours)
                     .sorted()
                     .toList();
         }

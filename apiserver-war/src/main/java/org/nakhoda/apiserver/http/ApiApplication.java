@@ -3,6 +3,10 @@ package org.nakhoda.apiserver.http;
 import jakarta.ws.rs.core.Application;
 import java.util.Map;
 import java.util.Set;
+import org.glassfish.jersey.internal.inject.AbstractBinder;
+import org.glassfish.jersey.internal.inject.InjectionManager;
+import org.glassfish.jersey.server.spi.ExternalRequestContext;
+import org.glassfish.jersey.server.spi.ExternalRequestScope;
 
 /** The API's JAX-RS application. Names its one resource, so that nothing is scanned for. */
 final class ApiApplication extends Application {
@@ -11,6 +15,33 @@ final class ApiApplication extends Application {
     @Override
     public Set<Class<?>> getClasses() {
         return Set.of(ApiResource.class);
+    }
+
+    @Override
+    public Set<Object> getSingletons() {
+        return Set.of(new AbstractBinder() {
+            @Override
+            protected void configure() {
+                bind(new NoScope()).to(ExternalRequestScope.class).ranked(Integer.MAX_VALUE);
+            }
+        });
+    }
+
+    /** In the place of CDI's request scope, which no request needs, and which Jersey may not find during a deployment. */
+    private static final class NoScope implements ExternalRequestScope<Object> {
+        @Override
+        public ExternalRequestContext<Object> open(InjectionManager manager) {
+            return null;
+        }
+
+        @Override
+        public void suspend(ExternalRequestContext<Object> context, InjectionManager manager) {}
+
+        @Override
+        public void resume(ExternalRequestContext<Object> context, InjectionManager manager) {}
+
+        @Override
+        public void close() {}
     }
 
     /** Jersey's own discovery, validation, WADL and monitoring would only cost start-up time here. */

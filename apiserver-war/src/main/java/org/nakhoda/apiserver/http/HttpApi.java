@@ -3,12 +3,14 @@ package org.nakhoda.apiserver.http;
 import jakarta.ws.rs.core.SecurityContext;
 import java.net.URI;
 import java.security.Principal;
+import java.util.List;
 import java.util.Optional;
 import org.glassfish.jersey.internal.MapPropertiesDelegate;
 import org.glassfish.jersey.server.ApplicationHandler;
 import org.glassfish.jersey.server.ContainerRequest;
 import org.nakhoda.apiserver.request.ApiResponse;
 import org.nakhoda.apiserver.request.RequestTarget;
+import org.nakhoda.apiserver.request.RequestUri;
 import org.nakhoda.apiserver.request.Upload;
 
 /** The JAX-RS application behind Jersey's own handler, as HTTP engines call it. Answers are {@link HttpAnswer}'s; nothing is thrown. */
@@ -28,6 +30,8 @@ public final class HttpApi implements AutoCloseable {
     public HttpApi(Api api) {
         this.api = api;
         this.jersey = new ApplicationHandler(new ApiApplication());
+        // a handler that cannot work says so here, where it is made again, and not to every client
+        answerAtOnce(new RequestHead("GET", RequestUri.of("/"), List.of(), null, ""));
     }
 
     /** Whether the body is another server's matter, and is to be given as an {@link Upload}. */

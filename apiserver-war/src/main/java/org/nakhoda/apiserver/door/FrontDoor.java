@@ -12,7 +12,6 @@ import io.netty.channel.nio.NioIoHandler;
 import io.netty.channel.socket.SocketChannel;
 import io.netty.channel.socket.nio.NioServerSocketChannel;
 import io.netty.handler.ssl.SslContext;
-import io.netty.handler.ssl.SslHandler;
 import io.netty.util.concurrent.DefaultThreadFactory;
 import io.netty.util.concurrent.EventExecutor;
 import io.netty.util.concurrent.FastThreadLocal;
@@ -24,6 +23,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.SynchronousQueue;
 import java.util.concurrent.ThreadFactory;
@@ -49,6 +49,7 @@ public final class FrontDoor implements AutoCloseable {
     private final SslContext tls;
     private final EventLoopGroup loops;
     private final ExecutorService threads;
+    private final ExecutorService handshakes = Executors.newFixedThreadPool(LOOPS, named("door-tls"));
     private final Semaphore requests;
     private final Map<EventExecutor, Hall> halls = new HashMap<>();
     private final Set<Channel> connections = ConcurrentHashMap.newKeySet();
@@ -137,10 +138,10 @@ public final class FrontDoor implements AutoCloseable {
         }
         connections.add(channel);
         channel.closeFuture().addListener(ended -> connections.remove(channel));
-        SslHandler handshake = tls.newHandler(channel.alloc());
-        handshake.setHandshakeTimeoutMillis(Limits.HANDSHAKE.toMillis());
+
         Connection connection = new Connection(channel, halls.get(channel.eventLoop()));
-        channel.pipeline().addLast(handshake, connection, new Negotiation(connection));
+        Handshake.expect(connection, tls, handshakes);
+        channel.pipeline().addLast(connection, new Negotiation(connection));
     }
 
     public int port() {
@@ -169,6 +170,7 @@ public final class FrontDoor implements AutoCloseable {
         port.close().awaitUninterruptibly();
         connections.forEach(Channel::close);
         loops.shutdownGracefully(0, CLOSING.toMillis(), TimeUnit.MILLISECONDS).awaitUninterruptibly(CLOSING.toMillis());
+        handshakes.shutdownNow();
         threads.shutdownNow();
         try {
             if (!threads.awaitTermination(CLOSING.toMillis(), TimeUnit.MILLISECONDS)) {

@@ -49,7 +49,7 @@ public record ServerIdentity(KeyManager keys, X509TrustManager clients) {
         }
     }
 
-    /** Java's own TLS: Netty's BoringSSL is little faster, and takes no client certificates with keys of P-521 or Ed25519. */
+    /** Java's own TLS: Netty's BoringSSL is little faster, and takes no client certificates with keys of P-521 . */
     SslContext context() throws SSLException {
         return SslContextBuilder.forServer(keys)
                 .sslProvider(SslProvider.JDK)

@@ -17,11 +17,14 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.security.KeyPairGenerator;
 import java.security.cert.Certificate;
+import java.security.cert.X509Certificate;
 import java.util.List;
 import java.util.Random;
+import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 import java.util.zip.GZIPInputStream;
 import javax.net.ssl.SSLContext;
+import javax.net.ssl.X509TrustManager;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -32,6 +35,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.nakhoda.api.json.Json;
 import org.nakhoda.apiserver.authn.Authenticator.Credentials;
+import org.nakhoda.apiserver.door.Limits;
+import org.nakhoda.apiserver.door.ServerIdentity;
 import org.nakhoda.apiserver.proxy.TestPki;
 import org.nakhoda.apiserver.request.ApiResponse;
 
@@ -253,6 +258,43 @@ class FrontDoorTest {
             plain.getOutputStream().write("GET / HTTP/1.1\r\n\r\n".getBytes(StandardCharsets.US_ASCII));
 
             assertThat(plain.getInputStream().readAllBytes()).asString().contains("400", "https://");
+        }
+    }
+
+    @Test
+    void a_handshake_that_takes_long_holds_up_nobody_who_is_connected() throws Exception {
+        SlowTrust trust = new SlowTrust();
+        try (RunningDoor slow = new RunningDoor(Limits.DEFAULT, own -> new ServerIdentity(own.keys(), trust));
+                RawClient early = slow.http1()) {
+            early.ask("GET", "/version", "").answer();
+            SSLContext certified = slow.pki.clientTls(slow.pki.clientIdentity());
+
+            try (RawClient late = new RawClient(certified, slow.port(), "http/1.1")) {
+                trust.asked.get();
+                assertThat(early.ask("GET", "/version", "").answer()).startsWith("HTTP/1.1 200");
+                trust.decided.complete(null);
+                assertThat(late.ask("GET", "/version", "").answer()).startsWith("HTTP/1.1 200");
+            }
+        }
+    }
+
+    /** Believes every client, when it is told to. */
+    private static final class SlowTrust implements X509TrustManager {
+        final CompletableFuture<Void> asked = new CompletableFuture<>();
+        final CompletableFuture<Void> decided = new CompletableFuture<>();
+
+        @Override
+        public void checkClientTrusted(X509Certificate[] chain, String type) {
+            asked.complete(null);
+            decided.join();
+        }
+
+        @Override
+        public void checkServerTrusted(X509Certificate[] chain, String type) {}
+
+        @Override
+        public X509Certificate[] getAcceptedIssuers() {
+            return new X509Certificate[0];
         }
     }
 }

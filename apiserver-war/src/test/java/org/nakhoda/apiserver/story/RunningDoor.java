@@ -8,6 +8,7 @@ import java.net.http.HttpRequest;
 import java.security.GeneralSecurityException;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
 import javax.net.ssl.SSLContext;
 import org.nakhoda.apiserver.door.FrontDoor;
 import org.nakhoda.apiserver.door.Limits;
@@ -31,9 +32,14 @@ final class RunningDoor implements AutoCloseable {
     }
 
     RunningDoor(Limits limits) throws IOException, GeneralSecurityException {
+        this(limits, UnaryOperator.identity());
+    }
+
+    RunningDoor(Limits limits, UnaryOperator<ServerIdentity> changed) throws IOException, GeneralSecurityException {
         pki = new TestPki(RunningApi.pki(), false);
         pki.apiServer();
-        door = FrontDoor.open(new InetSocketAddress("127.0.0.1", 0), ServerIdentity.in(RunningApi.pki()), API, limits);
+        door = FrontDoor.open(
+                new InetSocketAddress("127.0.0.1", 0), changed.apply(ServerIdentity.in(RunningApi.pki())), API, limits);
         tls = pki.clientTls();
     }
 

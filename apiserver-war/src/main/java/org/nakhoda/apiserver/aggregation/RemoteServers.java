@@ -35,6 +35,7 @@ import org.nakhoda.apiserver.aggregation.ApiService.Target;
 import org.nakhoda.apiserver.aggregation.ServiceAddresses.Found;
 import org.nakhoda.apiserver.authn.FrontProxyHeaders;
 import org.nakhoda.apiserver.authn.UserInfo;
+import org.nakhoda.apiserver.extension.HttpClients;
 import org.nakhoda.apiserver.extension.ServiceEndpoints.Endpoint;
 import org.nakhoda.apiserver.proxy.ClientIdentity;
 import org.nakhoda.apiserver.proxy.Dialer;
@@ -174,13 +175,12 @@ final class RemoteServers {
                     null);
             SSLParameters parameters = tls.getDefaultSSLParameters();
             parameters.setServerNames(List.of(new SNIHostName(name)));
-            HttpClient client = HttpClient.newBuilder()
+            HttpClient client = HttpClients.build(HttpClient.newBuilder()
                     .sslContext(tls)
                     .sslParameters(parameters)
                     .executor(executor)
                     .version(HttpClient.Version.HTTP_1_1)
-                    .connectTimeout(CONNECT_TIMEOUT)
-                    .build();
+                    .connectTimeout(CONNECT_TIMEOUT));
             return new Known(
                     target,
                     renewals,

@@ -125,12 +125,11 @@ public final class ExtensionClient {
             if (!peer.serverName().isEmpty()) {
                 parameters.setServerNames(List.of(new SNIHostName(peer.serverName())));
             }
-            return HttpClient.newBuilder()
+            return HttpClients.build(HttpClient.newBuilder()
                     .sslContext(tls)
                     .sslParameters(parameters)
                     .executor(executor)
-                    .connectTimeout(connectTimeout)
-                    .build();
+                    .connectTimeout(connectTimeout));
         } catch (GeneralSecurityException | IllegalArgumentException e) {
             throw ApiException.of(
                     Reason.INTERNAL_ERROR, "the caBundle or the name of the server cannot be used: " + e.getMessage());

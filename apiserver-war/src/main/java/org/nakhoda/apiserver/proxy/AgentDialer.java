@@ -9,6 +9,7 @@ import java.security.GeneralSecurityException;
 import java.util.concurrent.Executor;
 import javax.net.ssl.KeyManager;
 import javax.net.ssl.SSLContext;
+import org.nakhoda.apiserver.extension.HttpClients;
 
 /**
  * Connects to agents with the API server's kubelet-client certificate. An agent must show a certificate of the cluster's
@@ -20,12 +21,11 @@ public final class AgentDialer {
 
     private AgentDialer(SSLContext tls, Executor executor) {
         this.dialer = Dialer.tls(tls, demanded -> demanded.setEndpointIdentificationAlgorithm("HTTPS"));
-        this.http = HttpClient.newBuilder()
+        this.http = HttpClients.build(HttpClient.newBuilder()
                 .sslContext(tls)
                 .executor(executor)
                 .version(HttpClient.Version.HTTP_1_1)
-                .connectTimeout(Dialer.TIMEOUT)
-                .build();
+                .connectTimeout(Dialer.TIMEOUT));
     }
 
     /**

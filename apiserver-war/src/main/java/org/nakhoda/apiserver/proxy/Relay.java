@@ -24,6 +24,7 @@ import javax.net.ssl.TrustManager;
 import org.nakhoda.api.status.ApiException;
 import org.nakhoda.api.status.Reason;
 import org.nakhoda.apiserver.authn.FrontProxyHeaders.Header;
+import org.nakhoda.apiserver.extension.HttpClients;
 import org.nakhoda.apiserver.extension.ServiceEndpoints.Endpoint;
 import org.nakhoda.apiserver.request.ApiRequest;
 import org.nakhoda.apiserver.request.ApiResponse;
@@ -46,12 +47,11 @@ public final class Relay {
     public Relay(Executor executor) {
         SSLContext tls = trustingAll();
         this.encrypted = Dialer.tls(tls, demanded -> {});
-        this.client = HttpClient.newBuilder()
+        this.client = HttpClients.build(HttpClient.newBuilder()
                 .sslContext(tls)
                 .executor(executor)
                 .version(HttpClient.Version.HTTP_1_1)
-                .connectTimeout(Dialer.TIMEOUT)
-                .build();
+                .connectTimeout(Dialer.TIMEOUT));
     }
 
     /**

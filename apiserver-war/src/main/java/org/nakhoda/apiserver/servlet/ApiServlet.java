@@ -33,10 +33,11 @@ public class ApiServlet extends HttpServlet {
     private static final String CERTIFICATES = "jakarta.servlet.request.X509Certificate";
 
     @Inject
-    private transient Master master;
+    private transient MasterBean bean;
 
     @Override
     protected void service(HttpServletRequest request, HttpServletResponse response) throws IOException {
+        Master master = bean.master();
         Optional<Entrance> entrance = master.entrance();
         RequestHead head = head(request, entrance);
         ApiResponse answer;

@@ -1,8 +1,5 @@
 package org.nakhoda.apiserver.start;
 
-import jakarta.annotation.PreDestroy;
-import jakarta.enterprise.context.ApplicationScoped;
-import jakarta.enterprise.inject.Produces;
 import java.io.IOException;
 import java.security.GeneralSecurityException;
 import java.util.List;
@@ -38,8 +35,7 @@ import org.slf4j.LoggerFactory;
  * <p>A fault is tried again for as long as the process lives: a database that is not there yet is no reason to stay without
  * a master once it is.
  */
-@ApplicationScoped
-public class Master implements Api {
+public final class Master implements Api {
     private static final Logger LOG = LoggerFactory.getLogger(Master.class);
 
     private static final long FIRST_PAUSE_MILLIS = 500;
@@ -151,8 +147,6 @@ public class Master implements Api {
     }
 
     /** How the scheduler and the controllers in this process reach the cluster. */
-    @Produces
-    @ApplicationScoped
     public ControlPlane controlPlane() {
         return new InVmControlPlane(this::handle, this::leading, this::serving, executor);
     }
@@ -178,7 +172,6 @@ public class Master implements Api {
     }
 
     /** Closes the server. Idempotent. */
-    @PreDestroy
     public void stop() {
         stopped = true;
         ApiServer current = server;

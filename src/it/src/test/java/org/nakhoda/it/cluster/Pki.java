@@ -26,11 +26,16 @@ public final class Pki {
 
     /** Presents the administrator's certificate. */
     public static SSLContext adminContext(Path pki) {
+        return contextOf(pki, "admin");
+    }
+
+    /** Presents the certificate in the files of this name. */
+    public static SSLContext contextOf(Path pki, String name) {
         try {
             KeyStore store = KeyStore.getInstance("PKCS12");
             store.load(null, null);
-            store.setKeyEntry("admin", key(pki.resolve("admin.key")), NO_PASSWORD, new Certificate[] {
-                certificate(pki.resolve("admin.crt"))
+            store.setKeyEntry(name, key(pki.resolve(name + ".key")), NO_PASSWORD, new Certificate[] {
+                certificate(pki.resolve(name + ".crt"))
             });
             KeyManagerFactory keys = KeyManagerFactory.getInstance(KeyManagerFactory.getDefaultAlgorithm());
             keys.init(store, NO_PASSWORD);
@@ -64,7 +69,7 @@ public final class Pki {
         return context;
     }
 
-    private static Certificate certificate(Path file) throws GeneralSecurityException, IOException {
+    public static Certificate certificate(Path file) throws GeneralSecurityException, IOException {
         try (var in = Files.newInputStream(file)) {
             return CertificateFactory.getInstance("X.509").generateCertificate(in);
         }

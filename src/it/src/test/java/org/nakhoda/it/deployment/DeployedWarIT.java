@@ -6,6 +6,7 @@ import static org.nakhoda.it.cluster.Eventually.eventually;
 
 import java.io.BufferedReader;
 import java.io.IOException;
+import java.io.OutputStream;
 import java.io.PrintStream;
 import java.net.ConnectException;
 import java.net.Socket;
@@ -18,6 +19,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.security.KeyStore;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -102,7 +104,7 @@ class DeployedWarIT {
                 "-Djava.io.tmpdir=" + data,
                 "-Djavax.net.ssl.keyStore=" + pki.resolve("apiserver.p12"),
                 "-Djavax.net.ssl.keyStorePassword=" + password,
-                "-Djavax.net.ssl.trustStore=" + pki.resolve("truststore.p12"),
+                "-Djavax.net.ssl.trustStore=" + trustingOneMore(pki, password.toCharArray()),
                 "-Djavax.net.ssl.trustStorePassword=" + password,
                 "-D" + Settings.FILE_PROPERTY + "=" + data.resolve("settings")));
         Path micro = distribution.resolve("payara-micro.jar");
@@ -129,6 +131,17 @@ class DeployedWarIT {
                 "--prebootcommandfile",
                 commands.toString()));
         return command;
+    }
+
+    /** The server trusts an authority that has no say in the cluster, as it may for its other applications. */
+    private Path trustingOneMore(Path pki, char[] password) throws Exception {
+        KeyStore trusted = KeyStore.getInstance(pki.resolve("truststore.p12").toFile(), password);
+        trusted.setCertificateEntry("other", Pki.certificate(pki.resolve("front-proxy-ca.crt")));
+        Path file = data.resolve("trusted.p12");
+        try (OutputStream out = Files.newOutputStream(file)) {
+            trusted.store(out, password);
+        }
+        return file;
     }
 
     @AfterAll
@@ -188,6 +201,17 @@ class DeployedWarIT {
     }
 
     @Test
+    void a_certificate_that_the_server_alone_trusts_is_nobodys() throws Exception {
+        HttpClient stranger = HttpClient.newBuilder()
+                .sslContext(Pki.contextOf(data.resolve("pki"), "front-proxy-client"))
+                .build();
+
+        assertThat(stranger.send(request(serversPort, CONFIG_MAPS).build(), BodyHandlers.discarding())
+                        .statusCode())
+                .isEqualTo(401);
+    }
+
+    @Test
     void who_asks_the_servers_port_for_an_upgrade_is_told_the_right_one() throws IOException {
         try (Socket socket = client.sslContext().getSocketFactory().createSocket(LOOPBACK, serversPort)) {
             socket.setSoTimeout(60_000);
@@ -208,11 +232,18 @@ class DeployedWarIT {
     @Tag("long")
     void undeploying_leaves_neither_the_port_nor_its_threads_and_the_next_deployment_has_the_state() {
         assertThat(status(creation(apiPort, "kept"))).isEqualTo(201);
-        assertThat(order("look")).contains("door-");
+        assertThat(order("look")).contains("door-", "HttpClient-");
 
         order("undeploy");
 
-        eventually(() -> assertThat(order("look")).doesNotContain("door-", "globalEventExecutor", "master-", "store-"));
+        eventually(() -> assertThat(order("look"))
+                .doesNotContain(
+                        "door-",
+                        "globalEventExecutor",
+                        "master-",
+                        "store-",
+                        "HttpClient-",
+                        "CachedSingleThreadScheduler"));
         assertThatThrownBy(() -> new Socket(LOOPBACK, apiPort).close()).isInstanceOf(ConnectException.class);
         deploy();
         assertThat(status(request(apiPort, CONFIG_MAPS + "/kept"))).isEqualTo(200);

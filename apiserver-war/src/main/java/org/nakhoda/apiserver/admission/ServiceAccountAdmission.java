@@ -1,9 +1,8 @@
 package org.nakhoda.apiserver.admission;
 
-import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.Optional;
-import java.util.random.RandomGenerator;
+import java.util.concurrent.ThreadLocalRandom;
 import org.nakhoda.api.core.PodReferences;
 import org.nakhoda.api.json.Json;
 import org.nakhoda.api.meta.GroupResource;
@@ -37,7 +36,6 @@ public final class ServiceAccountAdmission implements AdmissionStep {
     private static final Duration LOOK = Duration.ofMillis(20);
 
     private final ClusterStore store;
-    private final RandomGenerator random = new SecureRandom();
 
     public ServiceAccountAdmission(ClusterStore store) {
         this.store = store;
@@ -224,10 +222,10 @@ public final class ServiceAccountAdmission implements AdmissionStep {
         return volume;
     }
 
-    private String suffix() {
+    private static String suffix() {
         StringBuilder suffix = new StringBuilder();
         for (int i = 0; i < 5; i++) {
-            suffix.append(SUFFIX_LETTERS.charAt(random.nextInt(SUFFIX_LETTERS.length())));
+            suffix.append(SUFFIX_LETTERS.charAt(ThreadLocalRandom.current().nextInt(SUFFIX_LETTERS.length())));
         }
         return suffix.toString();
     }

@@ -10,6 +10,8 @@ import java.text.ParseException;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Date;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -76,16 +78,15 @@ public final class ServiceAccountTokenAuthenticator implements Authenticator {
      * What a token says once its signature is known to be good.
      *
      * @param bound what it ends with
-     * @param node where its pod runs, or what it is bound to itself
+     *
      */
     private record Claims(
             Instant expires,
             Instant notBefore,
             List<String> audiences,
-            String tokenId,
             Bound account,
             List<Bound> bound,
-            Optional<Bound> node) {}
+            UserInfo user) {}
 
     /** Something that a token stands and falls with. */
     private record Bound(String claim, ResourceKey key, String uid) {}
@@ -122,8 +123,8 @@ public final class ServiceAccountTokenAuthenticator implements Authenticator {
         if (now.isBefore(claims.notBefore().minus(LEEWAY))) {
             throw refused("the service account token is not valid yet");
         }
-        List<String> meant =
-                audiences.stream().filter(claims.audiences()::contains).toList();
+        List<String> meant = new ArrayList<>(audiences);
+        meant.retainAll(claims.audiences());
         if (meant.isEmpty()) {
             throw refused("the service account token is meant for the audiences " + claims.audiences() + ", not for "
                     + audiences);
@@ -135,7 +136,7 @@ public final class ServiceAccountTokenAuthenticator implements Authenticator {
                 secrets.accept(object);
             }
         }
-        return new Verified(user(claims), meant);
+        return new Verified(claims.user(), meant);
     }
 
     private Claims read(String token) {
@@ -170,7 +171,7 @@ public final class ServiceAccountTokenAuthenticator implements Authenticator {
         if (!userName(account.key()).equals(set.getSubject())) {
             throw refused("the token's subject is not its service account");
         }
-        List<Bound> bound = new java.util.ArrayList<>();
+        List<Bound> bound = new ArrayList<>();
         bound(kubernetes, "pod", "pods", namespace).ifPresent(bound::add);
         bound(kubernetes, "secret", "secrets", namespace).ifPresent(bound::add);
         Optional<Bound> node = bound(kubernetes, "node", "nodes", "");
@@ -181,10 +182,9 @@ public final class ServiceAccountTokenAuthenticator implements Authenticator {
                 expires.toInstant(),
                 notBefore == null ? Instant.EPOCH : notBefore.toInstant(),
                 List.copyOf(set.getAudience()),
-                set.getJWTID() == null ? "" : set.getJWTID(),
                 account,
                 List.copyOf(bound),
-                node);
+                user(set.getJWTID(), account, bound, node));
     }
 
     private static Optional<Bound> bound(Map<String, Object> claims, String claim, String resource, String namespace) {
@@ -222,16 +222,19 @@ public final class ServiceAccountTokenAuthenticator implements Authenticator {
         return !deletion.isEmpty() && now.isAfter(Instant.parse(deletion).plus(DELETED_POD_LEEWAY));
     }
 
-    private static UserInfo user(Claims claims) {
-        ResourceKey account = claims.account().key();
+    /**
+     * @param tokenId null if the token has none
+     * @param node where its pod runs, or what it is bound to itself
+     */
+    private static UserInfo user(String tokenId, Bound account, List<Bound> bound, Optional<Bound> node) {
         Map<String, List<String>> extra = new LinkedHashMap<>();
-        if (!claims.tokenId().isEmpty()) {
-            extra.put(EXTRA + "credential-id", List.of("JTI=" + claims.tokenId()));
+        if (tokenId != null && !tokenId.isEmpty()) {
+            extra.put(EXTRA + "credential-id", List.of("JTI=" + tokenId));
         }
-        claims.bound().stream().filter(bound -> bound.claim().equals("pod")).forEach(pod -> tell(pod, extra));
-        claims.node().ifPresent(node -> tell(node, extra));
+        bound.stream().filter(one -> one.claim().equals("pod")).forEach(pod -> tell(pod, extra));
+        node.ifPresent(one -> tell(one, extra));
         return serviceAccount(
-                account.namespace(), account.name(), claims.account().uid(), extra);
+                account.key().namespace(), account.key().name(), account.uid(), Collections.unmodifiableMap(extra));
     }
 
     private static void tell(Bound bound, Map<String, List<String>> extra) {

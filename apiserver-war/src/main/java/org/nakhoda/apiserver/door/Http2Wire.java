@@ -11,7 +11,8 @@ import io.netty.handler.codec.http2.Http2Error;
 import io.netty.handler.codec.http2.Http2Exception;
 import io.netty.handler.codec.http2.Http2Headers;
 import io.netty.handler.codec.http2.Http2Stream;
-import java.util.Locale;
+import io.netty.util.AsciiString;
+import java.nio.charset.StandardCharsets;
 import org.nakhoda.apiserver.http.RequestHead;
 import org.nakhoda.apiserver.request.ApiResponse;
 
@@ -64,11 +65,16 @@ final class Http2Wire implements Wire {
     public void head(ApiResponse answer, long length) {
         Http2Headers headers = new DefaultHttp2Headers(false)
                 .status(HttpResponseStatus.valueOf(answer.status()).codeAsText());
-        answer.eachHeader((name, value) -> headers.add(name.toLowerCase(Locale.ROOT), value));
+        // as bytes they are compared with those sent before eight at a time
+        answer.eachHeader((name, value) -> headers.add(ascii(name).toLowerCase(), ascii(value)));
         if (length >= 0) {
             headers.setLong(HttpHeaderNames.CONTENT_LENGTH, length);
         }
         write(headers);
+    }
+
+    private static AsciiString ascii(String text) {
+        return new AsciiString(text.getBytes(StandardCharsets.ISO_8859_1), false);
     }
 
     private void write(Http2Headers headers) {

@@ -22,13 +22,12 @@ final class ManagerName {
             return UNKNOWN;
         }
         int slash = userAgent.indexOf('/');
+        String called = slash < 0 ? userAgent : userAgent.substring(0, slash);
+        if (!called.isEmpty() && isPlain(called)) {
+            return called;
+        }
         StringBuilder name = new StringBuilder();
-        userAgent
-                .substring(0, slash < 0 ? userAgent.length() : slash)
-                .codePoints()
-                .filter(ManagerName::isPrintable)
-                .limit(MAX_LENGTH)
-                .forEach(name::appendCodePoint);
+        called.codePoints().filter(ManagerName::isPrintable).limit(MAX_LENGTH).forEach(name::appendCodePoint);
         return name.isEmpty() ? UNKNOWN : name.toString();
     }
 
@@ -36,6 +35,9 @@ final class ManagerName {
      * @throws ApiException INVALID if a name is too long or cannot be shown
      */
     static String checked(ApiRequest request, String name) {
+        if (isPlain(name)) {
+            return name;
+        }
         if (name.getBytes(java.nio.charset.StandardCharsets.UTF_8).length > MAX_LENGTH) {
             throw invalid(
                     request,
@@ -55,6 +57,16 @@ final class ManagerName {
 
     static ApiException invalid(ApiRequest request, String reason, String field, String message) {
         return WriteOptions.invalid(request, new Cause(reason, message, field));
+    }
+
+    /** Short and of printable ASCII, as nearly all names are. */
+    private static boolean isPlain(String name) {
+        for (int i = 0; i < name.length(); i++) {
+            if (name.charAt(i) < ' ' || name.charAt(i) > '~') {
+                return false;
+            }
+        }
+        return name.length() <= MAX_LENGTH;
     }
 
     private static boolean isPrintable(int character) {

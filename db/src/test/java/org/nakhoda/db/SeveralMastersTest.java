@@ -46,6 +46,8 @@ class SeveralMastersTest {
             Eventually.current(store);
             assertThat(store.get(key("before"))).as(name).isPresent();
             assertThat(store.get(key("after"))).as(name).isPresent();
+            // the leader alone knows it without asking anybody
+            Eventually.is(() -> assertThat(store.isCurrent()).as(name).isEqualTo(store == masters.leader()));
         }
     }
 

@@ -8,7 +8,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * The process. {@code run} (the default) works until it is told to end, and leaves the pods running when it ends;
- * {@code cleanup} removes everything that it has made on this machine.
+ * {@code cleanup} removes everything that it has made on this machine. {@code warm-up} is the build's.
  */
 public final class Agent {
     private static final Logger LOG = LoggerFactory.getLogger(Agent.class);
@@ -23,6 +23,7 @@ public final class Agent {
         switch (action) {
             case "run" -> run(settings);
             case "cleanup" -> new NodeCleanup(settings).run();
+            case "warm-up" -> AgentWarmUp.run(settings);
             default ->
                 throw new IllegalArgumentException("no such action: \"" + action + "\"; there are run and cleanup");
         }

@@ -43,7 +43,16 @@ public final class AgentServer implements AutoCloseable {
     private Channel listener;
 
     /** The files of the server's identity and of the authority that clients' certificates must be from, in PEM. */
-    public record Identity(Path certificate, Path key, Path authority) {}
+    public record Identity(Path certificate, Path key, Path authority) {
+        /** Of the files as they are now. */
+        public SslContext tls() throws IOException {
+            return SslContextBuilder.forServer(certificate.toFile(), key.toFile())
+                    .sslProvider(SslProvider.JDK)
+                    .trustManager(authority.toFile())
+                    .clientAuth(ClientAuth.OPTIONAL)
+                    .build();
+        }
+    }
 
     /**
      * @param identity without its certificate at first, if the node is new: nobody can connect until {@link #renewed}
@@ -63,11 +72,7 @@ public final class AgentServer implements AutoCloseable {
 
     /** The identity's files have others in them: who connects from now on is shown the new certificate. */
     public void renewed() throws IOException {
-        tls = SslContextBuilder.forServer(identity.certificate.toFile(), identity.key.toFile())
-                .sslProvider(SslProvider.JDK)
-                .trustManager(identity.authority.toFile())
-                .clientAuth(ClientAuth.OPTIONAL)
-                .build();
+        tls = identity.tls();
     }
 
     /**

@@ -13,7 +13,6 @@ import org.nakhoda.dist.host.Layout;
 import org.nakhoda.dist.host.PrivateFiles;
 import org.nakhoda.dist.payara.PayaraDomain;
 import org.nakhoda.dist.payara.PayaraServer;
-import org.nakhoda.dist.payara.WebApplication;
 import org.nakhoda.dist.runtime.Containerd;
 import org.nakhoda.dist.supervise.ChildSpec;
 
@@ -24,6 +23,9 @@ public final class ClusterProcesses {
     public static final String NODE = "node";
     /** Java's option to read more options from a file: nobody else can read a password there. */
     private static final String ARGUMENT_FILE = "@";
+
+    /** Keys pass through stores in memory, without a password: locking them up well costs a fifth of a second each. */
+    private static final String QUICK_KEY_STORES = "-Dkeystore.pkcs12.keyPbeIterationCount=1";
 
     private final Settings settings;
     private final Distribution distribution;
@@ -64,7 +66,7 @@ public final class ClusterProcesses {
         return new ChildSpec(name, command, layout.log(name), ChildSpec.BeforeStart.NOTHING);
     }
 
-    /** @param action {@code run} or {@code cleanup} */
+    /** @param action {@code run}, {@code cleanup} or {@code warm-up} */
     public static List<String> agentCommand(Settings settings, Distribution distribution, String action)
             throws IOException {
         Layout layout = new Layout(settings.dataDir());
@@ -76,8 +78,7 @@ public final class ClusterProcesses {
                             .replace("@level@", PayaraDomain.julLevel(settings.logLevel())));
         }
         List<String> command = new ArrayList<>(List.of(JavaRuntime.command(), "-Xmx192m", "-XX:+UseSerialGC"));
-        // of the same class path, with TLS, HTTP and JSON
-        command.addAll(JavaRuntime.classArchive(distribution.classArchive(Preparation.LAUNCHER)));
+        command.addAll(JavaRuntime.classArchive(distribution.classArchive(NODE)));
         command.addAll(List.of(
                 "-XX:+ExitOnOutOfMemoryError",
                 // the optimizing compiler took half of an agent's start, for code that never runs again
@@ -85,6 +86,7 @@ public final class ClusterProcesses {
                 "-XX:Tier4MinInvocationThreshold=20000",
                 "-XX:Tier4CompileThreshold=500000",
                 "-XX:Tier4BackEdgeThreshold=1000000",
+                QUICK_KEY_STORES,
                 "-Djava.util.logging.config.file=" + logging,
                 "-D" + Settings.FILE_PROPERTY + "=" + layout.settingsFile(),
                 "-cp",
@@ -137,8 +139,11 @@ public final class ClusterProcesses {
 
     /** Modules and class path of a master. */
     static List<String> serverOptions(Distribution distribution) throws IOException {
-        WebApplication application = new WebApplication(distribution.apiServerArchive(), distribution.apiServer());
-        return new PayaraServer(distribution.payara()).jvmOptions(application.librariesOfOthers());
+        List<Path> libraries = new ArrayList<>(distribution.application().libraries());
+        distribution.libraries().stream()
+                .filter(jar -> jar.getFileName().toString().startsWith("nakhoda-dist-"))
+                .forEach(libraries::add);
+        return new PayaraServer(distribution.payara()).jvmOptions(libraries);
     }
 
     /** What a class archive is tied to besides the class path. */
@@ -156,14 +161,15 @@ public final class ClusterProcesses {
                 // that page
                 "-XX:+PerfDisableSharedMem",
                 "-Djava.net.preferIPv4Stack=true",
+                QUICK_KEY_STORES,
                 // the tests look for lost buffers; here it would cost a stack trace for every hundredth
                 "-Dio.netty.leakDetection.level=disabled",
                 // Java's TLS works on the heap
                 "-Dio.netty.noPreferDirect=true",
-                // smaller pieces for the optimizing compiler: a new master reaches its speed in a third of the time
-                "-XX:MaxInlineLevel=7",
-                "-XX:FreqInlineSize=120",
-                "-XX:InlineSmallCode=1000",
+                // smaller pieces for the optimizing compiler: a new master reaches its speed several times sooner
+                "-XX:MaxInlineLevel=4",
+                "-XX:FreqInlineSize=60",
+                "-XX:InlineSmallCode=500",
                 // webhooks behind services are dialled at an address and called by their name
                 "-Djdk.httpclient.allowRestrictedHeaders=host");
     }

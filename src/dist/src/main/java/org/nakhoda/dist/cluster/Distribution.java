@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.nakhoda.dist.payara.WebApplication;
 
 /**
  * What the build made, in one folder.
@@ -77,9 +78,7 @@ public record Distribution(Path home, Path root) {
         // unpacked, the application has the date of its archive
         List<Path> parts =
                 new ArrayList<>(List.of(Files.exists(apiServerArchive()) ? apiServerArchive() : apiServer()));
-        try (Stream<Path> jars = Files.list(library())) {
-            jars.sorted().forEach(parts::add);
-        }
+        parts.addAll(libraries());
         for (Path part : parts) {
             identity.append(Files.getLastModifiedTime(part).toInstant().getEpochSecond())
                     .append(' ')
@@ -105,8 +104,22 @@ public record Distribution(Path home, Path root) {
     }
 
     private static String classPath(Path libraries) {
+        return jars(libraries).stream().map(Path::toString).collect(Collectors.joining(File.pathSeparator));
+    }
+
+    /** Those of launcher and agent. */
+    List<Path> libraries() {
+        return jars(library());
+    }
+
+    /** The WAR, and where it is unpacked. */
+    WebApplication application() {
+        return new WebApplication(apiServerArchive(), apiServer());
+    }
+
+    private static List<Path> jars(Path libraries) {
         try (Stream<Path> jars = Files.list(libraries)) {
-            return jars.sorted().map(Path::toString).collect(Collectors.joining(File.pathSeparator));
+            return jars.sorted().toList();
         } catch (IOException e) {
             throw new IllegalStateException(libraries + " cannot be read; build again with `./nakhoda build`", e);
         }

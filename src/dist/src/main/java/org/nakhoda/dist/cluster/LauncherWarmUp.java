@@ -3,10 +3,11 @@ package org.nakhoda.dist.cluster;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Clock;
+import java.time.Instant;
 import java.util.Map;
 import java.util.Optional;
-import org.nakhoda.api.json.Json;
 import org.nakhoda.api.settings.Settings;
+import org.nakhoda.dist.doctor.HostChecks;
 import org.nakhoda.dist.host.FileTree;
 import org.nakhoda.dist.host.Layout;
 import org.nakhoda.dist.pki.ClusterPki;
@@ -18,13 +19,14 @@ import org.nakhoda.dist.settings.SettingsFile;
 import org.nakhoda.dist.settings.SettingsResolver;
 
 /**
- * Walks through what every command and the supervisor do, in a folder of its own and against a server that is not there, so
+ * Walks through what every command and the supervisor do, in a folder of its own , so
  * that the classes for it can be archived.
  */
 public final class LauncherWarmUp {
     private LauncherWarmUp() {}
 
-    public static void run() throws Exception {
+    /** @param running of a master that may be asked */
+    public static void run(Layout running) throws Exception {
         Path data = Files.createTempDirectory("nakhoda-warm-up");
         try (Progress progress = new Progress(System.err, false)) {
             Layout layout = new Layout(data);
@@ -34,14 +36,15 @@ public final class LauncherWarmUp {
             new ClusterPki(layout.pki(), Clock.systemUTC()).prepare(settings);
             Files.createDirectories(layout.run());
             SettingsFile.write(layout.settingsFile(), settings);
-            SettingsFile.read(layout.settingsFile());
-            ApiProbe probe =
-                    new ApiProbe(ApiProbe.localServer(settings.apiAddress(), settings.apiPort()), layout.pki());
+            Settings asked = SettingsFile.read(running.settingsFile());
+            ApiProbe probe = ApiProbe.of(asked, running);
             Kubeconfig.writeAdmin(layout.adminKubeconfig(), layout.pki(), "https://127.0.0.1:1");
             new Containerd(layout).configure(settings);
-            probe.ready();
-            Json.parse("{\"items\":[{\"a\":1}]}").at("/items/0/a").asInt();
-            Status.of(layout).render();
+            new MasterReadiness(probe, false).now();
+            new NodeReadiness(asked, probe, probe, Instant.now()).now();
+            new HostChecks(settings, Distribution.current()).atOnce(false);
+            probe.answer("/nothing").message();
+            Status.of(running).render();
         } finally {
             FileTree.delete(data);
         }

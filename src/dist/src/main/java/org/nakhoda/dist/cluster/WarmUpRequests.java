@@ -22,6 +22,10 @@ final class WarmUpRequests {
     private static final String PODS = "/api/v1/namespaces/default/pods";
     private static final String JSON = "application/json";
 
+    private static final String POD = """
+            {"apiVersion":"v1","kind":"Pod","metadata":{%s,"labels":{"app":"one"}},"spec":{"schedulerName":"none",
+             "containers":[{"name":"main","image":"localhost/none:1","resources":{"requests":{"cpu":"10m"}}}]}}""";
+
     private final URI server;
     private final HttpClient client;
     private final Semaphore free = new Semaphore(IN_FLIGHT);
@@ -36,11 +40,11 @@ final class WarmUpRequests {
 
     /** Asks; an answer that is an error is learnt from, too. */
     void run() throws InterruptedException {
-        times(1, i -> body("POST", PODS, JSON, """
-                {"apiVersion":"v1","kind":"Pod","metadata":{"name":"one","labels":{"app":"one"}},"spec":{"schedulerName":"none",
-                "containers":[{"name":"main","image":"localhost/none:1","resources":{"requests":{"cpu":"10m"}}}]}}"""));
+
         times(20, i -> get("/api/v1/namespaces/default/events?watch=true&timeoutSeconds=1"));
         times(1500, i -> body("POST", CONFIG_MAPS, JSON, configMap("c" + i)));
+        times(1200, i -> body("POST", PODS, JSON, POD.formatted("\"generateName\":\"p\"")));
+        times(1, i -> body("POST", PODS, JSON, POD.formatted("\"name\":\"one\"")));
         times(8000, i -> get(PODS + "/one"));
         times(
                 300,
@@ -55,7 +59,7 @@ final class WarmUpRequests {
         times(20, i -> get(CONFIG_MAPS + "?watch=true&timeoutSeconds=1"));
         times(20, i -> get("/openapi/v3/api/v1"));
         times(50, i -> get("/apis"));
-        times(1500, i -> body("DELETE", CONFIG_MAPS + "/c" + i, JSON, "{}"));
+        times(300, i -> body("DELETE", CONFIG_MAPS + "/c" + i, JSON, "{}"));
     }
 
     private static String configMap(String name) {

@@ -8,6 +8,7 @@ import org.nakhoda.dist.cluster.Failure;
 import org.nakhoda.dist.cluster.LauncherWarmUp;
 import org.nakhoda.dist.cluster.Preparation;
 import org.nakhoda.dist.cluster.RequiredPackages;
+import org.nakhoda.dist.host.Layout;
 import org.nakhoda.dist.progress.Progress;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -17,16 +18,19 @@ import picocli.CommandLine.Option;
         hidden = true,
         description = "Makes what starts quickly later: unpacked server, images, class archives. The build calls it.")
 final class PrepareCommand implements Callable<Integer> {
-    @Option(names = "--warm-up", hidden = true, description = "only do once what every command does")
-    private boolean warmUp;
+    @Option(
+            names = "--warm-up",
+            hidden = true,
+            description = "only do once what every command does, with the master of this data folder")
+    private Path warmUp;
 
     @Option(names = "--host-packages", hidden = true, description = "install what a node needs, where that is possible")
     private boolean hostPackages;
 
     @Override
     public Integer call() throws Exception {
-        if (warmUp) {
-            LauncherWarmUp.run();
+        if (warmUp != null) {
+            LauncherWarmUp.run(new Layout(warmUp));
             return 0;
         }
         try (Progress progress = Progress.onStandardOutput()) {

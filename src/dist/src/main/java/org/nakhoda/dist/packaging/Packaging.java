@@ -5,7 +5,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import org.nakhoda.dist.cluster.ClusterProcesses;
 import org.nakhoda.dist.cluster.Distribution;
 import org.nakhoda.dist.cluster.Preparation;
 import org.nakhoda.dist.host.FileTree;
@@ -85,7 +84,7 @@ public final class Packaging {
     /** By the package's own launcher and Java: what they cannot do now, they could not do elsewhere. */
     private static String prepare(Path content) throws IOException, InterruptedException {
         String said = run(List.of(content.resolve("nakhoda").toString(), "prepare"));
-        for (String process : List.of(Preparation.LAUNCHER, ClusterProcesses.MASTER)) {
+        for (String process : Preparation.ARCHIVED) {
             if (!Files.exists(new Distribution(content, content).classArchive(process))) {
                 throw new IOException("the class archive of the " + process + " was not made:\n" + said.strip());
             }

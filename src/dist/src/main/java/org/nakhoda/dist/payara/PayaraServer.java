@@ -63,7 +63,7 @@ public record PayaraServer(Path directory) {
      * the process has to be started: a class archive keeps it as it is given, and tells classes from there where they come
      * from. The server asks for that, and a folder that was moved would give no answer.
      *
-     * @param libraries see {@link WebApplication#librariesOfOthers}
+     * @param libraries {@link WebApplication#libraries}, and the one with {@link PayaraMain}
      */
     public List<String> jvmOptions(List<Path> libraries) {
         List<String> options = new ArrayList<>();
@@ -87,7 +87,7 @@ public record PayaraServer(Path directory) {
     /** Main class and arguments. */
     public List<String> mainArguments(Path domain, Path application) {
         return List.of(
-                "fish.payara.micro.impl.PayaraMicroImpl",
+                PayaraMain.class.getName(),
                 "--rootdir",
                 domain.toString(),
                 "--nocluster",

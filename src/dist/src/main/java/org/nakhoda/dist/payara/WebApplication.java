@@ -8,21 +8,21 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipFile;
 import java.util.zip.ZipOutputStream;
 import org.nakhoda.dist.host.FileTree;
+import org.nakhoda.dist.host.Jars;
 
 /**
  * The web application, unpacked so that the server starts it sooner: it needs no scratch copy at each start, and sees the few
  * classes only that it has to manage.
  *
  * <p>Before it deploys an application the server reads each class of it, also of the libraries that it is told not to scan, and
- * every class of its own class path that these lead to. So all else is set aside, in archives with another suffix. Nakhoda's own
- * are on the extra class path of the application's loader. Others' are for the JVM's class path: only there a class archive keeps
- * classes linked, and it has to be made anew when one of them changes, as ours do with every build.
+ * every class of its own class path that these lead to. So all else is set aside, in archives with another suffix. They are for the
+ * JVM's class path: only there a class archive keeps classes linked, with their lambdas and the compiler's profiles. So the managed
+ * classes have another loader than the rest, and may use only what is public of it.
  *
  * @param archive the WAR
  * @param directory where it is unpacked
@@ -30,13 +30,9 @@ import org.nakhoda.dist.host.FileTree;
 public record WebApplication(Path archive, Path directory) {
     private static final String LIBRARIES = "WEB-INF/lib/";
     private static final String CLASSES = "WEB-INF/classes/";
-    private static final String DESCRIPTOR = "WEB-INF/payara-web.xml";
+
     private static final String OURS = "nakhoda-";
     private static final String ASIDE = ".aside";
-    private static final String CLASS_LOADER = "<class-loader ";
-
-    /** Ratis loads a class of ours by its name, and does not find it from another loader. */
-    private static final Pattern WITH_OURS = Pattern.compile(OURS + "|ratis-");
 
     /** A class that names none of these is no bean and no servlet. */
     private static final Pattern MANAGED = Pattern.compile("jakarta/(ejb|enterprise|servlet)/");
@@ -58,20 +54,21 @@ public record WebApplication(Path archive, Path directory) {
         Path incoming = directory.resolveSibling("." + directory.getFileName() + ".new");
         FileTree.delete(incoming);
         extract(incoming);
-        List<Path> ours = libraries(incoming, true);
-        for (Path library : ours) {
+        for (Path library : libraries(incoming)) {
+            Jars.unsign(library);
+            Jars.dateByContent(library);
             if (library.getFileName().toString().startsWith(OURS)) {
                 showManaged(library, incoming.resolve(CLASSES));
             }
         }
-        tellLoader(incoming, ours);
+
         Files.move(incoming, directory);
         Files.setLastModifiedTime(directory, Files.getLastModifiedTime(archive));
     }
 
     /** Those that have to be on the JVM's class path. */
-    public List<Path> librariesOfOthers() throws IOException {
-        return libraries(directory, false);
+    public List<Path> libraries() throws IOException {
+        return libraries(directory);
     }
 
     private void extract(Path target) throws IOException {
@@ -83,13 +80,12 @@ public record WebApplication(Path archive, Path directory) {
                 String name = entry.getName();
                 try (InputStream in = zip.getInputStream(entry)) {
                     if (name.startsWith(CLASSES)) {
-                        classes.putNextEntry(new ZipEntry(name.substring(CLASSES.length())));
+                        ZipEntry moved = new ZipEntry(name.substring(CLASSES.length()));
+                        moved.setTime(entry.getTime());
+                        classes.putNextEntry(moved);
                         in.transferTo(classes);
                     } else {
-                        Path file = place(target, name.startsWith(LIBRARIES) ? name + ASIDE : name);
-                        Files.copy(in, file);
-                        // a class archive knows its libraries by their dates
-                        Files.setLastModifiedTime(file, entry.getLastModifiedTime());
+                        Files.copy(in, place(target, name.startsWith(LIBRARIES) ? name + ASIDE : name));
                     }
                 }
             }
@@ -123,25 +119,9 @@ public record WebApplication(Path archive, Path directory) {
         return file;
     }
 
-    private static void tellLoader(Path application, List<Path> libraries) throws IOException {
-        Path descriptor = application.resolve(DESCRIPTOR);
-        String text = Files.readString(descriptor);
-        if (!text.contains(CLASS_LOADER)) {
-            throw new IOException(descriptor + " has no class-loader element to add libraries to");
-        }
-        String classPath = libraries.stream()
-                .map(library -> application.relativize(library).toString())
-                .collect(Collectors.joining(":"));
-        Files.writeString(
-                descriptor, text.replace(CLASS_LOADER, CLASS_LOADER + "extra-class-path=\"" + classPath + "\" "));
-    }
-
-    private static List<Path> libraries(Path application, boolean ours) throws IOException {
+    private static List<Path> libraries(Path application) throws IOException {
         try (Stream<Path> files = Files.list(application.resolve(LIBRARIES))) {
-            return files.filter(file ->
-                            WITH_OURS.matcher(file.getFileName().toString()).lookingAt() == ours)
-                    .sorted()
-                    .toList();
+            return files.sorted().toList();
         }
     }
 }

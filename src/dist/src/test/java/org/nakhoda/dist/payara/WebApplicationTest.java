@@ -11,7 +11,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
 import java.time.Instant;
+import java.util.HashMap;
 import java.util.Map;
+import java.util.jar.JarFile;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
 import org.junit.jupiter.api.Test;
@@ -27,9 +29,9 @@ class WebApplicationTest {
             "WEB-INF/classes/Pipeline.class",
             "plain",
             "WEB-INF/lib/jackson-core-3.jar",
-            "no beans",
+            zipped(Map.of("Parser.class", "plain")),
             "WEB-INF/lib/hibernate-core-6.jar",
-            "no beans either");
+            zipped(Map.of("Session.class", "Ljakarta/enterprise/Event;")));
 
     @TempDir
     private Path folder;
@@ -44,13 +46,54 @@ class WebApplicationTest {
         assertThat(application.directory().resolve("WEB-INF/classes").toFile().list())
                 .containsExactly("Bean.class");
         assertThat(libraries).isDirectoryNotContaining("glob:**.jar");
-        assertThat(application.librariesOfOthers())
+        assertThat(application.libraries())
+                .map(library -> library.getFileName().toString())
                 .containsExactly(
-                        libraries.resolve("hibernate-core-6.jar.aside"), libraries.resolve("jackson-core-3.jar.aside"));
-        assertThat(application.directory().resolve(DESCRIPTOR))
-                .content()
-                .contains("<class-loader extra-class-path=\"WEB-INF/lib/nakhoda-apiserver.jar.aside"
-                        + ":WEB-INF/lib/nakhoda-scheduler-1.jar.aside\" delegate=\"false\"/>");
+                        "hibernate-core-6.jar.aside",
+                        "jackson-core-3.jar.aside",
+                        "nakhoda-apiserver.jar.aside",
+                        "nakhoda-scheduler-1.jar.aside");
+    }
+
+    @Test
+    void a_library_keeps_its_date_for_as_long_as_it_keeps_its_content() throws IOException {
+        Map<String, String> changed = new HashMap<>(CONTENTS);
+        changed.put("WEB-INF/classes/Pipeline.class", "plaid");
+
+        FileTime first = dateOfOurClasses(CONTENTS);
+
+        assertThat(dateOfOurClasses(changed)).isNotEqualTo(first);
+        assertThat(dateOfOurClasses(CONTENTS)).isEqualTo(first);
+    }
+
+    private FileTime dateOfOurClasses(Map<String, String> contents) throws IOException {
+        WebApplication application = application(contents);
+        application.unpack();
+        return Files.getLastModifiedTime(application.directory().resolve("WEB-INF/lib/nakhoda-apiserver.jar.aside"));
+    }
+
+    @Test
+    void a_signed_library_loses_its_signature_and_nothing_else() throws IOException {
+        String manifest = "Manifest-Version: 1.0\nMulti-Release: true\n\nName: A.class\nSHA-256-Digest: AA==\n\n";
+        WebApplication application = application(Map.of(
+                "WEB-INF/lib/a.jar",
+                zipped(Map.of(
+                        JarFile.MANIFEST_NAME,
+                        manifest,
+                        "META-INF/A.SF",
+                        "",
+                        "META-INF/A.DSA",
+                        "",
+                        "A.class",
+                        "plain"))));
+
+        application.unpack();
+
+        try (JarFile jar = new JarFile(application.libraries().get(0).toFile())) {
+            assertThat(jar.stream().map(ZipEntry::getName)).containsExactlyInAnyOrder(JarFile.MANIFEST_NAME, "A.class");
+            assertThat(jar.isMultiRelease()).isTrue();
+            assertThat(jar.getManifest().getEntries()).isEmpty();
+        }
     }
 
     @Test
@@ -97,7 +140,10 @@ class WebApplicationTest {
         ByteArrayOutputStream bytes = new ByteArrayOutputStream();
         try (ZipOutputStream zip = new ZipOutputStream(bytes)) {
             for (Map.Entry<String, String> entry : contents.entrySet()) {
-                zip.putNextEntry(new ZipEntry(entry.getKey()));
+                ZipEntry dated = new ZipEntry(entry.getKey());
+                // as in the build's archives, all of one date
+                dated.setTime(Instant.parse("2026-01-01T00:00:00Z").toEpochMilli());
+                zip.putNextEntry(dated);
                 zip.write(entry.getValue().getBytes(StandardCharsets.ISO_8859_1));
             }
         } catch (IOException e) {

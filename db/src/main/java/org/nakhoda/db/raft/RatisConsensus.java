@@ -200,6 +200,7 @@ public final class RatisConsensus implements Consensus {
                     .build();
             server.start();
             RatisConsensus consensus = new RatisConsensus(this);
+            LearnerTimer.end(consensus.division);
             new Reconnector(server, consensus.division, contacts, standing).runOn(threads.watch());
             long beat = pace.heartbeat().toMillis();
             threads.watch().scheduleAtFixedRate(contacts::beat, beat, beat, TimeUnit.MILLISECONDS);

@@ -80,6 +80,16 @@ class RatisConsensusTest {
     }
 
     @Test
+    void a_learner_takes_its_vote_also_when_its_election_timer_wakes_at_that_moment() throws Exception {
+        RatisConsensus leader = voyage.found("a");
+        voyage.restless();
+
+        voyage.admit("b");
+
+        assertThat(leader.voters()).containsExactly("a", "b");
+    }
+
+    @Test
     void a_leader_that_dies_is_replaced_and_the_roster_survives() throws Exception {
         voyage.three();
         RatisConsensus first = voyage.get("a");

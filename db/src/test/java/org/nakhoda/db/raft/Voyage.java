@@ -39,6 +39,7 @@ final class Voyage implements AutoCloseable {
     private final Map<String, RatisConsensus> running = new TreeMap<>();
     private final Map<String, Heard> heard = new TreeMap<>();
     private long snapshotAfter = 1_000;
+    private Duration shortest = Duration.ofSeconds(1);
     private Duration longest = Duration.ofSeconds(2);
 
     Voyage(Path directory) throws Exception {
@@ -81,7 +82,7 @@ final class Voyage implements AutoCloseable {
     private RaftSettings.Pace pace() {
         return new RaftSettings.Pace(
                 Duration.ofMillis(100),
-                TimeDuration.valueOf(1, TimeUnit.SECONDS),
+                TimeDuration.valueOf(shortest.toMillis(), TimeUnit.MILLISECONDS),
                 TimeDuration.valueOf(longest.toMillis(), TimeUnit.MILLISECONDS),
                 Duration.ofSeconds(2),
                 snapshotAfter);
@@ -94,6 +95,12 @@ final class Voyage implements AutoCloseable {
     /** For those that are opened from now on: between one second and this Ratis waits by itself before it looks for another leader. */
     void longestWait(Duration limit) {
         longest = limit;
+    }
+
+    /** The election timers of those that are opened from now on wake all the time. */
+    void restless() {
+        shortest = Duration.ofMillis(1);
+        longest = Duration.ofMillis(2);
     }
 
     Member member(String name) {

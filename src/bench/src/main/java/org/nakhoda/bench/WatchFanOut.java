@@ -1,6 +1,5 @@
 package org.nakhoda.bench;
 
-import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.ConfigMapBuilder;
 import java.io.IOException;
 import java.net.URI;
@@ -29,7 +28,7 @@ import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManagerFactory;
 
 /**
- * Many watchers of one namespace, in which one object changes again and again: how long a change takes from the moment that its
+ * Many watchers of one namespace, in which twenty objects change again and again: how long a change takes from the moment that its
  * writer sends it to the moment that a watcher has its event, and whether every watcher gets every one.
  *
  * <p>Arguments: the kubeconfig file, the cluster's CA file, and if other than 1000, 100 and 30: the watchers, the changes a
@@ -38,6 +37,7 @@ import javax.net.ssl.TrustManagerFactory;
 public final class WatchFanOut {
     private static final String NAMESPACE = "nakhoda-bench-watch";
     private static final int WATCHES_A_CLIENT = 50;
+    private static final int OBJECTS = 20;
     private static final long PATIENCE_SECONDS = 60;
 
     private final Cluster cluster;
@@ -77,14 +77,19 @@ public final class WatchFanOut {
 
     private void run(Path ca, int rate) throws IOException, InterruptedException, GeneralSecurityException {
         String token = cluster.token();
-        ConfigMap watched = cluster.client()
-                .resource(new ConfigMapBuilder()
-                        .withNewMetadata()
-                        .withNamespace(NAMESPACE)
-                        .withName("watched")
-                        .endMetadata()
-                        .build())
-                .create();
+        String version = "";
+        for (int i = 0; i < OBJECTS; i++) {
+            version = cluster.client()
+                    .resource(new ConfigMapBuilder()
+                            .withNewMetadata()
+                            .withNamespace(NAMESPACE)
+                            .withName("watched-" + i)
+                            .endMetadata()
+                            .build())
+                    .create()
+                    .getMetadata()
+                    .getResourceVersion();
+        }
         Thread.sleep(1000);
         SSLContext trust = trusting(ca);
         List<HttpClient> clients = new ArrayList<>();
@@ -104,7 +109,7 @@ public final class WatchFanOut {
             }
             HttpRequest request = HttpRequest.newBuilder(URI.create(cluster.server() + "/api/v1/namespaces/" + NAMESPACE
                             + "/configmaps?watch=1&resourceVersion="
-                            + watched.getMetadata().getResourceVersion()))
+                            + version))
                     .header("Authorization", "Bearer " + token)
                     .build();
             clients.get(clients.size() - 1)
@@ -140,14 +145,13 @@ public final class WatchFanOut {
         }
     }
 
-    /** Evenly in time: a change that is late does not make the next ones late. */
+    /** Evenly in time: a change waits for no other than the last one of its object. */
     private void change(int rate, HttpClient writer, String token) throws IOException, InterruptedException {
-        HttpRequest.Builder watched = HttpRequest.newBuilder(
-                        URI.create(cluster.server() + "/api/v1/namespaces/" + NAMESPACE + "/configmaps/watched"))
+        HttpRequest.Builder watched = HttpRequest.newBuilder(object(0))
                 .header("Authorization", "Bearer " + token)
                 .header("Content-Type", "application/merge-patch+json");
         writer.send(watched.build(), HttpResponse.BodyHandlers.discarding());
-        List<CompletableFuture<?>> answers = new ArrayList<>();
+        List<CompletableFuture<HttpResponse<Void>>> answers = new ArrayList<>();
         long start = System.nanoTime();
         for (int i = 0; i < changes; i++) {
             long due = start + i * 1_000_000_000L / rate;
@@ -155,17 +159,28 @@ public final class WatchFanOut {
             if (early > 0) {
                 TimeUnit.NANOSECONDS.sleep(early);
             }
+            if (i >= OBJECTS) {
+                answers.get(i - OBJECTS).join();
+            }
             String number = String.format(Locale.ROOT, "%07d", i);
             sent[i] = System.nanoTime();
             String patch = "{\"data\":{\"number\":\"" + number + "\"}}";
             answers.add(writer.sendAsync(
-                    watched.method("PATCH", HttpRequest.BodyPublishers.ofString(patch))
+                    watched.uri(object(i))
+                            .method("PATCH", HttpRequest.BodyPublishers.ofString(patch))
                             .build(),
                     HttpResponse.BodyHandlers.discarding()));
         }
-        answers.forEach(CompletableFuture::join);
+        long refused = answers.stream()
+                .filter(answer -> answer.join().statusCode() != 200)
+                .count();
         double seconds = (System.nanoTime() - start) / 1e9;
-        System.out.printf(Locale.ROOT, "changes: %d in %.1f s%n", changes, seconds);
+        System.out.printf(Locale.ROOT, "changes: %d in %.1f s, refused: %d%n", changes, seconds, refused);
+    }
+
+    private URI object(int change) {
+        return URI.create(
+                cluster.server() + "/api/v1/namespaces/" + NAMESPACE + "/configmaps/watched-" + change % OBJECTS);
     }
 
     private static SSLContext trusting(Path ca) throws IOException, GeneralSecurityException {

@@ -34,7 +34,7 @@ public final class ForwardedWrites implements Forwarding {
     private static final long LONGEST_WAIT_NANOS = TimeUnit.SECONDS.toNanos(2);
     private static final long PAUSE_MILLIS = 20;
 
-    /** The application server has 96 threads: some have to stay for reads. */
+    /** The API's port has 128 workers: some have to stay for reads. */
     private static final int UNDER_WAY = 64;
 
     private static final int WAITING = 32;

@@ -39,6 +39,7 @@ final class Update {
     private final ClusterStore store;
     private final Commits commits;
     private final AdmissionChain admission;
+    private final Turns turns = new Turns();
 
     Update(ClusterStore store, Commits commits, AdmissionChain admission) {
         this.store = store;
@@ -67,7 +68,15 @@ final class Update {
 
     /** @see #update(Call, Part, Change) */
     byte[] update(Call call, Part part, Change change, Asking asking) {
-        for (int i = 0; i < ATTEMPTS; i++) {
+        Optional<byte[]> atOnce =
+                turns.areTakenAt(call.key()) ? Optional.empty() : attempt(1, call, part, change, asking);
+        return atOnce.or(() -> turns.take(call.key(), () -> attempt(ATTEMPTS, call, part, change, asking)))
+                .orElseThrow(() -> ApiException.conflict(call.resource(), call.name(), MODIFIED));
+    }
+
+    /** @return empty if another writer was quicker each time */
+    private Optional<byte[]> attempt(int times, Call call, Part part, Change change, Asking asking) {
+        for (int i = 0; i < times; i++) {
             StoredObject current =
                     store.get(call.key()).orElseThrow(() -> ApiException.notFound(call.resource(), call.name()));
             ObjectNode old = stored(call, current);
@@ -76,13 +85,13 @@ final class Update {
             AdmissionRequest admitted = prepare(call, part, object, old, asking);
             Optional<byte[]> written = reserveAndCommit(call, admitted, current);
             if (written.isPresent()) {
-                return written.get();
+                return written;
             }
             if (conditional) {
-                break;
+                throw ApiException.conflict(call.resource(), call.name(), MODIFIED);
             }
         }
-        throw ApiException.conflict(call.resource(), call.name(), MODIFIED);
+        return Optional.empty();
     }
 
     /** The current state, as this release would have stored it, so that what earlier ones left out or kept counts for no change. */

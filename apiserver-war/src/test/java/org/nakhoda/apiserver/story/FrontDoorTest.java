@@ -21,6 +21,7 @@ import java.security.cert.X509Certificate;
 import java.util.List;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import java.util.zip.GZIPInputStream;
 import javax.net.ssl.SSLContext;
@@ -250,6 +251,23 @@ class FrontDoorTest {
             }
             assertThat(early.ask("GET", "/version", "").answer()).startsWith("HTTP/1.1 200");
         }
+    }
+
+    @Test
+    void patches_of_one_object_that_come_all_at_once_all_count() throws Exception {
+        HttpClient client = door.client(Version.HTTP_2);
+        client.send(creation(BodyPublishers.ofString(configMap("wanted", 1))).build(), BodyHandlers.discarding());
+
+        List<CompletableFuture<HttpResponse<Void>>> answers = IntStream.range(0, 32)
+                .mapToObj(i -> door.request(configMaps + "/wanted")
+                        .header("Content-Type", "application/merge-patch+json")
+                        .method("PATCH", BodyPublishers.ofString("{\"data\":{\"k%d\":\"v\"}}".formatted(i))))
+                .map(patch -> client.sendAsync(patch.build(), BodyHandlers.discarding()))
+                .toList();
+
+        assertThat(answers).map(answer -> answer.join().statusCode()).containsOnly(200);
+        assertThat(RunningApi.admin().get(configMaps + "/wanted").expect(200).at("/data"))
+                .hasSize(33);
     }
 
     @Test

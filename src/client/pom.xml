@@ -11,6 +11,11 @@
   <packaging>jar</packaging>
   <name>Nakhoda :: Client</name>
 
+  <properties>
+    <!-- RSA keys are made seven times quicker by optimized code -->
+    <test.jvm.args>${test.jvm.args.always}</test.jvm.args>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>org.nakhoda</groupId>

@@ -2,7 +2,7 @@ package org.nakhoda.node;
 
 import java.util.concurrent.CountDownLatch;
 import org.nakhoda.api.settings.Settings;
-import org.nakhoda.client.connect.ProcessSettings;
+import org.nakhoda.client.settings.ProcessSettings;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 

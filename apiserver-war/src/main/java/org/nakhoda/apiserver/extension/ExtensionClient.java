@@ -16,6 +16,7 @@ import javax.net.ssl.SSLParameters;
 import javax.net.ssl.TrustManager;
 import org.nakhoda.api.status.ApiException;
 import org.nakhoda.api.status.Reason;
+import org.nakhoda.client.connect.HttpClients;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 

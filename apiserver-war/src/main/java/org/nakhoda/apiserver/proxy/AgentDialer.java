@@ -9,7 +9,7 @@ import java.security.GeneralSecurityException;
 import java.util.concurrent.Executor;
 import javax.net.ssl.KeyManager;
 import javax.net.ssl.SSLContext;
-import org.nakhoda.apiserver.extension.HttpClients;
+import org.nakhoda.client.connect.HttpClients;
 
 /**
  * Connects to agents with the API server's kubelet-client certificate. An agent must show a certificate of the cluster's

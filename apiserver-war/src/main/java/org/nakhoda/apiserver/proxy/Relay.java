@@ -24,7 +24,6 @@ import javax.net.ssl.TrustManager;
 import org.nakhoda.api.status.ApiException;
 import org.nakhoda.api.status.Reason;
 import org.nakhoda.apiserver.authn.FrontProxyHeaders.Header;
-import org.nakhoda.apiserver.extension.HttpClients;
 import org.nakhoda.apiserver.extension.ServiceEndpoints.Endpoint;
 import org.nakhoda.apiserver.request.ApiRequest;
 import org.nakhoda.apiserver.request.ApiResponse;
@@ -33,6 +32,7 @@ import org.nakhoda.apiserver.request.PercentEncoding;
 import org.nakhoda.apiserver.request.RequestUri;
 import org.nakhoda.apiserver.request.Upgrades;
 import org.nakhoda.apiserver.request.Upload;
+import org.nakhoda.client.connect.HttpClients;
 
 /**
  * Passes a request on to another server as its body comes, and its answer back as that comes. The server does not see the

@@ -3,9 +3,9 @@ package org.nakhoda.apiserver.servlet;
 import jakarta.annotation.PreDestroy;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.enterprise.inject.Produces;
-import org.nakhoda.apiserver.extension.HttpClients;
 import org.nakhoda.apiserver.start.Master;
 import org.nakhoda.client.ControlPlane;
+import org.nakhoda.client.connect.HttpClients;
 
 /** The application's one master, as its servlet and its EJBs find it. */
 @ApplicationScoped

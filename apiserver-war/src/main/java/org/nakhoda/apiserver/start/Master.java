@@ -18,7 +18,7 @@ import org.nakhoda.apiserver.invm.InVmControlPlane;
 import org.nakhoda.apiserver.request.ApiRequest;
 import org.nakhoda.apiserver.request.ApiResponse;
 import org.nakhoda.client.ControlPlane;
-import org.nakhoda.client.connect.ProcessSettings;
+import org.nakhoda.client.settings.ProcessSettings;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 

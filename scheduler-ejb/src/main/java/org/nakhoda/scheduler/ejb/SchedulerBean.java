@@ -15,8 +15,8 @@ import java.time.Clock;
 import org.nakhoda.client.ControlPlane;
 import org.nakhoda.client.connect.ComponentConnection;
 import org.nakhoda.client.connect.HttpsControlPlane;
-import org.nakhoda.client.connect.ProcessSettings;
 import org.nakhoda.client.queue.Carriers;
+import org.nakhoda.client.settings.ProcessSettings;
 import org.nakhoda.scheduler.cycle.SchedulerLoop;
 
 /**

@@ -1,5 +1,6 @@
 package org.nakhoda.dist;
 
+import java.util.List;
 import org.nakhoda.dist.command.RootCommand;
 
 /** The launcher's entry; the script {@code nakhoda} hands over to it. */
@@ -7,6 +8,10 @@ public final class Nakhoda {
     private Nakhoda() {}
 
     public static void main(String[] arguments) {
+        // a key store's password is random and lies beside it: to make guessing it slow only slows each start
+        for (String what : List.of("keyPbe", "certPbe", "mac")) {
+            System.setProperty("keystore.pkcs12." + what + "IterationCount", "1");
+        }
         System.exit(RootCommand.execute(arguments));
     }
 }

@@ -6,6 +6,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Properties;
 import org.nakhoda.api.settings.Settings;
+import org.nakhoda.client.settings.ProcessSettings;
 
 /** How a component that is not in the master finds the API server. */
 public final class ComponentConnection {

@@ -18,10 +18,11 @@ import org.nakhoda.api.backup.BackupHeader;
 import org.nakhoda.api.backup.BackupRecord.KeyFile;
 import org.nakhoda.api.json.Json;
 import org.nakhoda.api.settings.Settings;
+import org.nakhoda.client.host.Failure;
+import org.nakhoda.client.host.Layout;
+import org.nakhoda.client.pki.ClientTls;
 import org.nakhoda.dist.cluster.ApiProbe;
-import org.nakhoda.dist.cluster.Failure;
 import org.nakhoda.dist.cluster.StartedMaster;
-import org.nakhoda.dist.host.Layout;
 import org.nakhoda.dist.progress.Progress;
 import tools.jackson.core.JacksonException;
 
@@ -80,7 +81,7 @@ public final class Backup {
     private HttpResponse<InputStream> ask(Settings settings) throws Exception {
         URI server = ApiProbe.localServer(settings.apiAddress(), settings.apiPort());
         HttpClient client = HttpClient.newBuilder()
-                .sslContext(ApiProbe.sslContext(layout.pki()))
+                .sslContext(ClientTls.ofAdministrator(layout.pki()))
                 .version(HttpClient.Version.HTTP_1_1)
                 .connectTimeout(PATIENCE)
                 .build();

@@ -16,7 +16,7 @@ import org.nakhoda.api.backup.BackupReader;
 import org.nakhoda.api.backup.BackupRecord;
 import org.nakhoda.api.backup.BackupRecord.KeyFile;
 import org.nakhoda.api.backup.BackupWriter;
-import org.nakhoda.dist.host.PrivateFiles;
+import org.nakhoda.client.host.PrivateFiles;
 
 /** Makes the file of a backup. */
 final class BackupFile {

@@ -10,7 +10,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.nakhoda.api.backup.BackupException;
 import org.nakhoda.api.backup.BackupRecord.KeyFile;
-import org.nakhoda.dist.host.PrivateFiles;
+import org.nakhoda.client.host.PrivateFiles;
 
 /** The files of {@code DATA/pki} on their way into a backup and out of one. */
 final class KeyFiles {

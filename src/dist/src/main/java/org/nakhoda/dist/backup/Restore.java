@@ -19,10 +19,10 @@ import org.nakhoda.api.backup.RestorePoints;
 import org.nakhoda.api.encryption.EncryptionConfiguration;
 import org.nakhoda.api.encryption.EncryptionException;
 import org.nakhoda.api.meta.Revision;
-import org.nakhoda.dist.cluster.Failure;
-import org.nakhoda.dist.host.Layout;
-import org.nakhoda.dist.host.PrivateFiles;
-import org.nakhoda.dist.process.PidFile;
+import org.nakhoda.client.host.Failure;
+import org.nakhoda.client.host.Layout;
+import org.nakhoda.client.host.PidFile;
+import org.nakhoda.client.host.PrivateFiles;
 import org.nakhoda.dist.supervise.Supervisor;
 
 /**

@@ -10,22 +10,17 @@ import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
-import java.security.KeyStore;
-import java.security.PrivateKey;
-import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLHandshakeException;
-import javax.net.ssl.TrustManagerFactory;
 import org.nakhoda.api.json.Json;
 import org.nakhoda.api.settings.Settings;
-import org.nakhoda.dist.host.Layout;
-import org.nakhoda.dist.pki.Pem;
+import org.nakhoda.client.host.Layout;
+import org.nakhoda.client.pki.ClientTls;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JsonNode;
 
@@ -43,7 +38,7 @@ public final class ApiProbe {
     private volatile String distrust;
 
     public ApiProbe(URI server, Path pki) throws IOException, GeneralSecurityException {
-        this(List.of(server), sslContext(pki));
+        this(List.of(server), ClientTls.ofAdministrator(pki));
     }
 
     /**
@@ -56,12 +51,12 @@ public final class ApiProbe {
         if (settings.worker() && Files.exists(noted)) {
             Files.readAllLines(noted).forEach(line -> servers.add(URI.create(line)));
         }
-        return new ApiProbe(servers, sslContext(layout.pki(), settings.worker() ? NODE : ADMINISTRATOR));
+        return new ApiProbe(servers, ClientTls.of(layout.pki(), settings.worker() ? NODE : ADMINISTRATOR));
     }
 
     /** As this machine's node, as its agent does. */
     static ApiProbe asNode(Settings settings, Layout layout) throws IOException, GeneralSecurityException {
-        return new ApiProbe(List.of(settings.apiServer()), sslContext(layout.pki(), NODE));
+        return new ApiProbe(List.of(settings.apiServer()), ClientTls.of(layout.pki(), NODE));
     }
 
     private ApiProbe(List<URI> servers, SSLContext tls) {
@@ -198,31 +193,5 @@ public final class ApiProbe {
             }
         }
         return false;
-    }
-
-    /** As the administrator, trusting the cluster's authority alone. */
-    public static SSLContext sslContext(Path pki) throws IOException, GeneralSecurityException {
-        return sslContext(pki, ADMINISTRATOR);
-    }
-
-    private static SSLContext sslContext(Path pki, String identity) throws IOException, GeneralSecurityException {
-        X509Certificate authority = Pem.certificate(Files.readString(pki.resolve("ca.crt")));
-        X509Certificate certificate = Pem.certificate(Files.readString(pki.resolve(identity + ".crt")));
-        PrivateKey key = Pem.privateKey(Files.readString(pki.resolve(identity + ".key")));
-        // the other kinds lock the key up so well that taking it out costs a small process a fifth of a second, and the
-        // manager called PKIX takes it out for each connection
-        KeyStore keys = KeyStore.getInstance("JKS");
-        keys.load(null, null);
-        keys.setKeyEntry(identity, key, new char[0], new X509Certificate[] {certificate});
-        KeyManagerFactory keyManagers = KeyManagerFactory.getInstance("SunX509");
-        keyManagers.init(keys, new char[0]);
-        KeyStore trusted = KeyStore.getInstance("PKCS12");
-        trusted.load(null, null);
-        trusted.setCertificateEntry("ca", authority);
-        TrustManagerFactory trustManagers = TrustManagerFactory.getInstance("PKIX");
-        trustManagers.init(trusted);
-        SSLContext context = SSLContext.getInstance("TLS");
-        context.init(keyManagers.getKeyManagers(), trustManagers.getTrustManagers(), null);
-        return context;
     }
 }

@@ -12,13 +12,13 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import org.nakhoda.api.settings.FreePorts;
 import org.nakhoda.api.settings.Settings;
+import org.nakhoda.client.host.Layout;
+import org.nakhoda.client.host.PrivateFiles;
+import org.nakhoda.client.pki.ClusterPki;
+import org.nakhoda.client.settings.SettingsFile;
 import org.nakhoda.dist.host.Jars;
-import org.nakhoda.dist.host.Layout;
-import org.nakhoda.dist.host.PrivateFiles;
 import org.nakhoda.dist.payara.PayaraDomain;
-import org.nakhoda.dist.pki.ClusterPki;
 import org.nakhoda.dist.progress.Progress;
-import org.nakhoda.dist.settings.SettingsFile;
 
 /**
  * One run of a master in a folder of its own, with a launcher and an agent that talk to it, so that Java can keep the classes that

@@ -5,7 +5,7 @@ import java.nio.file.Files;
 import java.util.ArrayList;
 import java.util.List;
 import org.nakhoda.api.settings.Settings;
-import org.nakhoda.dist.host.Layout;
+import org.nakhoda.client.host.Layout;
 
 /**
  * Makes a new embedded database beside the application server's boot. The master makes by itself what it does not find, and

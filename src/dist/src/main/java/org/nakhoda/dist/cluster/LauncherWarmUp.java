@@ -7,16 +7,16 @@ import java.time.Instant;
 import java.util.Map;
 import java.util.Optional;
 import org.nakhoda.api.settings.Settings;
+import org.nakhoda.client.host.FileTree;
+import org.nakhoda.client.host.Layout;
+import org.nakhoda.client.pki.ClusterPki;
+import org.nakhoda.client.pki.Kubeconfig;
+import org.nakhoda.client.settings.Machine;
+import org.nakhoda.client.settings.SettingsFile;
+import org.nakhoda.client.settings.SettingsResolver;
 import org.nakhoda.dist.doctor.HostChecks;
-import org.nakhoda.dist.host.FileTree;
-import org.nakhoda.dist.host.Layout;
-import org.nakhoda.dist.pki.ClusterPki;
-import org.nakhoda.dist.pki.Kubeconfig;
 import org.nakhoda.dist.progress.Progress;
 import org.nakhoda.dist.runtime.Containerd;
-import org.nakhoda.dist.settings.Machine;
-import org.nakhoda.dist.settings.SettingsFile;
-import org.nakhoda.dist.settings.SettingsResolver;
 
 /**
  * Walks through what every command and the supervisor do, in a folder of its own , so

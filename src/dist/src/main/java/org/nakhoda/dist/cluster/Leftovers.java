@@ -16,9 +16,9 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Stream;
-import org.nakhoda.dist.host.Layout;
-import org.nakhoda.dist.process.Command;
-import org.nakhoda.dist.process.ProcessRef;
+import org.nakhoda.client.host.Layout;
+import org.nakhoda.client.host.ProcessRef;
+import org.nakhoda.dist.host.Command;
 
 /**
  * What a node may leave on its host when something died in the wrong moment: shims with their containers, mounts under the

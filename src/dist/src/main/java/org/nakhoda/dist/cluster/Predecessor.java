@@ -4,9 +4,10 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import org.nakhoda.dist.host.Layout;
-import org.nakhoda.dist.host.PrivateFiles;
-import org.nakhoda.dist.process.PidFile;
+import org.nakhoda.client.host.Failure;
+import org.nakhoda.client.host.Layout;
+import org.nakhoda.client.host.PidFile;
+import org.nakhoda.client.host.PrivateFiles;
 import org.nakhoda.dist.progress.Progress;
 import org.nakhoda.dist.supervise.Supervisor;
 

@@ -3,6 +3,7 @@ package org.nakhoda.dist.cluster;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import org.nakhoda.client.host.Failure;
 import org.nakhoda.dist.host.HostPackages;
 import org.nakhoda.dist.progress.Progress;
 

@@ -2,8 +2,9 @@ package org.nakhoda.dist.cluster;
 
 import java.io.IOException;
 import org.nakhoda.api.settings.Settings;
-import org.nakhoda.dist.host.Layout;
-import org.nakhoda.dist.settings.SettingsFile;
+import org.nakhoda.client.host.Failure;
+import org.nakhoda.client.host.Layout;
+import org.nakhoda.client.settings.SettingsFile;
 
 /** The master of a data folder: who asks the cluster as its administrator needs one, with its keys. */
 public final class StartedMaster {

@@ -14,12 +14,12 @@ import java.util.Optional;
 import java.util.TreeMap;
 import org.nakhoda.api.json.Json;
 import org.nakhoda.api.settings.Settings;
-import org.nakhoda.dist.host.Layout;
-import org.nakhoda.dist.pki.Expiry;
-import org.nakhoda.dist.process.PidFile;
-import org.nakhoda.dist.process.ProcessRef;
+import org.nakhoda.client.host.Layout;
+import org.nakhoda.client.host.PidFile;
+import org.nakhoda.client.host.ProcessRef;
+import org.nakhoda.client.pki.Expiry;
+import org.nakhoda.client.settings.SettingsFile;
 import org.nakhoda.dist.runtime.Containerd;
-import org.nakhoda.dist.settings.SettingsFile;
 import org.nakhoda.dist.supervise.Supervisor;
 import tools.jackson.databind.JsonNode;
 

@@ -8,15 +8,16 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.nakhoda.api.settings.Settings;
-import org.nakhoda.dist.host.FileTree;
-import org.nakhoda.dist.host.Layout;
+import org.nakhoda.client.host.CommandLock;
+import org.nakhoda.client.host.FileTree;
+import org.nakhoda.client.host.Layout;
+import org.nakhoda.client.host.PidFile;
+import org.nakhoda.client.host.ProcessRef;
+import org.nakhoda.client.settings.SettingsFile;
+import org.nakhoda.dist.host.Command;
 import org.nakhoda.dist.masters.Departure;
-import org.nakhoda.dist.process.Command;
-import org.nakhoda.dist.process.PidFile;
-import org.nakhoda.dist.process.ProcessRef;
 import org.nakhoda.dist.progress.Progress;
 import org.nakhoda.dist.runtime.Containerd;
-import org.nakhoda.dist.settings.SettingsFile;
 import org.nakhoda.dist.supervise.Supervisor;
 
 /**

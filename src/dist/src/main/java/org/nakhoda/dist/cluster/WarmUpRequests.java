@@ -10,6 +10,7 @@ import java.security.GeneralSecurityException;
 import java.time.Duration;
 import java.util.concurrent.Semaphore;
 import java.util.function.IntFunction;
+import org.nakhoda.client.pki.ClientTls;
 
 /**
  * What clients ask of a server every day, asked a few thousand times: what the server learns from it about its own code goes
@@ -33,7 +34,7 @@ final class WarmUpRequests {
     WarmUpRequests(URI server, Path pki) throws IOException, GeneralSecurityException {
         this.server = server;
         this.client = HttpClient.newBuilder()
-                .sslContext(ApiProbe.sslContext(pki))
+                .sslContext(ClientTls.ofAdministrator(pki))
                 .connectTimeout(PATIENCE)
                 .build();
     }

@@ -4,7 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
 import org.nakhoda.api.settings.Settings;
-import org.nakhoda.dist.host.Layout;
+import org.nakhoda.client.host.Layout;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.ParseResult;
 import picocli.CommandLine.Spec;

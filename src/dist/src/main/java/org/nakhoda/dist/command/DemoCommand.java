@@ -1,11 +1,11 @@
 package org.nakhoda.dist.command;
 
 import org.nakhoda.api.settings.Settings;
+import org.nakhoda.client.host.Failure;
+import org.nakhoda.client.host.Layout;
 import org.nakhoda.dist.cluster.Distribution;
-import org.nakhoda.dist.cluster.Failure;
 import org.nakhoda.dist.cluster.Start;
 import org.nakhoda.dist.demo.Demo;
-import org.nakhoda.dist.host.Layout;
 import org.nakhoda.dist.progress.Progress;
 import picocli.CommandLine.Command;
 

@@ -3,11 +3,11 @@ package org.nakhoda.dist.command;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.SortedMap;
-import org.nakhoda.dist.cluster.Failure;
-import org.nakhoda.dist.host.Layout;
+import org.nakhoda.client.host.Failure;
+import org.nakhoda.client.host.Layout;
+import org.nakhoda.client.pki.Kubeconfig;
+import org.nakhoda.client.settings.SettingsFile;
 import org.nakhoda.dist.masters.MastersApi;
-import org.nakhoda.dist.pki.Kubeconfig;
-import org.nakhoda.dist.settings.SettingsFile;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 

@@ -4,8 +4,8 @@ import java.io.IOException;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.NoSuchFileException;
 import org.nakhoda.api.settings.InvalidSettingsException;
-import org.nakhoda.dist.cluster.Distribution;
-import org.nakhoda.dist.cluster.Failure;
+import org.nakhoda.client.host.Failure;
+import org.nakhoda.client.join.ServerVersion;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 
@@ -13,7 +13,7 @@ import picocli.CommandLine.Command;
 @Command(
         name = "nakhoda",
         mixinStandardHelpOptions = true,
-        version = "nakhoda " + Distribution.VERSION,
+        version = "nakhoda " + ServerVersion.OURS,
         description = "A Kubernetes cluster on this machine.",
         footer = {
             "",

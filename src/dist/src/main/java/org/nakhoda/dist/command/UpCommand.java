@@ -2,9 +2,9 @@ package org.nakhoda.dist.command;
 
 import java.net.URI;
 import org.nakhoda.api.settings.Settings;
+import org.nakhoda.client.host.Layout;
 import org.nakhoda.dist.cluster.Distribution;
 import org.nakhoda.dist.cluster.Start;
-import org.nakhoda.dist.host.Layout;
 import org.nakhoda.dist.progress.Progress;
 import picocli.CommandLine.Command;
 

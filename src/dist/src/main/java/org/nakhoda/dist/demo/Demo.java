@@ -22,7 +22,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import org.nakhoda.client.connect.Connection;
 import org.nakhoda.client.connect.Serialization;
-import org.nakhoda.dist.cluster.Failure;
+import org.nakhoda.client.host.Failure;
 import org.nakhoda.dist.progress.Progress;
 
 /** Applies the demo and shows it answering. Can be run again at any time. */

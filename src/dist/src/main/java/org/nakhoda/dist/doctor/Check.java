@@ -3,7 +3,7 @@ package org.nakhoda.dist.doctor;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
-import org.nakhoda.dist.cluster.Failure;
+import org.nakhoda.client.host.Failure;
 
 /** Something that has to hold, by its name. */
 public record Check(String name, Question question) {

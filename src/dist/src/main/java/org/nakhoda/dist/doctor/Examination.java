@@ -7,10 +7,10 @@ import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import org.nakhoda.api.settings.Settings;
+import org.nakhoda.client.host.Layout;
+import org.nakhoda.client.host.PidFile;
 import org.nakhoda.dist.cluster.Distribution;
 import org.nakhoda.dist.host.HostPackages;
-import org.nakhoda.dist.host.Layout;
-import org.nakhoda.dist.process.PidFile;
 import org.nakhoda.dist.supervise.Supervisor;
 
 /** All that can be said about this machine and some settings, whether or not their cluster runs. */

@@ -6,6 +6,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.nakhoda.api.settings.Settings;
+import org.nakhoda.client.host.DataFolder;
+import org.nakhoda.client.host.Layout;
+import org.nakhoda.client.host.PidFile;
+import org.nakhoda.client.host.Ports;
 import org.nakhoda.dist.cluster.ClusterProcesses;
 import org.nakhoda.dist.cluster.DatabaseTrial;
 import org.nakhoda.dist.cluster.Distribution;
@@ -13,9 +17,7 @@ import org.nakhoda.dist.cluster.Leftovers;
 import org.nakhoda.dist.host.HostName;
 import org.nakhoda.dist.host.HostPackages;
 import org.nakhoda.dist.host.Kernel;
-import org.nakhoda.dist.host.Layout;
-import org.nakhoda.dist.host.Ports;
-import org.nakhoda.dist.process.PidFile;
+import org.nakhoda.dist.runtime.Containerd;
 import org.nakhoda.dist.runtime.RuntimeSocket;
 
 /** What a start with some settings needs of this machine. What still runs of the same cluster holds its ports by right. */
@@ -62,7 +64,13 @@ public final class HostChecks {
 
     /** Whether the data folder can hold a cluster. */
     public Check dataFolder() {
-        return new Check("data folder", new DataFolder(settings)::faults);
+        return new Check("data folder", () -> {
+            List<String> faults = new ArrayList<>(new DataFolder(settings).faults());
+            if (!settings.controlPlaneOnly() && settings.criSocket().isEmpty()) {
+                new Containerd(layout).socketFault().ifPresent(faults::add);
+            }
+            return faults;
+        });
     }
 
     /** What a node needs besides, and can be looked at when the host's packages are there. */

@@ -9,12 +9,12 @@ import java.time.InstantSource;
 import java.util.Optional;
 import javax.net.ssl.SSLContext;
 import org.nakhoda.api.settings.Settings;
-import org.nakhoda.dist.cluster.Failure;
-import org.nakhoda.dist.masters.ApiCalls;
-import org.nakhoda.dist.masters.AuthorityHash;
-import org.nakhoda.dist.masters.BootstrapToken;
-import org.nakhoda.dist.masters.Introduction;
-import org.nakhoda.dist.masters.ServerVersion;
+import org.nakhoda.client.host.Failure;
+import org.nakhoda.client.join.ApiCalls;
+import org.nakhoda.client.join.AuthorityHash;
+import org.nakhoda.client.join.BootstrapToken;
+import org.nakhoda.client.join.Introduction;
+import org.nakhoda.client.join.ServerVersion;
 import org.nakhoda.dist.progress.Progress;
 import org.nakhoda.dist.worker.WorkerJoin;
 

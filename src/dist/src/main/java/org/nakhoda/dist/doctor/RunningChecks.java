@@ -12,10 +12,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.nakhoda.api.settings.Settings;
+import org.nakhoda.client.host.Layout;
+import org.nakhoda.client.join.Clocks;
+import org.nakhoda.client.pki.Pem;
 import org.nakhoda.dist.cluster.Status;
-import org.nakhoda.dist.host.Layout;
-import org.nakhoda.dist.masters.Clocks;
-import org.nakhoda.dist.pki.Pem;
 
 /** How the part of a cluster fares that runs on this machine. */
 final class RunningChecks {

@@ -6,7 +6,6 @@ import java.net.UnknownHostException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import org.nakhoda.dist.process.Command;
 
 /**
  * The application server gives up where the machine's name has no address, as on many a fresh one, although nothing here goes by

@@ -10,7 +10,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
 import org.nakhoda.dist.image.BundledImages;
-import org.nakhoda.dist.process.Command;
 
 /** The host's packages that a node needs, named as Debian and Ubuntu name them. */
 public final class HostPackages {

@@ -6,7 +6,6 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import org.nakhoda.dist.process.Command;
 
 /**
  * What the kernel has for containers. Modules come when they are first used, and what a process may do depends on more than the

@@ -10,7 +10,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Stream;
-import org.nakhoda.dist.process.Command;
+import org.nakhoda.dist.host.Command;
 
 /** The images that every node has: pause, and the demo application in two versions. All are made of a static busybox. */
 public final class BundledImages {

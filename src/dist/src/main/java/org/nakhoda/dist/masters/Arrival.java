@@ -13,9 +13,10 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.nakhoda.api.settings.Settings;
+import org.nakhoda.client.host.Failure;
+import org.nakhoda.client.host.Layout;
+import org.nakhoda.client.join.GroupFile;
 import org.nakhoda.dist.cluster.ApiProbe;
-import org.nakhoda.dist.cluster.Failure;
-import org.nakhoda.dist.host.Layout;
 import org.nakhoda.dist.progress.Progress;
 
 /**

@@ -7,8 +7,8 @@ import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
-import org.nakhoda.dist.cluster.Failure;
-import org.nakhoda.dist.host.Layout;
+import org.nakhoda.client.host.Failure;
+import org.nakhoda.client.host.Layout;
 import org.nakhoda.dist.progress.Progress;
 
 /**

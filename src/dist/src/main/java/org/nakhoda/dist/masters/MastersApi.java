@@ -18,10 +18,13 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import org.nakhoda.api.json.Json;
 import org.nakhoda.api.settings.Settings;
+import org.nakhoda.client.host.Failure;
+import org.nakhoda.client.host.Layout;
+import org.nakhoda.client.join.ApiCalls;
+import org.nakhoda.client.join.GroupFile;
+import org.nakhoda.client.join.Join;
 import org.nakhoda.dist.cluster.ApiProbe;
-import org.nakhoda.dist.cluster.Failure;
 import org.nakhoda.dist.cluster.StartedMaster;
-import org.nakhoda.dist.host.Layout;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import tools.jackson.databind.JsonNode;
@@ -33,7 +36,7 @@ import tools.jackson.databind.JsonNode;
 public final class MastersApi {
     private static final Logger LOG = LoggerFactory.getLogger(MastersApi.class);
 
-    static final String PATH = "/apis/" + Admission.API_VERSION + "/masters";
+    static final String PATH = Join.MASTERS;
 
     private static final Duration READ_LIMIT = Duration.ofSeconds(5);
     private static final Duration CHANGE_LIMIT = Duration.ofSeconds(60);

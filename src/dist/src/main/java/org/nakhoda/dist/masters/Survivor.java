@@ -2,11 +2,12 @@ package org.nakhoda.dist.masters;
 
 import java.io.IOException;
 import java.nio.file.Files;
-import org.nakhoda.dist.cluster.CommandLock;
-import org.nakhoda.dist.cluster.Failure;
-import org.nakhoda.dist.host.FileTree;
-import org.nakhoda.dist.host.Layout;
-import org.nakhoda.dist.process.PidFile;
+import org.nakhoda.client.host.CommandLock;
+import org.nakhoda.client.host.Failure;
+import org.nakhoda.client.host.FileTree;
+import org.nakhoda.client.host.Layout;
+import org.nakhoda.client.host.PidFile;
+import org.nakhoda.client.join.GroupFile;
 import org.nakhoda.dist.supervise.Supervisor;
 
 /**

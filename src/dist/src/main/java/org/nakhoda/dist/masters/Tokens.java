@@ -16,7 +16,9 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import org.nakhoda.dist.cluster.Failure;
+import org.nakhoda.client.host.Failure;
+import org.nakhoda.client.join.ApiCalls;
+import org.nakhoda.client.join.BootstrapToken;
 import tools.jackson.databind.JsonNode;
 
 /** The tokens by which machines join, as Secrets of a running cluster. */

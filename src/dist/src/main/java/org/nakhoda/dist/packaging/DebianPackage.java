@@ -7,7 +7,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
-import org.nakhoda.dist.cluster.Distribution;
+import org.nakhoda.client.join.ServerVersion;
 import org.nakhoda.dist.host.HostPackages;
 
 /**
@@ -29,7 +29,7 @@ record DebianPackage(Architecture architecture) {
     private static final List<String> SCRIPTS = List.of("postinst", "prerm", "postrm");
 
     String fileName() {
-        return "nakhoda_" + Distribution.VERSION + "_" + architecture.text() + ".deb";
+        return "nakhoda_" + ServerVersion.OURS + "_" + architecture.text() + ".deb";
     }
 
     /**
@@ -77,7 +77,7 @@ record DebianPackage(Architecture architecture) {
                  API server, scheduler, controllers, node agent, service proxy and cluster DNS,
                  with their state in an embedded PostgreSQL. Unmodified clients of Kubernetes
                  work against it.
-                """.formatted(Distribution.VERSION, architecture.text(), String.join(", ", HostPackages.names()));
+                """.formatted(ServerVersion.OURS, architecture.text(), String.join(", ", HostPackages.names()));
     }
 
     private static void link(Path link, String target) throws IOException {

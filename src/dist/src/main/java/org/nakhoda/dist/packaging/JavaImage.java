@@ -5,8 +5,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import org.nakhoda.dist.cluster.Failure;
-import org.nakhoda.dist.process.Command;
+import org.nakhoda.client.host.Failure;
+import org.nakhoda.dist.host.Command;
 
 /** A Java runtime with no more than the cluster's processes use. */
 record JavaImage(Path jdk) {

@@ -5,12 +5,13 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import org.nakhoda.client.host.FileTree;
+import org.nakhoda.client.join.ServerVersion;
 import org.nakhoda.dist.cluster.Distribution;
 import org.nakhoda.dist.cluster.Preparation;
-import org.nakhoda.dist.host.FileTree;
+import org.nakhoda.dist.host.Command;
 import org.nakhoda.dist.payara.PayaraServer;
 import org.nakhoda.dist.payara.WebApplication;
-import org.nakhoda.dist.process.Command;
 import org.nakhoda.dist.progress.Progress;
 
 /**
@@ -62,7 +63,7 @@ public final class Packaging {
 
     /** Also the name of the folder in the archive. */
     static String name(Architecture architecture) {
-        return "nakhoda-" + Distribution.VERSION + "-linux-" + architecture.text();
+        return "nakhoda-" + ServerVersion.OURS + "-linux-" + architecture.text();
     }
 
     /** The launcher, and what the first start would otherwise have to unpack. */

@@ -12,7 +12,7 @@ import java.util.stream.Stream;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipFile;
 import java.util.zip.ZipOutputStream;
-import org.nakhoda.dist.host.FileTree;
+import org.nakhoda.client.host.FileTree;
 import org.nakhoda.dist.host.Jars;
 
 /**

@@ -5,12 +5,13 @@ import java.io.PrintStream;
 import java.time.Duration;
 import java.util.Locale;
 import java.util.concurrent.Callable;
+import org.nakhoda.client.join.Join;
 
 /**
  * Steps with the time since the beginning. On a terminal the step under way is one live line; elsewhere a step is one line
  * when it is done, and one more for every ten seconds that it takes.
  */
-public final class Progress implements AutoCloseable {
+public final class Progress implements Join.Report, AutoCloseable {
     private static final Duration REPEAT = Duration.ofSeconds(10);
 
     /** What is longer than a terminal is wide cannot be erased. */
@@ -52,6 +53,7 @@ public final class Progress implements AutoCloseable {
         return result;
     }
 
+    @Override
     public void begin(String name) {
         synchronized (lock) {
             current = name;
@@ -67,6 +69,7 @@ public final class Progress implements AutoCloseable {
         }
     }
 
+    @Override
     public void done(String name, String remark) {
         synchronized (lock) {
             current = null;
@@ -77,6 +80,7 @@ public final class Progress implements AutoCloseable {
     }
 
     /** A line between steps. */
+    @Override
     public void say(String line) {
         synchronized (lock) {
             eraseLocked();

@@ -7,11 +7,11 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import org.nakhoda.api.settings.Settings;
+import org.nakhoda.client.host.Layout;
+import org.nakhoda.client.host.PrivateFiles;
 import org.nakhoda.dist.host.Capabilities;
-import org.nakhoda.dist.host.Layout;
-import org.nakhoda.dist.host.PrivateFiles;
+import org.nakhoda.dist.host.Command;
 import org.nakhoda.dist.image.BundledImages;
-import org.nakhoda.dist.process.Command;
 
 /** The cluster's own containerd: its root, state, socket and configuration are in the data folder. */
 public final class Containerd {

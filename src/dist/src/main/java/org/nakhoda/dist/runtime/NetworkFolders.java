@@ -7,7 +7,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
 import org.nakhoda.api.settings.Settings;
-import org.nakhoda.dist.host.Layout;
+import org.nakhoda.client.host.Layout;
 
 /**
  * Where the runtime finds how pods are connected. The cluster's own network has its configuration in the data folder. The

@@ -7,8 +7,8 @@ import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
-import org.nakhoda.dist.process.PidFile;
-import org.nakhoda.dist.process.ProcessRef;
+import org.nakhoda.client.host.PidFile;
+import org.nakhoda.client.host.ProcessRef;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 

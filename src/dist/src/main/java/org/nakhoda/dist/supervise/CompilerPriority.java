@@ -6,8 +6,8 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
-import org.nakhoda.dist.process.Command;
-import org.nakhoda.dist.process.ProcessRef;
+import org.nakhoda.client.host.ProcessRef;
+import org.nakhoda.dist.host.Command;
 
 /**
  * Lets a booting JVM's optimizing compiler work only with the time that nobody else wants. On a small machine it otherwise

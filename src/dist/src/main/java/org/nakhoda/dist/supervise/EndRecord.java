@@ -7,7 +7,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
-import org.nakhoda.dist.host.PrivateFiles;
+import org.nakhoda.client.host.PrivateFiles;
 
 /** {@code DATA/run/NAME.ends}: how a component has ended of late, a line each, for who waits for it. */
 public final class EndRecord {

@@ -10,16 +10,19 @@ import java.time.Clock;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Stream;
 import org.nakhoda.api.settings.Settings;
+import org.nakhoda.client.host.Layout;
+import org.nakhoda.client.host.PidFile;
+import org.nakhoda.client.host.PrivateFiles;
+import org.nakhoda.client.host.ProcessRef;
+import org.nakhoda.client.pki.CertificateRenewal;
+import org.nakhoda.client.settings.SettingsFile;
+import org.nakhoda.dist.cluster.ApiProbe;
 import org.nakhoda.dist.cluster.ClusterProcesses;
 import org.nakhoda.dist.cluster.Distribution;
 import org.nakhoda.dist.cluster.Predecessor;
-import org.nakhoda.dist.host.Layout;
-import org.nakhoda.dist.host.PrivateFiles;
-import org.nakhoda.dist.process.PidFile;
-import org.nakhoda.dist.process.ProcessRef;
-import org.nakhoda.dist.settings.SettingsFile;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -94,12 +97,19 @@ public final class Supervisor {
 
     private static void startMasterWatch(Layout layout, Settings settings)
             throws IOException, GeneralSecurityException {
-        CertificateRenewal renewal = new CertificateRenewal(layout, settings, Clock.systemUTC());
+        AtomicReference<ApiProbe> probe = new AtomicReference<>(ApiProbe.of(settings, layout));
+        CertificateRenewal renewal = new CertificateRenewal(layout, settings, Clock.systemUTC(), () -> {
+            try {
+                probe.set(ApiProbe.of(settings, layout));
+            } catch (IOException | GeneralSecurityException e) {
+                throw new IllegalStateException("the administrator's new certificate cannot be read", e);
+            }
+        });
         boolean root = "root".equals(System.getProperty("user.name"));
         begin(
                 "master watch",
                 new MasterWatch(
-                        new PidFile(layout.run(), ClusterProcesses.MASTER), renewal::probe, layout.masters(), root));
+                        new PidFile(layout.run(), ClusterProcesses.MASTER), probe::get, layout.masters(), root));
         begin("certificates", renewal);
     }
 

@@ -5,8 +5,8 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
 import org.nakhoda.client.certificate.CertificateOrder;
+import org.nakhoda.client.join.ApiCalls;
 import org.nakhoda.client.meta.Timestamps;
-import org.nakhoda.dist.masters.ApiCalls;
 import tools.jackson.databind.JsonNode;
 
 /** Asks for a certificate with a bootstrap token, and learns from the answer what time it is in the cluster. */

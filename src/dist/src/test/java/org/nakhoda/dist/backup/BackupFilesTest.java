@@ -33,8 +33,8 @@ import org.nakhoda.api.encryption.KeyId;
 import org.nakhoda.api.meta.GroupResource;
 import org.nakhoda.api.meta.ResourceKey;
 import org.nakhoda.api.meta.Revision;
-import org.nakhoda.dist.cluster.Failure;
-import org.nakhoda.dist.host.Layout;
+import org.nakhoda.client.host.Failure;
+import org.nakhoda.client.host.Layout;
 
 /** A backup's way into a file and from there into a new data folder, without a cluster at either end. */
 class BackupFilesTest {

@@ -11,8 +11,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.nakhoda.api.settings.Settings;
+import org.nakhoda.client.host.Layout;
 import org.nakhoda.dist.cluster.Waiting.Sight;
-import org.nakhoda.dist.host.Layout;
 import org.nakhoda.dist.masters.SpeakingServer;
 
 /** A worker that waits for its node asks a master with real certificates, which says what it is told to. */

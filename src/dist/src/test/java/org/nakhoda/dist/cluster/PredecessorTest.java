@@ -11,9 +11,9 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.nakhoda.dist.host.Layout;
-import org.nakhoda.dist.process.PidFile;
-import org.nakhoda.dist.process.ProcessRef;
+import org.nakhoda.client.host.Layout;
+import org.nakhoda.client.host.PidFile;
+import org.nakhoda.client.host.ProcessRef;
 import org.nakhoda.dist.progress.Progress;
 import org.nakhoda.dist.supervise.Supervisor;
 

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.nakhoda.api.settings.FreePorts;
-import org.nakhoda.dist.masters.BootstrapToken;
+import org.nakhoda.client.join.BootstrapToken;
 import org.nakhoda.dist.masters.SpeakingServer;
 
 /** Somebody asks before the first start, and before joining. */

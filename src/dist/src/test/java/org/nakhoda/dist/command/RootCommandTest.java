@@ -19,8 +19,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.nakhoda.api.settings.Setting;
 import org.nakhoda.api.settings.Settings;
-import org.nakhoda.dist.cluster.Failure;
-import org.nakhoda.dist.settings.SettingsFile;
+import org.nakhoda.client.host.Failure;
+import org.nakhoda.client.settings.SettingsFile;
 
 class RootCommandTest {
     private final ByteArrayOutputStream out = new ByteArrayOutputStream();

@@ -15,8 +15,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.nakhoda.api.settings.Settings;
+import org.nakhoda.client.host.Failure;
 import org.nakhoda.dist.cluster.ApiProbe;
-import org.nakhoda.dist.cluster.Failure;
 import org.nakhoda.dist.progress.Progress;
 
 class ArrivalTest {

@@ -14,14 +14,14 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.nakhoda.api.settings.Settings;
+import org.nakhoda.client.host.Layout;
+import org.nakhoda.client.host.PidFile;
+import org.nakhoda.client.host.ProcessRef;
+import org.nakhoda.client.settings.SettingsFile;
 import org.nakhoda.dist.cluster.ClusterProcesses;
 import org.nakhoda.dist.cluster.Distribution;
 import org.nakhoda.dist.cluster.Stop;
-import org.nakhoda.dist.host.Layout;
-import org.nakhoda.dist.process.PidFile;
-import org.nakhoda.dist.process.ProcessRef;
 import org.nakhoda.dist.progress.Progress;
-import org.nakhoda.dist.settings.SettingsFile;
 
 class DepartureTest {
     private static final String MASTERS = "/apis/nakhoda.org/v1/masters";

@@ -27,13 +27,17 @@ import org.nakhoda.api.json.Json;
 import org.nakhoda.api.settings.FreePorts;
 import org.nakhoda.api.settings.Setting;
 import org.nakhoda.api.settings.Settings;
+import org.nakhoda.client.host.Failure;
+import org.nakhoda.client.join.AuthorityHash;
+import org.nakhoda.client.join.BootstrapToken;
+import org.nakhoda.client.join.Join;
+import org.nakhoda.client.join.ServerVersion;
+import org.nakhoda.client.pki.ClusterPki;
+import org.nakhoda.client.settings.Machine;
+import org.nakhoda.client.settings.SettingsResolver;
 import org.nakhoda.dist.cluster.Distribution;
-import org.nakhoda.dist.cluster.Failure;
 import org.nakhoda.dist.cluster.Start;
-import org.nakhoda.dist.pki.ClusterPki;
 import org.nakhoda.dist.progress.Progress;
-import org.nakhoda.dist.settings.Machine;
-import org.nakhoda.dist.settings.SettingsResolver;
 import tools.jackson.databind.node.ObjectNode;
 
 class JoinTest {
@@ -94,7 +98,7 @@ class JoinTest {
         assertThat(asked.client()).isEmpty();
         assertThat(Json.parse(asked.body()).path("spec"))
                 .isEqualTo(Json.parse("{\"address\":\"127.0.0.1\",\"apiPort\":7443,\"peerPort\":7444,\"raftPort\":7445,"
-                        + "\"databasePort\":7446,\"version\":\"" + Distribution.VERSION + "\"}"));
+                        + "\"databasePort\":7446,\"version\":\"" + ServerVersion.OURS + "\"}"));
     }
 
     @Test
@@ -224,7 +228,7 @@ class JoinTest {
         assertThatThrownBy(() -> join(server.uri(), server.hash()))
                 .isInstanceOf(Failure.class)
                 .hasMessageContaining("9.9.9")
-                .hasMessageContaining(Distribution.VERSION);
+                .hasMessageContaining(ServerVersion.OURS);
         assertThat(server.askedFor()).containsExactly("GET /version");
         assertThat(server.asked().get(0).token()).isEmpty();
     }

@@ -13,9 +13,11 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.nakhoda.api.settings.FreePorts;
 import org.nakhoda.api.settings.Settings;
-import org.nakhoda.dist.cluster.Failure;
-import org.nakhoda.dist.host.Layout;
-import org.nakhoda.dist.settings.SettingsFile;
+import org.nakhoda.client.host.Failure;
+import org.nakhoda.client.host.Layout;
+import org.nakhoda.client.join.GroupFile;
+import org.nakhoda.client.join.MasterAddress;
+import org.nakhoda.client.settings.SettingsFile;
 
 class MastersApiTest {
     private static final String MASTERS = "/apis/nakhoda.org/v1/masters";

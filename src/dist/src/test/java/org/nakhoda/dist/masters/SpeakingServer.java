@@ -27,9 +27,10 @@ import javax.net.ssl.SSLPeerUnverifiedException;
 import javax.net.ssl.TrustManagerFactory;
 import org.nakhoda.api.json.Json;
 import org.nakhoda.api.settings.Settings;
-import org.nakhoda.dist.cluster.Distribution;
-import org.nakhoda.dist.pki.ClusterPki;
-import org.nakhoda.dist.pki.Pem;
+import org.nakhoda.client.join.AuthorityHash;
+import org.nakhoda.client.join.ServerVersion;
+import org.nakhoda.client.pki.ClusterPki;
+import org.nakhoda.client.pki.Pem;
 import tools.jackson.databind.node.ObjectNode;
 
 /** An HTTPS server with a real cluster's certificates, which speaks what it is told to and remembers what it was asked. */
@@ -69,7 +70,7 @@ public final class SpeakingServer implements AutoCloseable {
         });
         server.createContext("/", this::answer);
         server.start();
-        says("GET /version", 200, "{\"gitVersion\":\"v1.36.0+nakhoda-" + Distribution.VERSION + "\"}");
+        says("GET /version", 200, "{\"gitVersion\":\"v1.36.0+nakhoda-" + ServerVersion.OURS + "\"}");
     }
 
     private SSLContext context() throws Exception {

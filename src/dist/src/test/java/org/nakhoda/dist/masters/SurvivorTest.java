@@ -9,10 +9,12 @@ import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.nakhoda.dist.cluster.Failure;
-import org.nakhoda.dist.host.Layout;
-import org.nakhoda.dist.process.PidFile;
-import org.nakhoda.dist.process.ProcessRef;
+import org.nakhoda.client.host.Failure;
+import org.nakhoda.client.host.Layout;
+import org.nakhoda.client.host.PidFile;
+import org.nakhoda.client.host.ProcessRef;
+import org.nakhoda.client.join.GroupFile;
+import org.nakhoda.client.join.MasterAddress;
 import org.nakhoda.dist.supervise.Supervisor;
 
 class SurvivorTest {

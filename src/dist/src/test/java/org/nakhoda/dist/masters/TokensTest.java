@@ -15,8 +15,9 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.nakhoda.api.json.Json;
-import org.nakhoda.dist.cluster.Failure;
-import org.nakhoda.dist.masters.BootstrapToken.Joiner;
+import org.nakhoda.client.host.Failure;
+import org.nakhoda.client.join.BootstrapToken;
+import org.nakhoda.client.join.BootstrapToken.Joiner;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 

@@ -17,11 +17,11 @@ import org.apache.commons.compress.archivers.tar.TarArchiveInputStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.nakhoda.client.host.Layout;
+import org.nakhoda.client.host.PidFile;
+import org.nakhoda.client.host.ProcessRef;
+import org.nakhoda.dist.host.Command;
 import org.nakhoda.dist.host.HostPackages;
-import org.nakhoda.dist.host.Layout;
-import org.nakhoda.dist.process.Command;
-import org.nakhoda.dist.process.PidFile;
-import org.nakhoda.dist.process.ProcessRef;
 import org.nakhoda.dist.supervise.Supervisor;
 
 /** The real launcher with a Java beside it that only says how it was called. */

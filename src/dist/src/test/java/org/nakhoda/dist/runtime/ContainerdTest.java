@@ -12,8 +12,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.nakhoda.api.settings.Setting;
 import org.nakhoda.api.settings.Settings;
-import org.nakhoda.dist.host.Layout;
-import org.nakhoda.dist.settings.SettingsFile;
+import org.nakhoda.client.host.Layout;
+import org.nakhoda.client.settings.SettingsFile;
 
 class ContainerdTest {
     @Test

@@ -15,8 +15,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
-import org.nakhoda.dist.process.PidFile;
-import org.nakhoda.dist.process.ProcessRef;
+import org.nakhoda.client.host.PidFile;
+import org.nakhoda.client.host.ProcessRef;
 
 /** With real processes. */
 @Timeout(60)

@@ -14,8 +14,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.nakhoda.api.json.Json;
-import org.nakhoda.dist.cluster.Failure;
-import org.nakhoda.dist.masters.ApiCalls;
+import org.nakhoda.client.host.Failure;
+import org.nakhoda.client.join.ApiCalls;
 import org.nakhoda.dist.masters.SpeakingServer;
 import org.nakhoda.dist.progress.Progress;
 

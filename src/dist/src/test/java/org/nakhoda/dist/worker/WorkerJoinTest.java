@@ -23,13 +23,13 @@ import org.nakhoda.api.json.Json;
 import org.nakhoda.api.settings.FreePorts;
 import org.nakhoda.api.settings.Setting;
 import org.nakhoda.api.settings.Settings;
-import org.nakhoda.dist.cluster.Failure;
-import org.nakhoda.dist.masters.AuthorityHash;
-import org.nakhoda.dist.masters.BootstrapToken;
+import org.nakhoda.client.host.Failure;
+import org.nakhoda.client.join.AuthorityHash;
+import org.nakhoda.client.join.BootstrapToken;
+import org.nakhoda.client.settings.Machine;
+import org.nakhoda.client.settings.SettingsResolver;
 import org.nakhoda.dist.masters.SpeakingServer;
 import org.nakhoda.dist.progress.Progress;
-import org.nakhoda.dist.settings.Machine;
-import org.nakhoda.dist.settings.SettingsResolver;
 import tools.jackson.databind.JsonNode;
 
 /** A machine asks a master's real certificates, which say what they are told to, to become a worker. */

@@ -1,0 +1,32 @@
+package org.nakhoda.client.host;
+
+import java.io.IOException;
+import java.io.RandomAccessFile;
+import java.nio.channels.FileLock;
+
+/** One command at a time changes a cluster. Ends with its process. */
+public final class CommandLock implements AutoCloseable {
+    private final RandomAccessFile file;
+
+    private CommandLock(RandomAccessFile file) {
+        this.file = file;
+    }
+
+    public static CommandLock take(Layout layout) throws IOException, Failure {
+        // the database server runs as another user and must reach its own folder through this one
+        FileTree.createPassable(layout.data());
+        PrivateFiles.createDirectory(layout.run());
+        var file = new RandomAccessFile(layout.run().resolve("command.lock").toFile(), "rw");
+        FileLock lock = file.getChannel().tryLock();
+        if (lock == null) {
+            file.close();
+            throw new Failure("another nakhoda command is changing the cluster in " + layout.data() + "; wait for it");
+        }
+        return new CommandLock(file);
+    }
+
+    @Override
+    public void close() throws IOException {
+        file.close();
+    }
+}

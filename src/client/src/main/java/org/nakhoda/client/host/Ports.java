@@ -1,0 +1,33 @@
+package org.nakhoda.client.host;
+
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.NetworkInterface;
+import java.net.ServerSocket;
+import java.util.Optional;
+
+/** Whether ports are free. */
+public final class Ports {
+    private Ports() {}
+
+    /** What is wrong with listening there, if anything. */
+    public static Optional<String> fault(String address, int port, String setting) throws IOException {
+        InetAddress wanted = InetAddress.getByName(address);
+        try (ServerSocket socket = new ServerSocket()) {
+            socket.setReuseAddress(true);
+            socket.bind(new InetSocketAddress(wanted, port));
+            return Optional.empty();
+        } catch (IOException e) {
+            if (!wanted.isAnyLocalAddress()
+                    && !wanted.isLoopbackAddress()
+                    && NetworkInterface.getByInetAddress(wanted) == null) {
+                return Optional.of(address + " is no address of this machine, so that nothing can listen on its port "
+                        + port + "; leave --api-address away to listen on all that it has");
+            }
+            String reason = Listener.on(port).map(Object::toString).orElse(e.getMessage());
+            return Optional.of("port " + port + " on " + address + " cannot be used (" + reason
+                    + "); stop what holds it or choose another with --" + setting);
+        }
+    }
+}

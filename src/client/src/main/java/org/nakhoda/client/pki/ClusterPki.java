@@ -1,0 +1,231 @@
+package org.nakhoda.client.pki;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.GeneralSecurityException;
+import java.security.KeyPair;
+import java.security.cert.X509Certificate;
+import java.time.Clock;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.TreeSet;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Future;
+import java.util.concurrent.FutureTask;
+import javax.security.auth.x500.X500Principal;
+import org.nakhoda.api.settings.Settings;
+import org.nakhoda.client.host.PrivateFiles;
+
+/**
+ * The files in {@code DATA/pki}. What is there and still right stays; what is missing, is for other names, was signed by
+ * another authority or nears its end ({@link Span}) is issued again. The authorities and the service accounts' key are made
+ * once: everything ever signed hangs on them.
+ *
+ * <p>There are three authorities. Who is certified by the first, {@code ca}, is a user or a server of the cluster. Who is
+ * certified by {@code front-proxy-ca} may speak for anybody: it signs the certificate alone by which servers that extend the
+ * API know that a request, with its caller's name in a header, came through the API server; the cluster's own servers do not
+ * trust it. Who is certified by {@code masters-ca} is a master, with all that masters do among themselves, and no user.
+ */
+public final class ClusterPki {
+    static final List<String> AUTHORITIES = List.of("ca", "masters-ca", "front-proxy-ca");
+
+    /** What a master's name begins with in its certificate. */
+    private static final String MASTER = "nakhoda:master:";
+
+    private final Path directory;
+    private final Clock clock;
+
+    public ClusterPki(Path directory, Clock clock) {
+        this.directory = directory;
+        this.clock = clock;
+    }
+
+    /**
+     * All that a master's machine needs, before its processes start.
+     *
+     * @return the files' base names that were made now
+     * @throws GeneralSecurityException if what is there cannot be read as keys or certificates
+     */
+    public List<String> prepare(Settings settings) throws IOException, GeneralSecurityException {
+        PrivateFiles.createDirectory(directory);
+        List<String> made = new ArrayList<>();
+        boolean accounts = Files.exists(directory.resolve("sa.key")) && Files.exists(directory.resolve("sa.pub"));
+        // beside the administrator's: a new process takes a second or two for each RSA key
+        FutureTask<KeyPair> accountKey = new FutureTask<>(() -> CertificateAuthority.newKeyPair(Identity.Keys.RSA));
+        if (!accounts) {
+            new Thread(accountKey, "account key").start();
+        }
+        authority("ca", "nakhoda-ca", made);
+        Span needed = Span.of(clock.instant(), settings.nodeName());
+        node(settings, needed, made);
+        master(settings, needed, made);
+        if (!accounts) {
+            storeAccountKey(accountKey);
+            made.add("sa");
+        }
+        return made;
+    }
+
+    /**
+     * What the running processes need. A node's own certificates are its agent's affair, which asks the cluster for them. Each
+     * process takes up what is new by itself.
+     *
+     * @return the files' base names that were made now
+     * @throws GeneralSecurityException if what is there cannot be read as keys or certificates
+     * @throws IOException if an authority is missing, too: the processes would not know another one
+     */
+    public List<String> renew(Settings settings) throws IOException, GeneralSecurityException {
+        for (String authority : AUTHORITIES) {
+            if (!Files.exists(certificateFile(authority)) || !Files.exists(keyFile(authority))) {
+                throw new IOException(directory + " has no " + authority + ".crt with its key");
+            }
+        }
+        List<String> made = new ArrayList<>();
+        Span needed = Span.of(clock.instant(), settings.nodeName());
+        if (settings.controlPlaneOnly()) {
+            node(settings, needed, made);
+        }
+        master(settings, needed, made);
+        return made;
+    }
+
+    private void master(Settings settings, Span needed, List<String> made)
+            throws IOException, GeneralSecurityException {
+        CertificateAuthority.Issued authority = authority("ca", "nakhoda-ca", made);
+        for (Identity client : clients()) {
+            ensure(client, authority, needed, made);
+        }
+        CertificateAuthority.Issued masters = authority("masters-ca", "nakhoda-masters-ca", made);
+        ensure(
+                Identity.peer("master", MASTER + settings.nodeName(), SubjectNames.ofNode(settings)),
+                masters,
+                needed,
+                made);
+        new KeyStores(directory, clock)
+                .prepare(
+                        Identity.server(
+                                KeyStores.ALIAS,
+                                "kube-apiserver",
+                                Optional.empty(),
+                                SubjectNames.ofApiServer(settings)),
+                        authority,
+                        masters.certificate(),
+                        needed,
+                        made);
+        ensure(
+                Identity.client("front-proxy-client", "front-proxy-client"),
+                authority("front-proxy-ca", "front-proxy-ca", made),
+                needed,
+                made);
+    }
+
+    private void node(Settings settings, Span needed, List<String> made) throws IOException, GeneralSecurityException {
+        CertificateAuthority.Issued authority = load("ca");
+        String name = "system:node:" + settings.nodeName();
+        ensure(Identity.client("kubelet-client", name, "system:nodes"), authority, needed, made);
+        ensure(
+                Identity.server("kubelet", name, Optional.of("system:nodes"), SubjectNames.ofNode(settings)),
+                authority,
+                needed,
+                made);
+    }
+
+    private static List<Identity> clients() {
+        return List.of(
+                Identity.person("admin", "kubernetes-admin", "system:masters"),
+                Identity.client("apiserver-kubelet-client", "kube-apiserver-kubelet-client"),
+                Identity.client("scheduler", "system:kube-scheduler"),
+                Identity.client("controller-manager", "system:kube-controller-manager"));
+    }
+
+    private CertificateAuthority.Issued authority(String file, String name, List<String> made)
+            throws IOException, GeneralSecurityException {
+        if (Files.exists(certificateFile(file)) && Files.exists(keyFile(file))) {
+            return load(file);
+        }
+        var authority = CertificateAuthority.create(name, clock.instant());
+        store(file, authority);
+        made.add(file);
+        return authority;
+    }
+
+    private void storeAccountKey(Future<KeyPair> coming) throws IOException, GeneralSecurityException {
+        KeyPair pair;
+        try {
+            pair = coming.get();
+        } catch (ExecutionException e) {
+            throw new GeneralSecurityException(e.getCause());
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new IOException("interrupted while the service accounts' key was made", e);
+        }
+        PrivateFiles.write(
+                directory.resolve("sa.pub"),
+                Pem.encode("PUBLIC KEY", pair.getPublic().getEncoded()));
+        PrivateFiles.write(
+                directory.resolve("sa.key"),
+                Pem.encode("PRIVATE KEY", pair.getPrivate().getEncoded()));
+    }
+
+    private void ensure(Identity identity, CertificateAuthority.Issued authority, Span needed, List<String> made)
+            throws IOException, GeneralSecurityException {
+        if (Files.exists(certificateFile(identity.file()))
+                && Files.exists(keyFile(identity.file()))
+                && !Files.exists(unfinished(identity.file()))
+                && serves(load(identity.file()).certificate(), identity, authority.certificate(), needed)) {
+            return;
+        }
+        store(
+                identity.file(),
+                new CertificateAuthority(authority.certificate(), authority.key()).issue(identity, clock.instant()));
+        made.add(identity.file());
+    }
+
+    /**
+     * Whether a certificate can stay in use.
+     *
+     * @param needed for which time
+     */
+    static boolean serves(X509Certificate certificate, Identity identity, X509Certificate authority, Span needed)
+            throws GeneralSecurityException {
+        try {
+            certificate.verify(authority.getPublicKey());
+        } catch (GeneralSecurityException e) {
+            return false;
+        }
+        String name = "CN=" + identity.commonName();
+        String subject = identity.organization().map(o -> name + ",O=" + o).orElse(name);
+        return certificate.getSubjectX500Principal().equals(new X500Principal(subject))
+                && SubjectNames.of(certificate).equals(new TreeSet<>(identity.names()))
+                && needed.within(certificate);
+    }
+
+    private CertificateAuthority.Issued load(String file) throws IOException, GeneralSecurityException {
+        return new CertificateAuthority.Issued(
+                Pem.certificate(Files.readString(certificateFile(file))),
+                Pem.privateKey(Files.readString(keyFile(file))));
+    }
+
+    /** The certificate comes last: by it those who use the two see that there are others. */
+    private void store(String file, CertificateAuthority.Issued issued) throws IOException, GeneralSecurityException {
+        PrivateFiles.write(unfinished(file), "");
+        PrivateFiles.write(keyFile(file), issued.keyPem());
+        PrivateFiles.write(certificateFile(file), issued.certificatePem());
+        Files.delete(unfinished(file));
+    }
+
+    /** There while key and certificate may not belong together. */
+    private Path unfinished(String file) {
+        return directory.resolve("." + file + ".unfinished");
+    }
+
+    private Path certificateFile(String file) {
+        return directory.resolve(file + ".crt");
+    }
+
+    private Path keyFile(String file) {
+        return directory.resolve(file + ".key");
+    }
+}

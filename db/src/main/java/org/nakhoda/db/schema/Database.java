@@ -9,6 +9,8 @@ import org.hibernate.StatelessSession;
 import org.hibernate.boot.MetadataSources;
 import org.hibernate.boot.registry.BootstrapServiceRegistryBuilder;
 import org.hibernate.boot.registry.StandardServiceRegistryBuilder;
+import org.hibernate.bytecode.internal.none.BytecodeProviderImpl;
+import org.hibernate.bytecode.spi.BytecodeProvider;
 import org.hibernate.engine.transaction.jta.platform.internal.NoJtaPlatform;
 
 /**
@@ -39,11 +41,16 @@ public final class Database implements AutoCloseable {
                 "hibernate.cache.use_second_level_cache", "false",
                 "hibernate.xml_mapping_enabled", "false"));
         settings.put("jakarta.persistence.validation.mode", "none");
+        settings.put("hibernate.type.json_format_mapper", new NoFormats());
+        settings.put("hibernate.type.xml_format_mapper", new NoFormats());
         ClassLoader loader = Database.class.getClassLoader();
         StandardServiceRegistryBuilder registry = new StandardServiceRegistryBuilder(
                         new BootstrapServiceRegistryBuilder()
                                 .applyClassLoader(loader)
                                 .build())
+
+                // nothing is loaded lazily, so that no classes need be generated
+                .addService(BytecodeProvider.class, new BytecodeProviderImpl())
                 .applySettings(settings);
         return new Database(new MetadataSources(registry.build())
                 .addAnnotatedClass(CurrentObject.class)

@@ -20,6 +20,9 @@ public final class SchemaMigration {
     private static final String NEWEST_VERSION = "3";
     private static final String HISTORY_TABLE = "schema_history";
 
+    /** Has an empty file {@code flyway.location}, by which Flyway finds it in Open Liberty. */
+    private static final String MIGRATIONS = "classpath:org/nakhoda/db/schema/migration";
+
     private SchemaMigration() {}
 
     /** Flyway itself is loaded only if there is something to do: that is the quicker start. */
@@ -32,7 +35,8 @@ public final class SchemaMigration {
                 .schemas(SCHEMA)
                 .table(HISTORY_TABLE)
                 .createSchemas(true)
-                .locations("classpath:org/nakhoda/db/schema/migration")
+                .locations(MIGRATIONS)
+                .callbackLocations(MIGRATIONS)
                 .configuration(Map.of("flyway.postgresql.transactional.lock", "true"))
                 .load()
                 .migrate();

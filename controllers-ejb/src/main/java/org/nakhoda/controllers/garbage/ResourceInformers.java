@@ -13,12 +13,12 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.BiConsumer;
 import org.nakhoda.client.informer.Change;
 import org.nakhoda.client.informer.MetadataInformer;
 import org.nakhoda.client.informer.ObjectMetadata;
+import org.nakhoda.client.queue.Delays;
 import org.nakhoda.controllers.discovery.Discovery;
 import org.nakhoda.controllers.discovery.ServedResource;
 import org.slf4j.Logger;
@@ -91,8 +91,7 @@ final class ResourceInformers implements AutoCloseable {
             informersLock.unlock();
         }
         long pause = synced.isDone() ? REFRESH.toMillis() : 1000;
-        CompletableFuture.delayedExecutor(pause, TimeUnit.MILLISECONDS, executor)
-                .execute(this::refreshForever);
+        Delays.after(Duration.ofMillis(pause), executor, this::refreshForever);
     }
 
     /** Asks which resources there are and follows the new ones. */

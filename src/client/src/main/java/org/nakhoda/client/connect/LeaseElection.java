@@ -8,8 +8,8 @@ import io.fabric8.kubernetes.client.extended.leaderelection.resourcelock.LeaseLo
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+import org.nakhoda.client.queue.Delays;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -59,8 +59,7 @@ final class LeaseElection implements AutoCloseable {
         candidacy.whenComplete((nothing, failure) -> {
             leading.set(false);
             if (!closed.get()) {
-                CompletableFuture.delayedExecutor(RETRY.toMillis(), TimeUnit.MILLISECONDS, executor)
-                        .execute(this::stand);
+                Delays.after(RETRY, executor, this::stand);
             }
         });
     }

@@ -18,11 +18,11 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.ReentrantLock;
 import org.nakhoda.api.json.Json;
 import org.nakhoda.client.queue.Backoff;
+import org.nakhoda.client.queue.Delays;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import tools.jackson.core.JacksonException;
@@ -366,8 +366,7 @@ final class Reflector {
     }
 
     private void delayed(Duration delay, Runnable task) {
-        CompletableFuture.delayedExecutor(delay.toMillis(), TimeUnit.MILLISECONDS, executor)
-                .execute(() -> serially(task));
+        Delays.after(delay, executor, () -> serially(task));
     }
 
     /** Puts the chunks of one watch together to lines, one event each. */

@@ -10,11 +10,11 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.BiConsumer;
 import java.util.function.Supplier;
 import org.nakhoda.client.queue.Backoff;
+import org.nakhoda.client.queue.Delays;
 import org.nakhoda.client.queue.WorkQueue;
 import org.nakhoda.client.write.Refusals;
 import org.slf4j.Logger;
@@ -95,8 +95,7 @@ public final class ControllerRunner<K> {
 
     /** Runs a task on the executor after a delay, with the JDK's own timer thread. */
     private static BiConsumer<Duration, Runnable> jdkTimer(Executor executor) {
-        return (delay, task) -> CompletableFuture.delayedExecutor(delay.toNanos(), TimeUnit.NANOSECONDS, executor)
-                .execute(task);
+        return (delay, task) -> Delays.after(delay, executor, task);
     }
 
     public static <K> Builder<K> named(String name, Reconciler<K> reconciler, Executor executor) {

@@ -9,6 +9,7 @@ import io.fabric8.kubernetes.api.model.storage.StorageClass;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.time.Clock;
 import java.time.Duration;
+import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
 import org.nakhoda.client.ControlPlane;
@@ -101,7 +102,7 @@ public final class SchedulerLoop {
                 feed(scheduler, informers);
                 feedStorage(scheduler, claims, informers);
                 informers.start();
-                informers.synced().toCompletableFuture().join();
+                informers.synced().toCompletableFuture().get();
                 LOG.info("The scheduler places pods");
                 while (!stopping) {
                     scheduler.scheduleOne(LONGEST_TAKE);
@@ -110,7 +111,7 @@ public final class SchedulerLoop {
                 Thread.currentThread().interrupt();
             } catch (RejectedExecutionException e) {
                 LOG.debug("The executor is closing", e);
-            } catch (RuntimeException e) {
+            } catch (ExecutionException | RuntimeException e) {
                 if (!stopping) {
                     LOG.error("The scheduler has failed; the next heartbeat starts it again", e);
                 }

@@ -6,7 +6,6 @@ import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientBuilder;
 import io.fabric8.kubernetes.client.OAuthTokenProvider;
 import io.fabric8.kubernetes.client.internal.SSLUtils;
-import io.fabric8.kubernetes.client.jdkhttp.JdkHttpClientFactory;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.URI;
@@ -67,6 +66,9 @@ public final class Connection {
     /** As the current context of a kubeconfig file says. */
     public static Connection byKubeconfig(Path kubeconfig) {
         Config read = Config.fromKubeconfig(kubeconfig.toFile());
+        if (read.getCurrentContext() == null) {
+            throw new IllegalArgumentException(kubeconfig + " has no current context");
+        }
         ConfigBuilder config = new ConfigBuilder(read);
         if (read.getClientKeyFile() != null) {
             config.withClientKeyAlgo(KeyAlgorithm.of(Path.of(read.getClientKeyFile())));
@@ -119,6 +121,12 @@ public final class Connection {
                 .withRequestTimeout(30_000);
     }
 
+    /** With the same trust and credential, at another server. */
+    public Connection at(URI server) {
+        return new Connection(
+                new ConfigBuilder(config).withMasterUrl(server.toString()).build(), servers, identity);
+    }
+
     /** The same server with the same trust, as someone else. */
     public Connection withToken(OAuthTokenProvider token) {
         Config other = new ConfigBuilder(config)
@@ -164,18 +172,16 @@ public final class Connection {
 
     /** A new client with its own connections; the caller closes it. */
     public KubernetesClient open() {
-        Optional<ApiServers> known = config.getClientCertFile() == null ? servers : servers.or(this::single);
+        ApiServers known = servers.orElseGet(this::single);
         return new KubernetesClientBuilder()
                 .withConfig(config)
-                .withHttpClientFactory(known.<JdkHttpClientFactory>map(moving ->
-                                new MovingHttpClientFactory(moving, identity, () -> SSLUtils.sslContext(config)))
-                        .orElseGet(JdkHttpClientFactory::new))
+                .withHttpClientFactory(new MovingHttpClientFactory(known, identity, () -> SSLUtils.sslContext(config)))
                 .withKubernetesSerialization(Serialization.lean())
                 .build();
     }
 
     /** There is no other server to go on at, but the certificate may be renewed. */
-    private Optional<ApiServers> single() {
-        return Optional.of(new ApiServers(URI.create(config.getMasterUrl()), InstantSource.system()));
+    private ApiServers single() {
+        return new ApiServers(URI.create(config.getMasterUrl()), InstantSource.system());
     }
 }

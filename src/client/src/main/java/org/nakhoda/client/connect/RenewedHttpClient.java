@@ -39,7 +39,7 @@ final class RenewedHttpClient implements Supplier<HttpClient> {
         this.identity = identity;
         this.certificates = certificates;
         this.changes = identity.changes();
-        this.client = builder.build();
+        this.client = HttpClients.build(builder);
     }
 
     @Override
@@ -60,7 +60,7 @@ final class RenewedHttpClient implements Supplier<HttpClient> {
     @GuardedBy("clientLock")
     private void renewLocked() {
         try {
-            client = builder.sslContext(certificates.read()).build();
+            client = HttpClients.build(builder.sslContext(certificates.read()));
         } catch (IOException | GeneralSecurityException e) {
             LOG.error("The renewed client certificate cannot be read, going on with the one before", e);
         }

@@ -14,6 +14,7 @@ import java.time.format.DateTimeFormatter;
 import java.util.Optional;
 import javax.net.ssl.SSLContext;
 import org.nakhoda.api.json.Json;
+import org.nakhoda.client.connect.HttpClients;
 import org.nakhoda.client.pki.ClientTls;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JsonNode;
@@ -32,11 +33,10 @@ public final class ApiCalls {
     public ApiCalls(URI server, SSLContext tls, Optional<String> token) {
         this.server = server;
         this.token = token;
-        this.client = HttpClient.newBuilder()
+        this.client = HttpClients.build(HttpClient.newBuilder()
                 .sslContext(tls)
                 .version(HttpClient.Version.HTTP_1_1)
-                .connectTimeout(CONNECT_LIMIT)
-                .build();
+                .connectTimeout(CONNECT_LIMIT));
     }
 
     /** @param pki the folder with the administrator's certificate */

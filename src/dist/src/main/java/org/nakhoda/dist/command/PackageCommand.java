@@ -13,17 +13,26 @@ import picocli.CommandLine.Option;
         name = "package",
         hidden = true,
         mixinStandardHelpOptions = true,
-        description = "Makes an archive and a Debian package for machines that have no JDK, no Maven and no sources.")
+        description =
+                "Makes the WAR, and an archive and a Debian package for machines that have no JDK, no Maven and no sources.")
 final class PackageCommand implements Callable<Integer> {
     @Option(names = "--to", paramLabel = "FOLDER", description = "where they are written (src/dist/target)")
     private Optional<Path> target;
+
+    @Option(names = "--war", description = "only nakhoda.war, for an application server of your own")
+    private boolean warOnly;
 
     @Override
     public Integer call() throws Exception {
         Distribution build = Distribution.current();
         try (Progress progress = Progress.onStandardOutput()) {
-            new Packaging(build, progress)
-                    .run(target.orElse(build.root().getParent()).toAbsolutePath());
+            Packaging packaging = new Packaging(build, progress);
+            Path folder = target.orElse(build.root().getParent()).toAbsolutePath();
+            if (warOnly) {
+                packaging.war(folder);
+            } else {
+                packaging.run(folder);
+            }
         }
         return 0;
     }

@@ -25,7 +25,7 @@ record NativeParts(Architecture architecture) {
         }
     }
 
-    private boolean isOfUse(String path) {
+    boolean isOfUse(String path) {
         return !LIBRARY.matcher(path).matches() || architecture.loads(path);
     }
 }

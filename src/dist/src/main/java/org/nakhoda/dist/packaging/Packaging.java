@@ -35,7 +35,8 @@ public final class Packaging {
 
     /** @param target the folder for the packages */
     public void run(Path target) throws Exception {
-        Path work = Files.createDirectories(target).resolve("package");
+        war(target);
+        Path work = target.resolve("package");
         FileTree.delete(work);
         Path content = work.resolve(name(architecture));
         Files.createDirectories(content);
@@ -59,6 +60,15 @@ public final class Packaging {
             progress.step("Debian package", () -> size(new DebianPackage(architecture).make(content, work, target)));
         }
         FileTree.delete(work);
+    }
+
+    /** Only the WAR. */
+    public void war(Path target) throws Exception {
+        Path war = Files.createDirectories(target).resolve(SmallWar.NAME);
+        progress.step("WAR", () -> {
+            new SmallWar(architecture).make(build.apiServerArchive(), war);
+            return size(war);
+        });
     }
 
     /** Also the name of the folder in the archive. */

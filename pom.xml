@@ -70,6 +70,8 @@
     <netty.version>4.2.18.Final</netty.version>
     <dnsjava.version>3.6.4</dnsjava.version>
     <micrometer.version>1.17.2</micrometer.version>
+    <!-- the one that Micrometer uses -->
+    <prometheus.version>1.7.0</prometheus.version>
     <commons-compress.version>1.27.1</commons-compress.version>
 
     <!-- tests and benchmarks -->
@@ -78,6 +80,13 @@
     <archunit.version>1.5.0</archunit.version>
     <jazzer.version>0.30.0</jazzer.version>
     <jmh.version>1.37</jmh.version>
+    <arquillian.version>1.10.2.Final</arquillian.version>
+    <arquillian-payara.version>3.1</arquillian-payara.version>
+    <arquillian-wildfly.version>5.0.1.Final</arquillian-wildfly.version>
+    <arquillian-liberty.version>2.1.3</arquillian-liberty.version>
+    <wildfly.version>39.0.1.Final</wildfly.version>
+    <liberty.version>25.0.0.12</liberty.version>
+    <glassfish.version>7.0.20</glassfish.version>
 
     <!-- the build's own tools -->
     <errorprone.version>2.42.0</errorprone.version>
@@ -154,7 +163,7 @@
         <version>${jakartaee.version}</version>
         <scope>provided</scope>
       </dependency>
-      <!-- the application server's own JAX-RS, to compile and test against -->
+      <!-- Payara's own JAX-RS, which the WAR brings for servers that have another -->
       <dependency>
         <groupId>org.glassfish.jersey.core</groupId>
         <artifactId>jersey-server</artifactId>
@@ -215,6 +224,11 @@
           <exclusion>
             <groupId>io.fabric8</groupId>
             <artifactId>kubernetes-httpclient-vertx-5</artifactId>
+          </exclusion>
+          <!-- no kinds of Kubernetes' own -->
+          <exclusion>
+            <groupId>io.fabric8</groupId>
+            <artifactId>kubernetes-model-gatewayapi</artifactId>
           </exclusion>
         </exclusions>
       </dependency>
@@ -330,6 +344,11 @@
         <groupId>io.micrometer</groupId>
         <artifactId>micrometer-registry-prometheus</artifactId>
         <version>${micrometer.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.prometheus</groupId>
+        <artifactId>prometheus-metrics-exposition-textformats</artifactId>
+        <version>${prometheus.version}</version>
       </dependency>
       <dependency>
         <groupId>org.apache.commons</groupId>

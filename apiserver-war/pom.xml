@@ -35,6 +35,18 @@
     <dependency>
       <groupId>io.micrometer</groupId>
       <artifactId>micrometer-registry-prometheus</artifactId>
+      <!-- figures are served as text only -->
+      <exclusions>
+        <exclusion>
+          <groupId>io.prometheus</groupId>
+          <artifactId>prometheus-metrics-exposition-formats</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
+    <dependency>
+      <groupId>io.prometheus</groupId>
+      <artifactId>prometheus-metrics-exposition-textformats</artifactId>
+      <scope>runtime</scope>
     </dependency>
     <dependency>
       <groupId>dev.cel</groupId>
@@ -63,7 +75,7 @@
     <dependency>
       <groupId>org.glassfish.jersey.inject</groupId>
       <artifactId>jersey-hk2</artifactId>
-      <scope>test</scope>
+      <scope>provided</scope>
     </dependency>
     <dependency>
       <groupId>jakarta.platform</groupId>
@@ -101,8 +113,34 @@
     <plugins>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-war-plugin</artifactId>
+        <configuration>
+          <!-- the platform's interfaces are the server's, and the others are annotations for compilers -->
+          <packagingExcludes>%regex[WEB-INF/lib/(jakarta\.(inject|transaction)|checker-qual|j2objc|auto-value|listenablefuture).*]</packagingExcludes>
+          <webResources>
+            <resource>
+              <directory>${project.build.directory}/jersey</directory>
+              <targetPath>WEB-INF/jersey</targetPath>
+            </resource>
+          </webResources>
+        </configuration>
+      </plugin>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-dependency-plugin</artifactId>
         <executions>
+          <execution>
+            <!-- apart from the other libraries: see OwnJersey -->
+            <id>jersey</id>
+            <phase>prepare-package</phase>
+            <goals>
+              <goal>copy-dependencies</goal>
+            </goals>
+            <configuration>
+              <includeGroupIds>org.glassfish.jersey,org.glassfish.hk2,org.javassist,jakarta.ws.rs,jakarta.inject,jakarta.annotation,jakarta.validation</includeGroupIds>
+              <outputDirectory>${project.build.directory}/jersey</outputDirectory>
+            </configuration>
+          </execution>
           <execution>
             <id>name-payara-jar</id>
             <phase>process-test-classes</phase>

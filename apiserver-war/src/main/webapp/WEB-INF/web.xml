@@ -3,6 +3,11 @@
     xsi:schemaLocation="https://jakarta.ee/xml/ns/jakartaee https://jakarta.ee/xml/ns/jakartaee/web-app_6_0.xsd"
     version="6.0">
   <display-name>Nakhoda</display-name>
+  <!-- no other library is to be searched for annotations -->
+  <absolute-ordering>
+    <name>nakhoda_scheduler</name>
+    <name>nakhoda_controllers</name>
+  </absolute-ordering>
   <!-- no request has beans of its own: without this the application server opens and closes three scopes for each -->
   <context-param>
     <param-name>org.jboss.weld.context.mapping</param-name>

@@ -15,6 +15,7 @@ import org.nakhoda.db.masters.Replica;
 import org.nakhoda.db.postgres.DatabaseServer;
 import org.nakhoda.db.postgres.EmbeddedPostgres;
 import org.nakhoda.db.postgres.ExternalPostgres;
+import org.nakhoda.db.postgres.PooledPostgres;
 import org.nakhoda.db.postgres.SwitchedServer;
 import org.nakhoda.db.schema.Database;
 import org.nakhoda.db.schema.SchemaMigration;
@@ -31,14 +32,18 @@ public final class ClusterStores {
     /**
      * Starts or adopts the embedded PostgreSQL, or connects to the external one, and begins to lead. Returns when all
      * objects are in memory and writes are accepted. Whoever led before is fenced.
+     * @param pool what {@link #pool} has found
      *
      * @throws StoreException if the database cannot be reached
      * @throws org.nakhoda.db.postgres.PostgresStartException if the embedded PostgreSQL cannot be started
      * @throws org.nakhoda.api.encryption.EncryptionException if the encryption configuration is wrong or lacks a key
      */
-    public static ClusterStore open(Settings settings, ObjectIndexer indexer) {
+    public static ClusterStore open(Settings settings, Optional<PooledPostgres> pool, ObjectIndexer indexer) {
         StoreOptions options = StoreOptions.defaults().withEncryption(EncryptionConfiguration.of(settings));
-        StoreMasters.Place place = StoreMasters.Place.of(settings, options);
+        Optional<DatabaseServer> external = settings.externalDatabase()
+                .<DatabaseServer>map(database -> new ExternalPostgres(database, options.socketTimeout()))
+                .or(() -> pool);
+        StoreMasters.Place place = StoreMasters.Place.of(settings, external, options);
         try {
             Optional<UUID> group = GroupFiles.in(settings.dataDir()).group();
             if (group.isPresent()) {
@@ -48,15 +53,36 @@ public final class ClusterStores {
             throw new StoreException(
                     Reason.UNAVAILABLE, "this master cannot take part in its group: " + e.getMessage(), e);
         }
-        DatabaseServer server = settings.externalDatabase()
-                .map(database -> external(database, options))
-                .orElseGet(() -> embedded(settings.dataDir(), options));
+        DatabaseServer server =
+                external.map(ClusterStores::tried).orElseGet(() -> embedded(settings.dataDir(), options));
         PostgresClusterStore store = openOver(
                 Restoration.into(server, settings.dataDir(), options.partitionWidth(), options.encryption()),
                 indexer,
                 options);
         store.with(new StoreMasters(store, place));
         return store;
+    }
+
+    /** The data source that the settings name, as {@link PooledPostgres#lookUp} finds it. */
+    public static Optional<PooledPostgres> pool(Settings settings) {
+        return settings.hosted()
+                .dataSource()
+                .map(name -> PooledPostgres.lookUp(name, StoreOptions.defaults().socketTimeout()));
+    }
+
+    /** Why a data source cannot hold a cluster. Empty also while its database does not answer: that is waited for. */
+    public static Optional<String> fault(PooledPostgres pool) {
+        try {
+            Optional<String> fault = pool.fault();
+            if (fault.isEmpty()) {
+                tried(pool);
+            }
+            return fault;
+        } catch (StoreException e) {
+            return Optional.of(e.getMessage());
+        } catch (SQLException e) {
+            return Optional.empty();
+        }
     }
 
     /** A master that is one of several: returns when it has the cluster's state, whoever leads. */
@@ -104,7 +130,10 @@ public final class ClusterStores {
 
     /** @throws StoreException if it cannot be reached, or lacks something, before anything is written to it */
     static DatabaseServer external(Settings.Database database, StoreOptions options) {
-        DatabaseServer server = new ExternalPostgres(database, options.socketTimeout());
+        return tried(new ExternalPostgres(database, options.socketTimeout()));
+    }
+
+    private static DatabaseServer tried(DatabaseServer server) {
         Trial.Findings findings;
         try {
             findings = Trial.of(server.dataSource());
@@ -115,11 +144,10 @@ public final class ClusterStores {
             server.close();
             throw new StoreException(
                     Reason.UNAVAILABLE,
-                    "the database of database-url (" + server.description() + ") calls itself \"" + findings.product()
+                    server.description() + " calls itself \"" + findings.product()
                             + "\" and cannot hold a cluster: it lacks, or refuses to this user, "
                             + String.join("; ", findings.lacks())
-                            + ". Give database-url a PostgreSQL 15 or later, and database-user the right to create"
-                            + " there",
+                            + ". Name a PostgreSQL 15 or later in which its user may create, by " + waysTo(server),
                     null);
         }
         return server;
@@ -154,8 +182,14 @@ public final class ClusterStores {
         return new StoreException(
                 Reason.UNAVAILABLE,
                 "the cluster store cannot be opened over " + server.description() + ": " + e.getMessage()
-                        + "; check that it runs and that database-url, database-user and database-password are right",
+                        + "; check that it runs and that all is right in " + waysTo(server),
                 e);
+    }
+
+    private static String waysTo(DatabaseServer server) {
+        return server instanceof PooledPostgres
+                ? "the server's data source"
+                : "database-url, database-user and database-password";
     }
 
     private static String holder() {

@@ -26,7 +26,7 @@ import org.nakhoda.db.masters.Member;
 import org.nakhoda.db.masters.PostgresReplica;
 import org.nakhoda.db.masters.Replica;
 import org.nakhoda.db.masters.SharedDatabase;
-import org.nakhoda.db.postgres.ExternalPostgres;
+import org.nakhoda.db.postgres.DatabaseServer;
 import org.nakhoda.db.postgres.ReplicaSettings;
 import org.nakhoda.db.postgres.ReplicatedPostgres;
 import org.nakhoda.db.raft.ElectionWarmUp;
@@ -71,9 +71,8 @@ final class StoreMasters implements MasterAccess {
      *
      * @param pki with the masters' certificates
      */
-    record Place(
-            Path dataDir, Path pki, Member self, Optional<Settings.Database> externalDatabase, StoreOptions options) {
-        static Place of(Settings settings, StoreOptions options) {
+    record Place(Path dataDir, Path pki, Member self, Optional<DatabaseServer> externalDatabase, StoreOptions options) {
+        static Place of(Settings settings, Optional<DatabaseServer> external, StoreOptions options) {
             Member self = new Member(
                     settings.nodeName(),
                     settings.nodeAddress(),
@@ -81,14 +80,13 @@ final class StoreMasters implements MasterAccess {
                     settings.masterPorts().peer(),
                     settings.masterPorts().raft(),
                     settings.masterPorts().database());
-            return new Place(
-                    settings.dataDir(), settings.dataDir().resolve("pki"), self, settings.externalDatabase(), options);
+            return new Place(settings.dataDir(), settings.dataDir().resolve("pki"), self, external, options);
         }
 
         /** The database as one of several. */
         Replica replica() {
             if (externalDatabase.isPresent()) {
-                return new SharedDatabase(new ExternalPostgres(externalDatabase.get(), options.socketTimeout()));
+                return new SharedDatabase(externalDatabase.get());
             }
             return new PostgresReplica(ReplicatedPostgres.start(
                     dataDir.resolve("postgres"),

@@ -23,6 +23,7 @@ import org.nakhoda.db.masters.MastersException;
 import org.nakhoda.db.masters.Member;
 import org.nakhoda.db.peer.Peers;
 import org.nakhoda.db.peer.Question;
+import org.nakhoda.db.postgres.ExternalPostgres;
 import org.nakhoda.db.postgres.NewDatabase;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -101,7 +102,14 @@ final class TestMasters implements AutoCloseable {
     void encrypt(String name, EncryptionConfiguration configuration) {
         StoreMasters.Place place = place(name);
         StoreOptions options = place.options().withEncryption(configuration);
-        places.put(name, new StoreMasters.Place(place.dataDir(), place.pki(), place.self(), shared, options));
+        places.put(
+                name,
+                new StoreMasters.Place(
+                        place.dataDir(),
+                        place.pki(),
+                        place.self(),
+                        shared.map(database -> new ExternalPostgres(database, options.socketTimeout())),
+                        options));
     }
 
     void stop(String name) {
@@ -181,7 +189,12 @@ final class TestMasters implements AutoCloseable {
             // a busy test machine is not to look like a dead master; and every test would notice what is taken for a
             // difference by mistake
             StoreOptions options = StoreOptions.defaults().withPatience(Duration.ofSeconds(10), Duration.ofSeconds(1));
-            return new StoreMasters.Place(data, pki, self, shared, options);
+            return new StoreMasters.Place(
+                    data,
+                    pki,
+                    self,
+                    shared.map(database -> new ExternalPostgres(database, options.socketTimeout())),
+                    options);
         });
     }
 

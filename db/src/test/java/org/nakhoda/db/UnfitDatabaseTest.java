@@ -10,6 +10,7 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.time.Duration;
+import javax.sql.PooledConnection;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -17,8 +18,12 @@ import org.junit.jupiter.api.Timeout;
 import org.nakhoda.api.settings.Settings;
 import org.nakhoda.db.postgres.EmbeddedPostgres;
 import org.nakhoda.db.postgres.NewDatabase;
+import org.nakhoda.db.postgres.PooledPostgres;
 import org.nakhoda.db.schema.Trial;
 import org.nakhoda.db.store.StoreException;
+import org.postgresql.ds.PGConnectionPoolDataSource;
+import org.postgresql.ds.PGSimpleDataSource;
+import org.postgresql.ds.common.BaseDataSource;
 
 /** Somebody else's database that has not all that the store needs, which a real one is made to be by taking rights away. */
 @Timeout(120)
@@ -106,6 +111,62 @@ class UnfitDatabaseTest {
                         fault -> assertThat(fault).contains("password authentication failed", "database-password"));
         assertThat(DatabaseTrial.fault(new Settings.Database(guest.url() + "ql", "guest", "guest")))
                 .hasValueSatisfying(fault -> assertThat(fault).contains("\"postgresql\" does not exist"));
+    }
+
+    @Test
+    void aPoolIsRefusedForEachPromiseThatItWouldBreak() throws Exception {
+        PooledPostgres pool =
+                new PooledPostgres("jdbc/state", asGuest(new PGSimpleDataSource()), Duration.ofSeconds(30));
+        assertThat(ClusterStores.fault(pool).orElseThrow()).contains("jdbc/state", "permission denied");
+        TestServers.execute(postgres, "grant create on database postgres to guest");
+        assertThat(ClusterStores.fault(pool)).isEmpty();
+
+        TestServers.execute(postgres, "alter role guest set statement_timeout = '9s'");
+        assertThat(ClusterStores.fault(pool).orElseThrow()).contains("statement_timeout of 9s");
+        TestServers.execute(postgres, "alter role guest reset all; alter role guest set synchronous_commit = off");
+        assertThat(ClusterStores.fault(pool).orElseThrow()).contains("synchronous_commit off");
+        TestServers.execute(postgres, "alter role guest reset all; alter role guest connection limit 4");
+        assertThat(ClusterStores.fault(pool).orElseThrow()).contains("allow 5 or more");
+    }
+
+    @Test
+    void aPoolsConnectionCommitsAtOnceAndGoesBackAsItCame() throws Exception {
+        // given a pool of one connection, which does not commit by itself
+        PGConnectionPoolDataSource source = asGuest(new PGConnectionPoolDataSource());
+        source.setDefaultAutoCommit(false);
+        PooledConnection one = source.getPooledConnection();
+        PGSimpleDataSource pool = new PGSimpleDataSource() {
+            @Override
+            public Connection getConnection() throws SQLException {
+                return one.getConnection();
+            }
+        };
+
+        try (Connection borrowed = new PooledPostgres("jdbc/state", pool, Duration.ofSeconds(30))
+                .dataSource()
+                .getConnection()) {
+            assertThat(borrowed.getAutoCommit()).isTrue();
+            assertThat(borrowed.getNetworkTimeout()).isEqualTo(30_000);
+            borrowed.createStatement().execute("set lock_timeout = '5s'");
+            borrowed.setTransactionIsolation(Connection.TRANSACTION_REPEATABLE_READ);
+            borrowed.setReadOnly(true);
+        }
+
+        try (Connection next = pool.getConnection();
+                ResultSet timeout = next.createStatement().executeQuery("show lock_timeout")) {
+            timeout.next();
+            assertThat(timeout.getString(1)).isEqualTo("0");
+            assertThat(next.isReadOnly()).isFalse();
+            assertThat(next.getNetworkTimeout()).isZero();
+            assertThat(next.getTransactionIsolation()).isEqualTo(Connection.TRANSACTION_READ_COMMITTED);
+        } finally {
+            one.close();
+        }
+    }
+
+    private <T extends BaseDataSource> T asGuest(T source) {
+        source.setURL("jdbc:postgresql://127.0.0.1:" + port + "/postgres?user=guest&password=guest");
+        return source;
     }
 
     private void open() {

@@ -1,6 +1,5 @@
 package org.nakhoda.apiserver.audit;
 
-import jakarta.ws.rs.HEAD;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InterruptedIOException;

@@ -1,10 +1,6 @@
 package org.nakhoda.apiserver.http;
 
-import java.io.OutputStream;
 import java.util.Optional;
-import java.util.concurrent.TimeUnit;
-import org.glassfish.jersey.server.ContainerResponse;
-import org.glassfish.jersey.server.spi.ContainerResponseWriter;
 import org.nakhoda.api.status.ApiException;
 import org.nakhoda.api.status.Reason;
 import org.nakhoda.apiserver.request.ApiRequest;
@@ -19,8 +15,7 @@ import org.slf4j.LoggerFactory;
  * itself: kubectl asks for OpenAPI by a media type with an '@', which it would refuse. The answer goes back the same way, for it
  * may be one over time or an upgraded connection, of which JAX-RS knows nothing.
  */
-final class Visit implements ContainerResponseWriter {
-    static final String PROPERTY = "org.nakhoda.visit";
+public final class Visit {
 
     private static final Logger LOG = LoggerFactory.getLogger(Visit.class);
 
@@ -39,7 +34,15 @@ final class Visit implements ContainerResponseWriter {
         this.mayWait = mayWait;
     }
 
-    void ask() {
+    public String method() {
+        return head.method();
+    }
+
+    public void ask() {
+        // JAX-RS may have another, by which the libraries behind the API would find nothing
+        Thread thread = Thread.currentThread();
+        ClassLoader before = thread.getContextClassLoader();
+        thread.setContextClassLoader(Visit.class.getClassLoader());
         try {
             ApiRequest request = RequestReader.read(head, body, upload, api);
             ApiResponse given =
@@ -49,6 +52,8 @@ final class Visit implements ContainerResponseWriter {
             }
         } catch (ApiException e) {
             refuse(e);
+        } finally {
+            thread.setContextClassLoader(before);
         }
     }
 
@@ -62,41 +67,20 @@ final class Visit implements ContainerResponseWriter {
     }
 
     /** What JAX-RS itself refuses, and what it trips over, is a {@code Status} too. */
-    @Override
-    public OutputStream writeResponseStatusAndHeaders(long length, ContainerResponse response) {
-        if (response.getStatus() == Reason.METHOD_NOT_ALLOWED.code()) {
+    public void ended(int status) {
+        if (status == Reason.METHOD_NOT_ALLOWED.code()) {
             refuse(Refusals.methodNotAllowed());
-        } else if (response.getStatus() >= Reason.BAD_REQUEST.code()) {
+        } else if (status >= Reason.BAD_REQUEST.code()) {
             refuse(Refusals.internal());
         }
-        return OutputStream.nullOutputStream();
     }
 
-    @Override
-    public void failure(Throwable fault) {
+    public void failed(Throwable fault) {
         LOG.error(
                 "{} {} failed outside of the pipeline",
                 head.method(),
                 head.uri().path(),
                 fault);
         refuse(Refusals.internal());
-    }
-
-    @Override
-    public boolean suspend(long timeout, TimeUnit unit, TimeoutHandler handler) {
-        return false;
-    }
-
-    @Override
-    public void setSuspendTimeout(long timeout, TimeUnit unit) {
-        throw new IllegalStateException("no request is suspended");
-    }
-
-    @Override
-    public void commit() {}
-
-    @Override
-    public boolean enableResponseBuffering() {
-        return false;
     }
 }

@@ -149,6 +149,7 @@ public final class MasterJoins {
         settings.externalDatabase().ifPresent(database -> values.put(Setting.DATABASE_URL.key(), database.url())
                 .put(Setting.DATABASE_USER.key(), database.user())
                 .put(Setting.DATABASE_PASSWORD.key(), database.password()));
+        settings.hosted().dataSource().ifPresent(name -> values.put(Setting.DATA_SOURCE.key(), name));
         return values;
     }
 

@@ -3,29 +3,41 @@ package org.nakhoda.apiserver.servlet;
 import jakarta.annotation.PreDestroy;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.enterprise.inject.Produces;
+import java.net.URL;
+import java.util.List;
+import java.util.function.Supplier;
+import org.nakhoda.apiserver.deployment.DeployedWar;
+import org.nakhoda.apiserver.deployment.Traces;
 import org.nakhoda.apiserver.start.Master;
-import org.nakhoda.client.ControlPlane;
-import org.nakhoda.client.connect.HttpClients;
+import org.nakhoda.client.component.Deployment;
 
 /** The application's one master, as its servlet and its EJBs find it. */
 @ApplicationScoped
 public class MasterBean {
-    private final Master master = new Master();
+    private final DeployedWar war = new DeployedWar();
+
+    public void start(Supplier<List<URL>> jersey) {
+        Traces.avoid();
+        try {
+            war.start(System.getProperties(), System.getenv(), jersey);
+        } catch (RuntimeException e) {
+            stop();
+            throw e;
+        }
+    }
 
     public Master master() {
-        return master;
+        return war.master();
     }
 
     @Produces
-    @ApplicationScoped
-    public ControlPlane controlPlane() {
-        return master.controlPlane();
+    public Deployment deployment() {
+        return war;
     }
 
     /** Idempotent. */
     @PreDestroy
     public void stop() {
-        master.stop();
-        HttpClients.endAll();
+        war.stop(Traces::remove);
     }
 }

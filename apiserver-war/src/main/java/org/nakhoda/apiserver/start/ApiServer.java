@@ -242,7 +242,7 @@ public final class ApiServer implements Api, AutoCloseable {
      * @param executor for tasks that may wait
      */
     public static ApiServer open(Settings settings, ScheduledExecutorService timer, ExecutorService executor) {
-        return open(settings, indexer -> ClusterStores.open(settings, indexer), timer, executor);
+        return open(settings, indexer -> ClusterStores.open(settings, Optional.empty(), indexer), timer, executor);
     }
 
     /** @param opener opens the store; it is closed with the server */

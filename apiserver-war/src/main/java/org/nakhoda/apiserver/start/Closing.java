@@ -4,13 +4,13 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Stops parts one after the other; one that fails keeps no other open. */
-final class Closing {
+public final class Closing {
     private static final Logger LOG = LoggerFactory.getLogger(Closing.class);
 
     private Closing() {}
 
     /** @param parts null for one that was never started */
-    static void all(AutoCloseable... parts) {
+    public static void all(AutoCloseable... parts) {
         for (AutoCloseable part : parts) {
             try {
                 if (part != null) {

@@ -2,6 +2,7 @@ package org.nakhoda.apiserver.start;
 
 import java.io.IOException;
 import java.security.GeneralSecurityException;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Executor;
@@ -12,13 +13,17 @@ import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.LongConsumer;
+import java.util.function.Supplier;
 import org.nakhoda.api.settings.Settings;
 import org.nakhoda.apiserver.http.Api;
+import org.nakhoda.apiserver.http.Dispatcher;
 import org.nakhoda.apiserver.invm.InVmControlPlane;
 import org.nakhoda.apiserver.request.ApiRequest;
 import org.nakhoda.apiserver.request.ApiResponse;
 import org.nakhoda.client.ControlPlane;
-import org.nakhoda.client.settings.ProcessSettings;
+import org.nakhoda.client.host.Layout;
+import org.nakhoda.db.ClusterStores;
+import org.nakhoda.db.postgres.PooledPostgres;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -40,16 +45,27 @@ public final class Master implements Api {
 
     private static final long FIRST_PAUSE_MILLIS = 500;
     private static final long LONGEST_PAUSE_MILLIS = 10_000;
+    private static final Duration ENDING = Duration.ofSeconds(15);
 
     private final ExecutorService executor = Executors.newCachedThreadPool(new Named("master"));
     private final ScheduledThreadPoolExecutor timer = new ScheduledThreadPoolExecutor(1, new Named("timer"));
+    private volatile Settings settings;
+    private volatile Optional<PooledPostgres> pool;
+    private volatile Supplier<Dispatcher> jaxRs;
     private volatile ApiServer server;
     private volatile Entrance entrance;
     private volatile boolean stopped;
     private volatile StartFault fault = StartFault.STARTING;
 
-    /** Begins to start; returns at once. */
-    public void start() {
+    /**
+     * Begins to start; returns at once.
+     *
+     * @param pool the application server's data source, if the settings name one
+     */
+    public void start(Settings settings, Optional<PooledPostgres> pool, Supplier<Dispatcher> jaxRs) {
+        this.jaxRs = jaxRs;
+        this.settings = settings;
+        this.pool = pool;
         timer.setRemoveOnCancelPolicy(true);
         executor.execute(() -> listen(FIRST_PAUSE_MILLIS));
         executor.execute(() -> attempt(FIRST_PAUSE_MILLIS));
@@ -58,7 +74,7 @@ public final class Master implements Api {
     /** The port is open before the store is, so that clients learn what the master waits for. */
     private void listen(long pauseMillis) {
         try {
-            Entrance opened = Entrance.open(settings(), this);
+            Entrance opened = Entrance.open(settings, this, jaxRs);
             entrance = opened;
             LOG.info("listening on port {}", opened.door().port());
             if (stopped) {
@@ -88,12 +104,6 @@ public final class Master implements Api {
         }
     }
 
-    private static Settings settings() {
-        return ProcessSettings.load(System.getProperties())
-                .orElseThrow(() -> new IllegalStateException("the system property " + Settings.FILE_PROPERTY
-                        + " must name the settings file that the launcher writes"));
-    }
-
     private static Throwable root(Throwable fault) {
         Throwable root = fault;
         while (root.getCause() != null) {
@@ -106,11 +116,26 @@ public final class Master implements Api {
         long begin = System.nanoTime();
         ApiServer current = server;
         if (current == null) {
-            current = ApiServer.open(settings(), timer, executor);
+            current = ApiServer.open(settings, indexer -> ClusterStores.open(settings, pool, indexer), timer, executor);
             server = current;
+        }
+        if (stopped) {
+            return;
         }
         current.bootstrap();
         LOG.info("the API server is ready after {} ms", (System.nanoTime() - begin) / 1_000_000);
+        announce();
+    }
+
+    private void announce() {
+        if (serving() && entrance != null) {
+            LOG.info(
+                    "Kubernetes API on {} · export KUBECONFIG={}",
+                    settings.apiServerForOthers(),
+                    new Layout(settings.dataDir()).adminKubeconfig());
+        } else if (!stopped) {
+            timer.schedule(this::announce, FIRST_PAUSE_MILLIS, TimeUnit.MILLISECONDS);
+        }
     }
 
     /**
@@ -183,6 +208,16 @@ public final class Master implements Api {
         Closing.all(current, open);
         timer.shutdownNow();
         executor.shutdownNow();
+        try {
+            if (!executor.awaitTermination(ENDING.toSeconds(), TimeUnit.SECONDS)) {
+                LOG.warn("some threads of the master have not ended");
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+        // of a start that was under way
+        Closing.all(server);
+        server = null;
     }
 
     /** Daemon threads with telling names. */

@@ -2,15 +2,15 @@ package org.nakhoda.apiserver.story;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.io.Writer;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Properties;
+import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.nakhoda.api.settings.Settings;
+import org.nakhoda.apiserver.jaxrs.JerseyDispatcher;
 import org.nakhoda.apiserver.start.Master;
 
 /** A master that finds no database waits for one, as long as it takes. */
@@ -20,21 +20,14 @@ class MasterTest {
     private Path data;
 
     @BeforeEach
-    void writeSettings() throws Exception {
+    void makeFolder() throws Exception {
         data = DataFolder.make();
-        Path file = data.resolve("settings.properties");
-        Properties settings = new Properties();
-        settings.putAll(DataFolder.settings(data));
-        try (Writer out = Files.newBufferedWriter(file)) {
-            settings.store(out, null);
-        }
-        System.setProperty(Settings.FILE_PROPERTY, file.toString());
     }
 
     @AfterEach
     void stop() {
         master.stop();
-        System.clearProperty(Settings.FILE_PROPERTY);
+
         DataFolder.delete(data);
     }
 
@@ -43,7 +36,7 @@ class MasterTest {
         Path inTheWay = Files.createFile(data.resolve("postgres"));
         Client client = new Client(master::handle);
 
-        master.start();
+        master.start(Settings.of(DataFolder.settings(data)), Optional.empty(), JerseyDispatcher::new);
 
         awaitMessage(client, data.resolve("postgres").toString());
 

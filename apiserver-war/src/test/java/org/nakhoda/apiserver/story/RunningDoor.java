@@ -14,11 +14,12 @@ import org.nakhoda.apiserver.door.FrontDoor;
 import org.nakhoda.apiserver.door.Limits;
 import org.nakhoda.apiserver.door.ServerIdentity;
 import org.nakhoda.apiserver.http.HttpApi;
+import org.nakhoda.apiserver.jaxrs.JerseyDispatcher;
 import org.nakhoda.apiserver.proxy.TestPki;
 
 /** A port of the {@link RunningApi}, and the clients that reach it. */
 final class RunningDoor implements AutoCloseable {
-    private static final HttpApi API = new HttpApi(RunningApi.server());
+    private static final HttpApi API = new HttpApi(RunningApi.server(), new JerseyDispatcher());
 
     /** Of an account that may do everything. */
     static final String TOKEN = token();

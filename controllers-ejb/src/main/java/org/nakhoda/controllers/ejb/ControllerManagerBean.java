@@ -8,7 +8,7 @@ import jakarta.ejb.Singleton;
 import jakarta.ejb.Startup;
 import jakarta.ejb.TransactionAttribute;
 import jakarta.ejb.TransactionAttributeType;
-import jakarta.enterprise.concurrent.ManagedExecutorService;
+import jakarta.enterprise.concurrent.ManagedThreadFactory;
 import jakarta.enterprise.inject.Instance;
 import jakarta.inject.Inject;
 import java.io.IOException;
@@ -21,13 +21,11 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import org.nakhoda.api.settings.Settings;
-import org.nakhoda.client.ControlPlane;
-import org.nakhoda.client.connect.ComponentConnection;
+import org.nakhoda.client.component.Component;
+import org.nakhoda.client.component.Deployment;
+import org.nakhoda.client.component.Part;
 import org.nakhoda.client.connect.Connection;
-import org.nakhoda.client.connect.HttpsControlPlane;
-import org.nakhoda.client.queue.Carriers;
 import org.nakhoda.client.reconcile.LoopObserver;
-import org.nakhoda.client.settings.ProcessSettings;
 import org.nakhoda.controllers.ClusterFacts;
 import org.nakhoda.controllers.ClusterFacts.Balancers;
 import org.nakhoda.controllers.ClusterFacts.NodeCidrs;
@@ -50,43 +48,46 @@ public class ControllerManagerBean {
     private static final int SSH_PORT = 22;
 
     @Inject
-    private Instance<ControlPlane> injected;
+    private Instance<Deployment> deployment;
 
     @Resource
-    private ManagedExecutorService executor;
+    private ManagedThreadFactory threads;
 
-    private HttpsControlPlane remote;
-    private ControllerManager manager;
+    private Component component;
 
     @PostConstruct
     void prepare() {
-        Optional<Settings> settings = ProcessSettings.load(System.getProperties());
-        Optional<String> authority =
-                settings.map(it -> read(it.dataDir().resolve("pki").resolve("ca.crt")));
-        ControlPlane controlPlane;
-        if (injected.isResolvable()) {
-            controlPlane = injected.get();
-        } else {
-            Connection connection =
-                    ComponentConnection.find("controller-manager", System.getProperties(), System.getenv());
-            authority = authority.or(connection::certificateAuthority);
-            remote = new HttpsControlPlane(
-                    connection,
-                    "kube-controller-manager",
-                    "controllers-" + ProcessHandle.current().pid());
-            controlPlane = remote;
-        }
-        manager = new ControllerManager(
-                controlPlane,
-                new Carriers(executor),
+        component =
+                new Component(Part.CONTROLLERS, deployment.stream().findFirst(), threads, ControllerManagerBean::work);
+    }
+
+    @Schedule(hour = "*", minute = "*", second = "*", persistent = false)
+    void beat() {
+        component.beat();
+    }
+
+    @PreDestroy
+    void stop() {
+        component.close();
+    }
+
+    private static Component.Work work(Component.Place place) {
+        Optional<Settings> settings = place.settings();
+        Optional<Settings> ofMaster = settings.filter(it -> place.connection().isEmpty());
+        ClusterFacts facts = new ClusterFacts(
+                settings.map(it -> new NodeCidrs(it.clusterCidrs(), it.nodeCidrMask(), it.nodeCidrMaskIpv6())),
+                ofMaster.map(it -> read(it.dataDir().resolve("pki").resolve("ca.crt")))
+                        .or(() -> place.connection().flatMap(Connection::certificateAuthority)),
+                ofMaster.flatMap(ControllerManagerBean::signer),
+                settings.flatMap(ControllerManagerBean::balancers));
+        ControllerManager manager = new ControllerManager(
+                place.controlPlane(),
+                place.executor(),
                 InstantSource.system(),
                 LoopObserver.NONE,
-                new ClusterFacts(
-                        settings.map(it -> new NodeCidrs(it.clusterCidrs(), it.nodeCidrMask(), it.nodeCidrMaskIpv6())),
-                        authority,
-                        remote == null ? settings.flatMap(ControllerManagerBean::signer) : Optional.empty(),
-                        settings.flatMap(ControllerManagerBean::balancers)),
-                remote == null && !settings.map(Settings::embeddedComponents).orElse(true));
+                facts,
+                place.leftToOthers());
+        return new Component.Work(manager::beat, manager::close);
     }
 
     private static Optional<Balancers> balancers(Settings settings) {
@@ -121,19 +122,6 @@ public class ControllerManagerBean {
             return Files.readString(file);
         } catch (IOException e) {
             throw new UncheckedIOException("the cluster's CA certificate " + file + " cannot be read", e);
-        }
-    }
-
-    @Schedule(hour = "*", minute = "*", second = "*", persistent = false)
-    void beat() {
-        manager.beat();
-    }
-
-    @PreDestroy
-    void stop() {
-        manager.close();
-        if (remote != null) {
-            remote.close();
         }
     }
 }

@@ -8,15 +8,13 @@ import jakarta.ejb.Singleton;
 import jakarta.ejb.Startup;
 import jakarta.ejb.TransactionAttribute;
 import jakarta.ejb.TransactionAttributeType;
-import jakarta.enterprise.concurrent.ManagedExecutorService;
+import jakarta.enterprise.concurrent.ManagedThreadFactory;
 import jakarta.enterprise.inject.Instance;
 import jakarta.inject.Inject;
 import java.time.Clock;
-import org.nakhoda.client.ControlPlane;
-import org.nakhoda.client.connect.ComponentConnection;
-import org.nakhoda.client.connect.HttpsControlPlane;
-import org.nakhoda.client.queue.Carriers;
-import org.nakhoda.client.settings.ProcessSettings;
+import org.nakhoda.client.component.Component;
+import org.nakhoda.client.component.Deployment;
+import org.nakhoda.client.component.Part;
 import org.nakhoda.scheduler.cycle.SchedulerLoop;
 
 /**
@@ -29,47 +27,41 @@ import org.nakhoda.scheduler.cycle.SchedulerLoop;
 @TransactionAttribute(TransactionAttributeType.NOT_SUPPORTED)
 public class SchedulerBean {
     @Inject
-    private Instance<ControlPlane> injected;
+    private Instance<Deployment> deployment;
 
     @Resource
-    private ManagedExecutorService executor;
+    private ManagedThreadFactory threads;
 
-    private HttpsControlPlane remote;
-    private ControlPlane controlPlane;
-    private SchedulerLoop loop;
-    private boolean elsewhere;
+    private Component component;
 
     @PostConstruct
     void prepare() {
-        if (injected.isResolvable()) {
-            controlPlane = injected.get();
-            elsewhere = ProcessSettings.load(System.getProperties())
-                    .filter(settings -> !settings.embeddedComponents())
-                    .isPresent();
-        } else {
-            remote = new HttpsControlPlane(
-                    ComponentConnection.find("scheduler", System.getProperties(), System.getenv()),
-                    "kube-scheduler",
-                    "scheduler-" + ProcessHandle.current().pid());
-            controlPlane = remote;
-        }
-        loop = new SchedulerLoop(controlPlane, new Carriers(executor), Clock.systemUTC());
+        component = new Component(Part.SCHEDULER, deployment.stream().findFirst(), threads, SchedulerBean::work);
     }
 
     @Schedule(hour = "*", minute = "*", second = "*", persistent = false)
     void beat() {
-        if (!elsewhere && controlPlane.leading()) {
-            loop.start();
-        } else {
-            loop.stop();
-        }
+        component.beat();
     }
 
     @PreDestroy
     void stop() {
-        loop.stop();
-        if (remote != null) {
-            remote.close();
+        component.close();
+    }
+
+    private static Component.Work work(Component.Place place) {
+        if (place.leftToOthers()) {
+            return Component.Work.NONE;
         }
+        SchedulerLoop loop = new SchedulerLoop(place.controlPlane(), place.executor(), Clock.systemUTC());
+        return new Component.Work(
+                () -> {
+                    if (place.controlPlane().leading()) {
+                        loop.start();
+                    } else {
+                        loop.stop();
+                    }
+                },
+                loop::stop);
     }
 }

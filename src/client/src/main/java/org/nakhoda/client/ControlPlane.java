@@ -3,7 +3,7 @@ package org.nakhoda.client;
 import io.fabric8.kubernetes.client.KubernetesClient;
 
 /**
- * How the scheduler and the controllers reach the cluster. Inside the WAR it is an injected bean whose clients talk to
+ * How the scheduler and the controllers reach the cluster. Inside a master its clients talk to
  * the request pipeline without sockets; anywhere else it is {@link HttpsControlPlane}. Both pass authentication,
  * authorization, admission and validation like anyone else.
  */

@@ -1,10 +1,11 @@
 package org.nakhoda.api.settings;
 
+import java.util.List;
 import java.util.Locale;
 
 /**
  * Every setting, once: its name, its default and what it is for. In a properties file the name stands as it is, in the
- * environment as {@code NAKHODA_API_PORT}, on the command line as {@code --api-port}.
+ * environment as {@code NAKHODA_API_PORT}, on the command line as {@code --api-port}, as a system property as {@code nakhoda.api-port}.
  */
 public enum Setting {
     DATA_DIR("data-dir", "", "where everything is kept; /var/lib/nakhoda for root, ~/.nakhoda for others"),
@@ -83,7 +84,15 @@ public enum Setting {
     AUDIT_WEBHOOK_BATCH_MAX_WAIT("audit-webhook-batch-max-wait", "30s", "how long an audit event waits for others"),
     AUDIT_WEBHOOK_INITIAL_BACKOFF(
             "audit-webhook-initial-backoff", "10s", "the first pause before audit events are sent again"),
-    LOG_LEVEL("log-level", "INFO", "DEBUG, INFO, WARN or ERROR");
+    LOG_LEVEL("log-level", "INFO", "DEBUG, INFO, WARN or ERROR"),
+    DATA_SOURCE("data-source", "", "JNDI name of the application server's data source that holds the state"),
+    JOIN("join", "", "the line that `nakhoda token` has printed on a master of the cluster that this one joins"),
+    SCHEDULER_KUBECONFIG("scheduler-kubeconfig", "", "kubeconfig with which a scheduler runs here, and no master"),
+    CONTROLLERS_KUBECONFIG(
+            "controllers-kubeconfig", "", "kubeconfig with which the controllers run here, and no master");
+
+    /** Those that only the WAR in an application server of one's own can follow; the launcher has no flags for them. */
+    public static final List<Setting> HOSTED = List.of(DATA_SOURCE, JOIN, SCHEDULER_KUBECONFIG, CONTROLLERS_KUBECONFIG);
 
     private final String key;
     private final String defaultValue;
@@ -110,5 +119,9 @@ public enum Setting {
 
     public String environmentVariable() {
         return "NAKHODA_" + key.toUpperCase(Locale.ROOT).replace('-', '_');
+    }
+
+    public String systemProperty() {
+        return "nakhoda." + key;
     }
 }

@@ -57,7 +57,8 @@ public record Settings(
         List<String> masterJavaOptions,
         Optional<Path> encryptionProviderConfig,
         AuditSettings audit,
-        String logLevel) {
+        String logLevel,
+        HostedSettings hosted) {
 
     public static final String FILE_PROPERTY = "nakhoda.settings";
 
@@ -95,6 +96,11 @@ public record Settings(
         return masterUrl.isPresent();
     }
 
+    /** Whether a master with these settings runs a PostgreSQL of its own. */
+    public boolean embeddedDatabase() {
+        return externalDatabase.isEmpty() && hosted.dataSource().isEmpty();
+    }
+
     /** Whether the agents connect pods, and nobody else. */
     public boolean ownNetwork() {
         return network.equals(Setting.NETWORK.defaultValue());
@@ -104,6 +110,11 @@ public record Settings(
     public URI apiServer() {
         return masterUrl.orElseGet(() ->
                 URI.create("https://" + (apiAddress.equals("0.0.0.0") ? "127.0.0.1" : apiAddress) + ":" + apiPort));
+    }
+
+    /** Where other machines reach this master's API. */
+    public URI apiServerForOthers() {
+        return URI.create("https://" + nodeAddress() + ":" + apiPort);
     }
 
     /** Where others reach this machine first; {@link #nodeAddresses} has all. */
@@ -194,7 +205,8 @@ public record Settings(
                     javaOptions(),
                     file(Setting.ENCRYPTION_PROVIDER_CONFIG),
                     AuditSettings.read(this, faults),
-                    oneOf(Setting.LOG_LEVEL, Set.of("DEBUG", "INFO", "WARN", "ERROR")));
+                    oneOf(Setting.LOG_LEVEL, Set.of("DEBUG", "INFO", "WARN", "ERROR")),
+                    HostedSettings.read(this, faults));
             if (settings.worker() && settings.controlPlaneOnly()) {
                 faults.add("control-plane-only: a worker, which has a master-url, has no control plane");
             }

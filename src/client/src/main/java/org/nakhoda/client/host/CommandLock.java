@@ -3,8 +3,9 @@ package org.nakhoda.client.host;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.nio.channels.FileLock;
+import java.util.Optional;
 
-/** One command at a time changes a cluster. Ends with its process. */
+/** One command at a time changes a cluster, and none while an application server has it. Ends with its process. */
 public final class CommandLock implements AutoCloseable {
     private final RandomAccessFile file;
 
@@ -21,6 +22,12 @@ public final class CommandLock implements AutoCloseable {
         if (lock == null) {
             file.close();
             throw new Failure("another nakhoda command is changing the cluster in " + layout.data() + "; wait for it");
+        }
+        Optional<ProcessRef> server = new PidFile(layout.run(), PidFile.SERVER).running();
+        if (server.isPresent()) {
+            file.close();
+            throw new Failure("the master of " + layout.data() + " runs in an application server, process "
+                    + server.get().pid() + "; undeploy it there first, or choose another folder with --data-dir");
         }
         return new CommandLock(file);
     }

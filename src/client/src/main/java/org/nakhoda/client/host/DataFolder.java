@@ -32,7 +32,7 @@ public final class DataFolder {
     public DataFolder(Settings settings) {
         this.settings = settings;
         this.layout = new Layout(settings.dataDir().toAbsolutePath());
-        this.database = !settings.worker() && settings.externalDatabase().isEmpty();
+        this.database = !settings.worker() && settings.embeddedDatabase();
         this.containers = !settings.controlPlaneOnly() && settings.criSocket().isEmpty();
     }
 

@@ -11,6 +11,12 @@ import java.util.Optional;
  * pid alone, for systemd reads no more.
  */
 public final class PidFile {
+    /** The launcher's, which starts all others. */
+    public static final String SUPERVISOR = "supervisor";
+
+    /** An application server of the user's own, while the master is deployed there. */
+    public static final String SERVER = "server";
+
     private final Path file;
 
     public PidFile(Path directory, String component) {

@@ -5,11 +5,31 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.NetworkInterface;
 import java.net.ServerSocket;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
+import org.nakhoda.api.settings.Settings;
 
 /** Whether ports are free. */
 public final class Ports {
+    public static final String ANY_ADDRESS = "0.0.0.0";
+
     private Ports() {}
+
+    /**
+     * Of those that a master opens only as one of several.
+     *
+     * @param database whether a database has yet to be started
+     */
+    public static List<String> faultsOfSeveral(Settings.MasterPorts ports, boolean database) throws IOException {
+        List<String> faults = new ArrayList<>();
+        fault(ANY_ADDRESS, ports.peer(), "peer-port").ifPresent(faults::add);
+        fault(ANY_ADDRESS, ports.raft(), "raft-port").ifPresent(faults::add);
+        if (database) {
+            fault(ANY_ADDRESS, ports.database(), "database-port").ifPresent(faults::add);
+        }
+        return faults;
+    }
 
     /** What is wrong with listening there, if anything. */
     public static Optional<String> fault(String address, int port, String setting) throws IOException {

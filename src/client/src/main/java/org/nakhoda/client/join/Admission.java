@@ -2,7 +2,6 @@ package org.nakhoda.client.join;
 
 import java.util.ArrayList;
 import java.util.EnumMap;
-import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -38,9 +37,9 @@ record Admission(String group, List<MasterAddress> members, Map<Setting, String>
             "pki/masters-ca.crt",
             "pki/masters-ca.key");
 
-    /** What the masters of a cluster have alike beyond what all its machines do. */
-    private static final Set<Setting> OF_MASTERS = EnumSet.of(
-            Setting.DATABASE_URL, Setting.DATABASE_USER, Setting.DATABASE_PASSWORD, Setting.EMBEDDED_COMPONENTS);
+    /** The way to a database that all masters share. */
+    static final Set<Setting> DATABASE =
+            Set.of(Setting.DATABASE_URL, Setting.DATABASE_USER, Setting.DATABASE_PASSWORD, Setting.DATA_SOURCE);
 
     Admission {
         members = List.copyOf(members);
@@ -67,7 +66,7 @@ record Admission(String group, List<MasterAddress> members, Map<Setting, String>
         status.path("files")
                 .properties()
                 .forEach(file -> files.put(file.getKey(), file.getValue().asString("")));
-        requireFiles(files, settings.getOrDefault(Setting.DATABASE_URL, "").isBlank());
+        requireFiles(files, !namesDatabase(settings));
         return new Admission(group(status.path("group").asString("")), members, settings, files);
     }
 
@@ -109,8 +108,15 @@ record Admission(String group, List<MasterAddress> members, Map<Setting, String>
         return shared;
     }
 
+    static boolean namesDatabase(Map<Setting, String> settings) {
+        return DATABASE.stream()
+                .anyMatch(setting -> !settings.getOrDefault(setting, "").isBlank());
+    }
+
     private static boolean isShared(Setting setting) {
-        return SharedSettings.ALL.contains(setting) || OF_MASTERS.contains(setting);
+        return SharedSettings.ALL.contains(setting)
+                || DATABASE.contains(setting)
+                || setting == Setting.EMBEDDED_COMPONENTS;
     }
 
     private static void requireFiles(Map<String, String> files, boolean embeddedDatabase) throws Failure {

@@ -8,6 +8,7 @@ import java.security.GeneralSecurityException;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -191,10 +192,18 @@ public final class Join {
         };
     }
 
-    /** What the whole cluster has goes before what was asked for here. */
+    /** What the whole cluster has goes before what was asked for here. But a data source is one server's way to the database. */
     private Settings agreed(Map<Setting, String> shared) throws Failure {
+        Map<Setting, String> taken = new HashMap<>(shared);
+        if (!Admission.namesDatabase(shared)) {
+            taken.put(Setting.DATA_SOURCE, "");
+        } else if (settings.hosted().dataSource().isPresent()
+                || (!settings.embeddedDatabase()
+                        && shared.getOrDefault(Setting.DATABASE_URL, "").isBlank())) {
+            taken.keySet().removeAll(Admission.DATABASE);
+        }
         try {
-            Settings agreed = SettingsFile.with(settings, shared);
+            Settings agreed = SettingsFile.with(settings, taken);
             List<String> changed = new ArrayList<>(SettingsFile.differences(settings, agreed));
             changed.forEach(line -> progress.say("  as in the whole cluster: " + line));
             return agreed;

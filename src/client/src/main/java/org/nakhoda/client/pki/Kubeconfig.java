@@ -14,6 +14,21 @@ public final class Kubeconfig {
 
     /** @param server such as {@code https://127.0.0.1:6443} */
     public static String render(String server, String authorityPem, String certificatePem, String keyPem) {
+        return render(server, "kubernetes-admin", authorityPem, certificatePem, keyPem);
+    }
+
+    /** @param identity the base name of its files in {@code pki} */
+    public static String renderFor(String identity, Path pki, String server) throws IOException {
+        return render(
+                server,
+                identity,
+                Files.readString(pki.resolve("ca.crt")),
+                Files.readString(pki.resolve(identity + ".crt")),
+                Files.readString(pki.resolve(identity + ".key")));
+    }
+
+    private static String render(
+            String server, String user, String authorityPem, String certificatePem, String keyPem) {
         return """
                 apiVersion: v1
                 kind: Config
@@ -23,7 +38,7 @@ public final class Kubeconfig {
                     server: %s
                     certificate-authority-data: %s
                 users:
-                - name: kubernetes-admin
+                - name: %s
                   user:
                     client-certificate-data: %s
                     client-key-data: %s
@@ -31,9 +46,9 @@ public final class Kubeconfig {
                 - name: nakhoda
                   context:
                     cluster: nakhoda
-                    user: kubernetes-admin
+                    user: %s
                 current-context: nakhoda
-                """.formatted(server, base64(authorityPem), base64(certificatePem), base64(keyPem));
+                """.formatted(server, base64(authorityPem), user, base64(certificatePem), base64(keyPem), user);
     }
 
     /**

@@ -1,17 +1,20 @@
 package org.nakhoda.client.settings;
 
 import java.io.IOException;
-import java.io.Reader;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.HashMap;
+import java.util.EnumMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Properties;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Stream;
+import org.nakhoda.api.settings.Setting;
 import org.nakhoda.api.settings.Settings;
+import org.nakhoda.client.host.Layout;
 
-/** The settings that the launcher has written for a process, which finds them by a system property. */
+/** The settings of a process that has no command line for them. */
 public final class ProcessSettings {
     private ProcessSettings() {}
 
@@ -26,14 +29,40 @@ public final class ProcessSettings {
         if (file == null || file.isBlank()) {
             return Optional.empty();
         }
-        Properties properties = new Properties();
-        try (Reader in = Files.newBufferedReader(Path.of(file), StandardCharsets.UTF_8)) {
-            properties.load(in);
+        try {
+            return Optional.of(SettingsFile.read(Path.of(file)));
         } catch (IOException e) {
             throw new IllegalStateException("the settings file " + file + " cannot be read", e);
         }
-        Map<String, String> given = new HashMap<>();
-        properties.stringPropertyNames().forEach(name -> given.put(name, properties.getProperty(name)));
-        return Optional.of(Settings.of(given));
+    }
+
+    /** Whether the settings file is the one that the launcher writes when it has prepared all else. */
+    public static boolean launched(Properties system) {
+        return Path.of(system.getProperty(Settings.FILE_PROPERTY, "")).endsWith(new Layout(Path.of("")).settingsFile());
+    }
+
+    /**
+     * As the launcher would resolve them, with system properties in the place of flags.
+     *
+     * @throws org.nakhoda.api.settings.InvalidSettingsException naming every fault
+     */
+    public static Settings resolve(Properties system, SettingsResolver resolver) {
+        Map<Setting, String> given = new EnumMap<>(Setting.class);
+        for (Setting setting : Setting.values()) {
+            property(system, setting.systemProperty()).ifPresent(value -> given.put(setting, value));
+        }
+        return resolver.resolve(given, property(system, Settings.FILE_PROPERTY).map(Path::of));
+    }
+
+    /** The system properties that look like settings and are none. */
+    public static List<String> unknown(Properties system) {
+        Set<String> names = new TreeSet<>(system.stringPropertyNames());
+        names.removeIf(name -> !name.startsWith("nakhoda.") || name.equals(Settings.FILE_PROPERTY));
+        Stream.of(Setting.values()).map(Setting::systemProperty).forEach(names::remove);
+        return List.copyOf(names);
+    }
+
+    private static Optional<String> property(Properties system, String name) {
+        return Optional.ofNullable(system.getProperty(name)).filter(value -> !value.isBlank());
     }
 }

@@ -102,7 +102,8 @@ public final class SettingsFile {
         return values;
     }
 
-    private static String value(Setting setting, Settings s) {
+    /** As it would stand in a file. */
+    public static String value(Setting setting, Settings s) {
         AuditSettings.Log log = s.audit().log();
         AuditSettings.Webhook webhook = s.audit().webhook();
         return switch (setting) {
@@ -155,6 +156,10 @@ public final class SettingsFile {
             case AUDIT_WEBHOOK_BATCH_MAX_WAIT -> text(webhook.batchWait());
             case AUDIT_WEBHOOK_INITIAL_BACKOFF -> text(webhook.initialBackoff());
             case LOG_LEVEL -> s.logLevel();
+            case DATA_SOURCE -> s.hosted().dataSource().orElse("");
+            case JOIN -> s.hosted().join().orElse("");
+            case SCHEDULER_KUBECONFIG -> text(s.hosted().schedulerKubeconfig());
+            case CONTROLLERS_KUBECONFIG -> text(s.hosted().controllersKubeconfig());
         };
     }
 

@@ -1,7 +1,7 @@
 package org.nakhoda.client.settings;
 
 import java.io.IOException;
-import java.io.Reader;
+import java.io.StringReader;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -123,8 +123,9 @@ public final class SettingsResolver {
             return Map.of();
         }
         Properties properties = new Properties();
-        try (Reader reader = Files.newBufferedReader(file.get())) {
-            properties.load(reader);
+        try {
+            // some editors begin a file with a byte-order mark
+            properties.load(new StringReader(Files.readString(file.get()).replaceFirst("^\\x{FEFF}", "")));
         } catch (IOException | IllegalArgumentException e) {
             faults.add("config: " + file.get() + " cannot be read: " + e);
         }

@@ -143,7 +143,7 @@ public final class Start {
     private void prepareMaster() throws Exception {
         if (pidFile(ClusterProcesses.MASTER).running().isEmpty()) {
             Preparation.unpack(distribution);
-            if (settings.externalDatabase().isEmpty()) {
+            if (settings.embeddedDatabase()) {
                 FileTree.createPassable(layout.postgres());
             }
             EarlyDatabase.begin(settings, distribution, layout);

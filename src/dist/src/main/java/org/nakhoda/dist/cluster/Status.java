@@ -90,15 +90,18 @@ public record Status(boolean started, List<Component> components, List<String> r
     private record Reader(Layout layout, Settings settings) {
         Status read() throws IOException, InterruptedException {
             List<String> remarks = new ArrayList<>();
-            boolean mayAnswer =
-                    settings.worker() || pid(ClusterProcesses.MASTER).isPresent();
+            boolean hosted = pid(PidFile.SERVER).isPresent();
+            String master = hosted ? PidFile.SERVER : ClusterProcesses.MASTER;
+            boolean mayAnswer = settings.worker() || pid(master).isPresent();
             Optional<ApiProbe> api = mayAnswer ? probe() : Optional.empty();
             boolean ready = api.isPresent() && api.get().ready();
             List<Component> components = new ArrayList<>();
-            components.add(component(Supervisor.COMPONENT, "ok"));
+            if (!hosted) {
+                components.add(component(Supervisor.COMPONENT, "ok"));
+            }
             if (!settings.worker()) {
-                components.add(component(ClusterProcesses.MASTER, ready ? "ok" : "not ready"));
-                if (settings.externalDatabase().isEmpty()) {
+                components.add(component(master, ready ? "ok" : "not ready"));
+                if (settings.embeddedDatabase()) {
                     components.add(database());
                 }
             }

@@ -8,6 +8,7 @@ import org.nakhoda.api.settings.Settings;
 import org.nakhoda.client.host.Failure;
 import org.nakhoda.client.join.AuthorityHash;
 import org.nakhoda.client.join.BootstrapToken;
+import org.nakhoda.client.join.Invitation;
 import org.nakhoda.client.settings.SettingsFile;
 import org.nakhoda.dist.cluster.Distribution;
 import org.nakhoda.dist.doctor.Examination;
@@ -51,7 +52,7 @@ final class DoctorCommand extends ClusterCommand {
                     "to look at a cluster takes --token and --ca-hash, too; copy all that `nakhoda token` prints"
                             + " after `join`");
         }
-        URI url = JoinCommand.url(server);
+        URI url = Invitation.url(server);
         Settings asked =
                 controlPlane ? settings : SettingsFile.with(settings, Map.of(Setting.MASTER_URL, url.toString()));
         return Examination.of(asked, distribution, controlPlane)

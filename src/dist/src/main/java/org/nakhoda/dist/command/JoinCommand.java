@@ -5,9 +5,9 @@ import java.time.InstantSource;
 import java.util.Map;
 import org.nakhoda.api.settings.Setting;
 import org.nakhoda.api.settings.Settings;
-import org.nakhoda.client.host.Failure;
 import org.nakhoda.client.join.AuthorityHash;
 import org.nakhoda.client.join.BootstrapToken;
+import org.nakhoda.client.join.Invitation;
 import org.nakhoda.client.join.Join;
 import org.nakhoda.client.settings.SettingsFile;
 import org.nakhoda.dist.cluster.Distribution;
@@ -28,7 +28,6 @@ import picocli.CommandLine.Parameters;
             "`nakhoda token --worker` or `nakhoda token` on a master prints the command."
         })
 final class JoinCommand extends ClusterCommand {
-    private static final int DEFAULT_PORT = 6443;
 
     @Parameters(paramLabel = "URL", description = "a master's API server, such as https://10.0.0.5:6443")
     private String server;
@@ -49,7 +48,7 @@ final class JoinCommand extends ClusterCommand {
     public Integer call() throws Exception {
         BootstrapToken parsedToken = BootstrapToken.parse(token);
         AuthorityHash parsedHash = AuthorityHash.parse(hash);
-        URI url = url(server);
+        URI url = Invitation.url(server);
         if (controlPlane) {
             asMaster(url, parsedToken, parsedHash);
         } else {
@@ -84,20 +83,5 @@ final class JoinCommand extends ClusterCommand {
             System.out.println("      nakhoda masters shows all masters; `nakhoda up --data-dir " + agreed.dataDir()
                     + "` starts this one again");
         }
-    }
-
-    static URI url(String text) throws Failure {
-        try {
-            URI url = URI.create(text.contains("://") ? text : "https://" + text);
-            if ("https".equals(url.getScheme())
-                    && url.getHost() != null
-                    && url.getPath().matches("/?")) {
-                int port = url.getPort() < 0 ? DEFAULT_PORT : url.getPort();
-                return URI.create("https://" + url.getHost() + ":" + port);
-            }
-        } catch (IllegalArgumentException e) {
-            throw new Failure("\"" + text + "\" is not the URL of an API server, such as https://10.0.0.5:6443");
-        }
-        throw new Failure("\"" + text + "\" is not the URL of an API server, such as https://10.0.0.5:6443");
     }
 }

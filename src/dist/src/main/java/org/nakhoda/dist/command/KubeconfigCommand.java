@@ -1,12 +1,17 @@
 package org.nakhoda.dist.command;
 
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.SortedMap;
+import java.util.stream.Stream;
+import org.nakhoda.api.settings.Settings;
+import org.nakhoda.client.component.Part;
 import org.nakhoda.client.host.Failure;
 import org.nakhoda.client.host.Layout;
 import org.nakhoda.client.pki.Kubeconfig;
 import org.nakhoda.client.settings.SettingsFile;
+import org.nakhoda.dist.cluster.StartedMaster;
 import org.nakhoda.dist.masters.MastersApi;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -20,6 +25,12 @@ final class KubeconfigCommand extends ClusterCommand {
     @Option(names = "--all", description = "with a context for each master")
     private boolean all;
 
+    @Option(
+            names = "--for",
+            paramLabel = "PART",
+            description = "that of the scheduler or the controllers, for a server of their own")
+    private String part;
+
     @Override
     public Integer call() throws Exception {
         Layout layout = layout();
@@ -27,7 +38,11 @@ final class KubeconfigCommand extends ClusterCommand {
         if (!Files.exists(file)) {
             throw new Failure("there is no " + file + " yet; start the cluster with `nakhoda up`");
         }
-        System.out.print(all ? ofAllMasters(layout) : Files.readString(file));
+        if (part != null) {
+            System.out.print(ofPart(layout));
+        } else {
+            System.out.print(all ? ofAllMasters(layout) : Files.readString(file));
+        }
         return 0;
     }
 
@@ -39,5 +54,15 @@ final class KubeconfigCommand extends ClusterCommand {
             throw new Failure("the API server names no masters");
         }
         return Kubeconfig.renderAdmin(servers, servers.containsKey(own) ? own : servers.firstKey(), layout.pki());
+    }
+
+    private String ofPart(Layout layout) throws Failure, IOException {
+        Part named = Stream.of(Part.values())
+                .filter(each -> !all && each.name().equalsIgnoreCase(part))
+                .findFirst()
+                .orElseThrow(() -> new Failure("--for takes scheduler or controllers, and no --all"));
+        Settings settings = StartedMaster.settings(layout);
+        return Kubeconfig.renderFor(
+                named.certificate(), layout.pki(), settings.apiServerForOthers().toString());
     }
 }

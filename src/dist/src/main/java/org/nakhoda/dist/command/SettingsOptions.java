@@ -33,6 +33,9 @@ final class SettingsOptions {
                         "file of settings; DATA/nakhoda.properties or /etc/nakhoda/nakhoda.properties unless given")
                 .build());
         for (Setting setting : Setting.values()) {
+            if (Setting.HOSTED.contains(setting)) {
+                continue;
+            }
             boolean flag = setting.defaultValue().equals("false");
             String standard = setting.defaultValue().isEmpty() || flag ? "" : " (" + setting.defaultValue() + ")";
             command.addOption(OptionSpec.builder("--" + setting.key())

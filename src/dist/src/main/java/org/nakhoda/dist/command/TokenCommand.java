@@ -99,8 +99,8 @@ final class TokenCommand extends ClusterCommand {
         AuthorityHash hash =
                 AuthorityHash.of(Pem.certificate(Files.readString(layout.pki().resolve("ca.crt"))));
         BootstrapToken token = tokens(layout, settings).create(joiner, lifetime, description);
-        System.out.println("nakhoda join --token " + token + " --ca-hash " + hash + " https://" + settings.nodeAddress()
-                + ":" + settings.apiPort() + (worker ? "" : " --control-plane"));
+        System.out.println("nakhoda join --token " + token + " --ca-hash " + hash + " " + settings.apiServerForOthers()
+                + (worker ? "" : " --control-plane"));
         System.err.println(
                 "Run this on the machine that is to be a " + (worker ? "worker" : "master") + ", within " + ttl + ".");
         return 0;

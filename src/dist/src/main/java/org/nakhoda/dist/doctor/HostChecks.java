@@ -5,11 +5,13 @@ import java.nio.file.Files;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import org.nakhoda.api.settings.Setting;
 import org.nakhoda.api.settings.Settings;
 import org.nakhoda.client.host.DataFolder;
 import org.nakhoda.client.host.Layout;
 import org.nakhoda.client.host.PidFile;
 import org.nakhoda.client.host.Ports;
+import org.nakhoda.client.settings.SettingsFile;
 import org.nakhoda.dist.cluster.ClusterProcesses;
 import org.nakhoda.dist.cluster.DatabaseTrial;
 import org.nakhoda.dist.cluster.Distribution;
@@ -22,7 +24,6 @@ import org.nakhoda.dist.runtime.RuntimeSocket;
 
 /** What a start with some settings needs of this machine. What still runs of the same cluster holds its ports by right. */
 public final class HostChecks {
-    private static final String ANY_ADDRESS = "0.0.0.0";
 
     private final Settings settings;
     private final Distribution distribution;
@@ -43,6 +44,15 @@ public final class HostChecks {
         List<Check> checks = new ArrayList<>();
         if (!settings.controlPlaneOnly()) {
             checks.add(Check.one("user", this::userFault));
+        }
+        List<String> hosted = Setting.HOSTED.stream()
+                .filter(setting -> !SettingsFile.value(setting, settings).isEmpty())
+                .map(
+                        setting -> setting.key()
+                                + ": is for the WAR in an application server of your own; take it out of the environment and of nakhoda.properties (the launcher has database-url and `nakhoda join`)")
+                .toList();
+        if (!hosted.isEmpty()) {
+            checks.add(new Check("settings", () -> hosted));
         }
         checks.add(dataFolder());
         checks.add(new Check("ports", () -> portFaults(several)));
@@ -108,19 +118,14 @@ public final class HostChecks {
         if (!settings.worker() && !masterRuns()) {
             Ports.fault(settings.apiAddress(), settings.apiPort(), "api-port").ifPresent(faults::add);
             if (several) {
-                Ports.fault(ANY_ADDRESS, settings.masterPorts().peer(), "peer-port")
-                        .ifPresent(faults::add);
-                Ports.fault(ANY_ADDRESS, settings.masterPorts().raft(), "raft-port")
-                        .ifPresent(faults::add);
                 // a database that outlived its master is taken over with its port
-                if (settings.externalDatabase().isEmpty() && !databaseRuns()) {
-                    Ports.fault(ANY_ADDRESS, settings.masterPorts().database(), "database-port")
-                            .ifPresent(faults::add);
-                }
+                faults.addAll(
+                        Ports.faultsOfSeveral(settings.masterPorts(), settings.embeddedDatabase() && !databaseRuns()));
             }
         }
         if (!settings.controlPlaneOnly() && !runs(ClusterProcesses.NODE)) {
-            Ports.fault(ANY_ADDRESS, settings.kubeletPort(), "kubelet-port").ifPresent(faults::add);
+            Ports.fault(Ports.ANY_ADDRESS, settings.kubeletPort(), "kubelet-port")
+                    .ifPresent(faults::add);
         }
         return faults;
     }

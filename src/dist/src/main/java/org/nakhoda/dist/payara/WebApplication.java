@@ -31,6 +31,9 @@ public record WebApplication(Path archive, Path directory) {
     private static final String LIBRARIES = "WEB-INF/lib/";
     private static final String CLASSES = "WEB-INF/classes/";
 
+    /** For other servers. */
+    private static final String JERSEY = "WEB-INF/jersey/";
+
     private static final String OURS = "nakhoda-";
     private static final String ASIDE = ".aside";
 
@@ -84,7 +87,7 @@ public record WebApplication(Path archive, Path directory) {
                         moved.setTime(entry.getTime());
                         classes.putNextEntry(moved);
                         in.transferTo(classes);
-                    } else {
+                    } else if (!name.startsWith(JERSEY)) {
                         Files.copy(in, place(target, name.startsWith(LIBRARIES) ? name + ASIDE : name));
                     }
                 }

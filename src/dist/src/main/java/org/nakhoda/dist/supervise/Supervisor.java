@@ -32,7 +32,7 @@ import org.slf4j.LoggerFactory;
  * components.
  */
 public final class Supervisor {
-    public static final String COMPONENT = "supervisor";
+    public static final String COMPONENT = PidFile.SUPERVISOR;
 
     private static final Logger LOG = LoggerFactory.getLogger(Supervisor.class);
     private static final Duration LOG_CHECK = Duration.ofSeconds(10);

@@ -11,6 +11,7 @@ import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
@@ -20,6 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.nakhoda.api.settings.Setting;
 import org.nakhoda.api.settings.Settings;
 import org.nakhoda.client.host.Failure;
+import org.nakhoda.client.join.Invitation;
 import org.nakhoda.client.settings.SettingsFile;
 
 class RootCommandTest {
@@ -47,7 +49,7 @@ class RootCommandTest {
     void everySettingIsAnOption() {
         RootCommand.execute("up", "--help");
 
-        for (Setting setting : Setting.values()) {
+        for (Setting setting : EnumSet.complementOf(EnumSet.copyOf(Setting.HOSTED))) {
             assertThat(out.toString(StandardCharsets.UTF_8)).contains("--" + setting.key());
         }
     }
@@ -106,7 +108,7 @@ class RootCommandTest {
     @Test
     void joiningTakesEverySettingAndNeedsTokenAndHash() {
         RootCommand.execute("join", "--help");
-        for (Setting setting : Setting.values()) {
+        for (Setting setting : EnumSet.complementOf(EnumSet.copyOf(Setting.HOSTED))) {
             assertThat(out.toString(StandardCharsets.UTF_8)).contains("--" + setting.key());
         }
 
@@ -128,10 +130,10 @@ class RootCommandTest {
 
     @Test
     void theUrlOfAMasterMayLeaveOutWhatIsUsual() throws Exception {
-        assertThat(JoinCommand.url("one")).hasToString("https://one:6443");
-        assertThat(JoinCommand.url("https://10.0.0.1:7443/")).hasToString("https://10.0.0.1:7443");
+        assertThat(Invitation.url("one")).hasToString("https://one:6443");
+        assertThat(Invitation.url("https://10.0.0.1:7443/")).hasToString("https://10.0.0.1:7443");
         for (String wrong : new String[] {"http://one:6443", "https://one/api", "not a host"}) {
-            assertThatThrownBy(() -> JoinCommand.url(wrong)).as(wrong).isInstanceOf(Failure.class);
+            assertThatThrownBy(() -> Invitation.url(wrong)).as(wrong).isInstanceOf(Failure.class);
         }
     }
 

@@ -24,4 +24,13 @@ class HostChecksTest {
         assertThat(of(Map.of("control-plane-only", "true")).dataFolder().faults())
                 .isEmpty();
     }
+
+    @Test
+    void whatOnlyAnApplicationServerCanFollowIsRefused() throws InterruptedException {
+        Check first = of(Map.of("control-plane-only", "true", "data-source", "jdbc/state"))
+                .atOnce(false)
+                .get(0);
+
+        assertThat(first.faults()).singleElement().asString().contains("data-source:", "database-url");
+    }
 }

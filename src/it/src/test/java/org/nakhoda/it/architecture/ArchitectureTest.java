@@ -84,7 +84,7 @@ class ArchitectureTest {
 
     @Test
     void in_the_api_server_each_http_engine_stays_in_its_package() {
-        Map.of("door", "io.netty..", "servlet", "jakarta.servlet..", "http", "org.glassfish..")
+        Map.of("door", "io.netty..", "servlet", "jakarta.servlet..", "jaxrs", "org.glassfish..")
                 .forEach((home, engine) -> noClasses()
                         .that(in("org.nakhoda.apiserver"))
                         .and(notIn("org.nakhoda.apiserver." + home))
@@ -92,6 +92,16 @@ class ArchitectureTest {
                         .dependOnClassesThat()
                         .resideInAPackage(engine)
                         .check(ALL));
+    }
+
+    @Test
+    void the_jax_rs_application_needs_no_library_that_its_own_class_loader_lacks() {
+        classes()
+                .that(in("org.nakhoda.apiserver.jaxrs"))
+                .should()
+                .onlyDependOnClassesThat()
+                .resideInAnyPackage("java..", "jakarta.ws.rs..", "jakarta.inject..", "org.glassfish..", "org.nakhoda..")
+                .check(ALL);
     }
 
     @Test

@@ -1,4 +1,4 @@
-package org.nakhoda.apiserver.http;
+package org.nakhoda.apiserver.jaxrs;
 
 import jakarta.ws.rs.core.Application;
 import java.util.Map;
@@ -48,12 +48,21 @@ final class ApiApplication extends Application {
     @Override
     public Map<String, Object> getProperties() {
         return Map.of(
-                "jersey.config.disableAutoDiscovery", true,
-                "jersey.config.server.wadl.disableWadl", true,
-                "jersey.config.server.resource.validation.disable", true,
-                "jersey.config.beanValidation.disable.server", true,
-                "jersey.config.disableMoxyJson", true,
-                "jersey.config.disableJsonProcessing", true,
-                "jersey.config.disableMetainfServicesLookup", true);
+                "jersey.config.disableAutoDiscovery",
+                true,
+                "jersey.config.server.wadl.disableWadl",
+                true,
+                "jersey.config.server.resource.validation.disable",
+                true,
+                "jersey.config.beanValidation.disable.server",
+                true,
+                "jersey.config.disableDefaultProvider",
+                "ALL",
+                "jersey.config.disableMoxyJson",
+                true,
+                "jersey.config.disableJsonProcessing",
+                true,
+                "jersey.config.disableMetainfServicesLookup",
+                true);
     }
 }

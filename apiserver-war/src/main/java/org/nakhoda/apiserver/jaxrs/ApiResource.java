@@ -1,4 +1,4 @@
-package org.nakhoda.apiserver.http;
+package org.nakhoda.apiserver.jaxrs;
 
 import jakarta.inject.Singleton;
 import jakarta.ws.rs.DELETE;
@@ -10,6 +10,7 @@ import jakarta.ws.rs.POST;
 import jakarta.ws.rs.PUT;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.container.ContainerRequestContext;
+import org.nakhoda.apiserver.http.Visit;
 
 /**
  * Every path of the API. What a path means is the pipeline's matter. One instance serves all requests. Parameters are what
@@ -55,6 +56,6 @@ public class ApiResource {
     }
 
     private void answer(ContainerRequestContext seen) {
-        ((Visit) seen.getProperty(Visit.PROPERTY)).ask();
+        ((Visit) seen.getProperty(JerseyDispatcher.VISIT)).ask();
     }
 }

@@ -1,0 +1,52 @@
+package org.nakhoda.apiserver.deployment;
+
+import java.lang.invoke.MethodHandle;
+import java.lang.invoke.MethodHandles;
+import java.lang.runtime.ObjectMethods;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ForkJoinPool;
+import java.util.concurrent.TimeUnit;
+import org.nakhoda.apiserver.start.Closing;
+import org.nakhoda.client.connect.HttpClients;
+import org.nakhoda.client.queue.Delays;
+import org.nakhoda.db.StoreLibraries;
+
+/** What libraries and Java itself would keep of an application after its end: one trace holds all its classes in memory. */
+public final class Traces {
+    private Traces() {}
+
+    /**
+     * Before anything else. Java makes its one thread for timeouts when it is first needed, and that remembers the classes of whoever
+     * needed it; so Java's own pool is brought to need it.
+     */
+    public static void avoid() {
+        CompletableFuture<Void> cause = new CompletableFuture<>();
+        CompletableFuture<Void> done =
+                cause.thenRunAsync(() -> {}, CompletableFuture.delayedExecutor(0, TimeUnit.SECONDS));
+        cause.completeAsync(() -> null, ForkJoinPool.commonPool()::execute);
+        done.join();
+    }
+
+    /** After all else. */
+    public static void remove() {
+        Closing.all(HttpClients::endAll, Delays::forgetAll, StoreLibraries::release, Traces::displaceLastRecord);
+    }
+
+    /** Java 17 remembers the class for which it has last made a record's methods: let that be one of its own. */
+    private static void displaceLastRecord() {
+        for (String method : List.of("equals", "hashCode", "toString")) {
+            try {
+                ObjectMethods.bootstrap(
+                        MethodHandles.lookup(),
+                        method,
+                        MethodHandle.class,
+                        String.class,
+                        "text",
+                        MethodHandles.identity(String.class));
+            } catch (Throwable e) {
+                throw new IllegalStateException(e);
+            }
+        }
+    }
+}

@@ -1,7 +1,6 @@
 package org.nakhoda.dist.packaging;
 
 import java.io.BufferedOutputStream;
-import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
@@ -41,6 +40,7 @@ record SmallWar(Architecture architecture) {
 
     void make(Path built, Path target) throws IOException {
         Path library = Files.createTempFile(target.getParent(), "library", ".jar");
+        Path plain = Files.createTempFile(target.getParent(), "plain", ".jar");
         try (ZipFile war = new ZipFile(built.toFile());
                 ZipOutputStream out = open(target)) {
             for (ZipEntry entry : Collections.list(war.entries())) {
@@ -51,7 +51,8 @@ record SmallWar(Architecture architecture) {
                         Jars.remove(
                                 library,
                                 name -> UNUSED.matcher(name).matches() || !new NativeParts(architecture).isOfUse(name));
-                        out.write(uncompressed(library, entry.getName().contains("/nakhoda-")));
+                        uncompress(library, entry.getName().contains("/nakhoda-"), plain);
+                        Files.copy(plain, out);
                     } else {
                         in.transferTo(out);
                     }
@@ -59,6 +60,7 @@ record SmallWar(Architecture architecture) {
             }
         } finally {
             Files.delete(library);
+            Files.delete(plain);
         }
     }
 
@@ -66,10 +68,9 @@ record SmallWar(Architecture architecture) {
         return new ZipOutputStream(new BufferedOutputStream(Files.newOutputStream(file)));
     }
 
-    private static byte[] uncompressed(Path library, boolean ours) throws IOException {
-        ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+    private static void uncompress(Path library, boolean ours, Path target) throws IOException {
         try (ZipFile jar = new ZipFile(library.toFile());
-                ZipOutputStream out = new ZipOutputStream(bytes)) {
+                ZipOutputStream out = open(target)) {
             for (ZipEntry entry : Collections.list(jar.entries())) {
                 ZipEntry stored = like(entry);
                 stored.setMethod(ZipEntry.STORED);
@@ -91,7 +92,6 @@ record SmallWar(Architecture architecture) {
                 }
             }
         }
-        return bytes.toByteArray();
     }
 
     private static ZipEntry like(ZipEntry entry) {

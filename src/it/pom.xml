@@ -12,8 +12,8 @@
   <name>Nakhoda :: System tests</name>
 
   <properties>
-    <!-- the tag of tests that only the long round runs -->
-    <test.left.out>long</test.left.out>
+    <!-- the tags of tests that only the long round and run-servers run -->
+    <test.left.out>long,servers</test.left.out>
   </properties>
 
   <dependencies>
@@ -60,6 +60,12 @@
     <dependency>
       <groupId>io.kubernetes</groupId>
       <artifactId>client-java</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.jboss.arquillian.junit5</groupId>
+      <artifactId>arquillian-junit5-container</artifactId>
+      <version>${arquillian.version}</version>
       <scope>test</scope>
     </dependency>
     <!-- a fuzzer that follows which branches an input takes -->
@@ -114,7 +120,14 @@
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-failsafe-plugin</artifactId>
         <configuration>
-          <excludedGroups>${test.left.out}</excludedGroups>
+          <excludedGroups>${test.left.out},wildfly,liberty</excludedGroups>
+          <additionalClasspathDependencies>
+            <dependency>
+              <groupId>fish.payara.arquillian</groupId>
+              <artifactId>arquillian-payara-micro-managed</artifactId>
+              <version>${arquillian-payara.version}</version>
+            </dependency>
+          </additionalClasspathDependencies>
           <environmentVariables>
             <!-- these masters live for a minute or two: what their optimizing compiler makes would come too late -->
             <NAKHODA_MASTER_JAVA_OPTIONS>-XX:TieredStopAtLevel=1</NAKHODA_MASTER_JAVA_OPTIONS>
@@ -126,4 +139,98 @@
       </plugin>
     </plugins>
   </build>
+
+  <profiles>
+    <profile>
+      <!-- other application servers: 900 MB to download -->
+      <id>servers</id>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-dependency-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>servers</id>
+                <phase>pre-integration-test</phase>
+                <goals>
+                  <goal>copy</goal>
+                </goals>
+                <configuration>
+                  <outputDirectory>${project.build.directory}/servers</outputDirectory>
+                  <stripVersion>true</stripVersion>
+                  <artifactItems>
+                    <artifactItem>
+                      <groupId>org.wildfly</groupId>
+                      <artifactId>wildfly-dist</artifactId>
+                      <version>${wildfly.version}</version>
+                      <type>zip</type>
+                    </artifactItem>
+                    <artifactItem>
+                      <groupId>io.openliberty</groupId>
+                      <artifactId>openliberty-runtime</artifactId>
+                      <version>${liberty.version}</version>
+                      <type>zip</type>
+                    </artifactItem>
+                    <artifactItem>
+                      <groupId>fish.payara.distributions</groupId>
+                      <artifactId>payara</artifactId>
+                      <version>${payara.version}</version>
+                      <type>zip</type>
+                    </artifactItem>
+                    <artifactItem>
+                      <groupId>org.glassfish.main.distributions</groupId>
+                      <artifactId>glassfish</artifactId>
+                      <version>${glassfish.version}</version>
+                      <type>zip</type>
+                    </artifactItem>
+                  </artifactItems>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-failsafe-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>wildfly</id>
+                <goals>
+                  <goal>integration-test</goal>
+                </goals>
+                <configuration>
+                  <groups>wildfly</groups>
+                  <excludedGroups>servers</excludedGroups>
+                  <additionalClasspathDependencies>
+                    <dependency>
+                      <groupId>org.wildfly.arquillian</groupId>
+                      <artifactId>wildfly-arquillian-container-managed</artifactId>
+                      <version>${arquillian-wildfly.version}</version>
+                    </dependency>
+                  </additionalClasspathDependencies>
+                </configuration>
+              </execution>
+              <execution>
+                <id>liberty</id>
+                <goals>
+                  <goal>integration-test</goal>
+                </goals>
+                <configuration>
+                  <groups>liberty</groups>
+                  <excludedGroups>servers</excludedGroups>
+                  <additionalClasspathDependencies>
+                    <dependency>
+                      <groupId>io.openliberty.arquillian</groupId>
+                      <artifactId>arquillian-liberty-managed-jakarta</artifactId>
+                      <version>${arquillian-liberty.version}</version>
+                    </dependency>
+                  </additionalClasspathDependencies>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+  </profiles>
 </project>

@@ -1,2 +1,2 @@
-/** The WAR as it is, in an application server that the launcher has not prepared. */
+/** The real WAR, deployed by Arquillian. That takes one adapter only, so each further server has a test process of its own. */
 package org.nakhoda.it.deployment;

@@ -22,7 +22,7 @@ public final class Machine {
     private final Shell shell;
     private volatile String address;
 
-    Machine(int number, Network network) {
+    public Machine(int number, Network network) {
         this.number = number;
         this.address = Network.address(number);
         this.shell = new Shell(network.inside(number).prefix(), Map.of(), HOME);
@@ -46,7 +46,7 @@ public final class Machine {
     }
 
     /** Traversable, because PostgreSQL does not run as root. */
-    Path data() {
+    public Path data() {
         return Path.of("/var/tmp", name());
     }
 
@@ -104,7 +104,7 @@ public final class Machine {
     }
 
     /** Stops it and takes away all its data; also of one that never was. */
-    Result purge() {
+    public Result purge() {
         return nakhoda(List.of("down", "--purge", "--yes"));
     }
 

@@ -1,0 +1,25 @@
+package org.nakhoda.it.deployment;
+
+import java.io.IOException;
+import java.util.Map;
+import org.junit.jupiter.api.Tag;
+import org.nakhoda.api.settings.FreePorts;
+import org.nakhoda.it.servers.Brand;
+
+@Tag("wildfly")
+class InWildFlyIT extends WarInAServer {
+    @Override
+    Map<String, String> server(String javaOptions) throws IOException {
+        int management = FreePorts.on(LOOPBACK);
+        return Map.of(
+                "jbossHome",
+                Brand.WILDFLY.unpack(FOLDER.resolve("server")).toString(),
+                "managementPort",
+                Integer.toString(management),
+                "startupTimeoutInSeconds",
+                "300",
+                "javaVmArguments",
+                "%s -Djboss.management.http.port=%d -Djboss.http.port=%d -Djboss.https.port=%d"
+                        .formatted(javaOptions, management, SERVERS_PORT, FreePorts.on(LOOPBACK)));
+    }
+}

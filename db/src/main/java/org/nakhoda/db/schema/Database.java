@@ -1,6 +1,7 @@
 package org.nakhoda.db.schema;
 
 import java.sql.Connection;
+import java.util.List;
 import java.util.Map;
 import java.util.Properties;
 import javax.sql.DataSource;
@@ -18,6 +19,8 @@ import org.hibernate.engine.transaction.jta.platform.internal.NoJtaPlatform;
  * it runs in, so nothing of a container's is looked up.
  */
 public final class Database implements AutoCloseable {
+    static final List<Class<?>> ENTITIES = List.of(CurrentObject.class, Event.class, Leadership.class);
+
     private static final String OLDEST_POSTGRESQL = "15";
 
     private final SessionFactory sessions;
@@ -53,9 +56,7 @@ public final class Database implements AutoCloseable {
                 .addService(BytecodeProvider.class, new BytecodeProviderImpl())
                 .applySettings(settings);
         return new Database(new MetadataSources(registry.build())
-                .addAnnotatedClass(CurrentObject.class)
-                .addAnnotatedClass(Event.class)
-                .addAnnotatedClass(Leadership.class)
+                .addAnnotatedClasses(ENTITIES.toArray(Class<?>[]::new))
                 .buildMetadata()
                 .buildSessionFactory());
     }

@@ -4,13 +4,17 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
+import org.jboss.arquillian.junit5.ArquillianExtension;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.extension.RegisterExtension;
 import org.nakhoda.it.servers.Brand;
 
 @Tag("liberty")
 class InLibertyIT extends WarInAServer {
-    @Override
-    Map<String, String> server(String javaOptions) throws IOException {
+    @RegisterExtension
+    static final ArquillianExtension ARQUILLIAN = arquillian(InLibertyIT::server);
+
+    private static Map<String, String> server(String javaOptions) throws IOException {
         Path home = Brand.LIBERTY.unpack(FOLDER.resolve("server"));
         // the connector and the trigger are for Arquillian
         Files.writeString(home.resolve("usr/servers/defaultServer/server.xml"), """

@@ -18,8 +18,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Scanner;
 import java.util.stream.Stream;
+import org.jboss.arquillian.junit5.ArquillianExtension;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
 import org.nakhoda.api.settings.FreePorts;
 import org.nakhoda.api.settings.Settings;
 import org.nakhoda.client.pki.ClusterPki;
@@ -27,6 +29,9 @@ import org.nakhoda.it.cluster.Pki;
 
 /** A plain Payara Micro with an HTTPS port of its own, into which the WAR is deployed. */
 class InPayaraMicroIT extends WarInAServer {
+    @RegisterExtension
+    static final ArquillianExtension ARQUILLIAN = arquillian(InPayaraMicroIT::server);
+
     private static final String CONFIG_MAPS = "/api/v1/namespaces/default/configmaps";
 
     private HttpClient client;
@@ -38,8 +43,7 @@ class InPayaraMicroIT extends WarInAServer {
                 .build();
     }
 
-    @Override
-    Map<String, String> server(String javaOptions) throws Exception {
+    private static Map<String, String> server(String javaOptions) throws Exception {
         // before the master would make them, for the server's own port shows the same
         new ClusterPki(DATA.resolve("pki"), Clock.systemUTC())
                 .prepare(Settings.of(Map.of(
@@ -89,7 +93,7 @@ class InPayaraMicroIT extends WarInAServer {
     }
 
     /** The server trusts an authority that has no say in the cluster, as it may for its other applications. */
-    private Path trustingOneMore(Path pki, char[] password) throws Exception {
+    private static Path trustingOneMore(Path pki, char[] password) throws Exception {
         KeyStore trusted = KeyStore.getInstance(pki.resolve("truststore.p12").toFile(), password);
         trusted.setCertificateEntry("other", Pki.certificate(pki.resolve("front-proxy-ca.crt")));
         Path file = DATA.resolve("trusted.p12");

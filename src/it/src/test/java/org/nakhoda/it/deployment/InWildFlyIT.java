@@ -2,14 +2,18 @@ package org.nakhoda.it.deployment;
 
 import java.io.IOException;
 import java.util.Map;
+import org.jboss.arquillian.junit5.ArquillianExtension;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.extension.RegisterExtension;
 import org.nakhoda.api.settings.FreePorts;
 import org.nakhoda.it.servers.Brand;
 
 @Tag("wildfly")
 class InWildFlyIT extends WarInAServer {
-    @Override
-    Map<String, String> server(String javaOptions) throws IOException {
+    @RegisterExtension
+    static final ArquillianExtension ARQUILLIAN = arquillian(InWildFlyIT::server);
+
+    private static Map<String, String> server(String javaOptions) throws IOException {
         int management = FreePorts.on(LOOPBACK);
         return Map.of(
                 "jbossHome",

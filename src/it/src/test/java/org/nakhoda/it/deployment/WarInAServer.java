@@ -11,18 +11,14 @@ import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
-import org.jboss.arquillian.container.test.api.ContainerController;
-import org.jboss.arquillian.container.test.api.Deployer;
 import org.jboss.arquillian.container.test.api.Deployment;
 import org.jboss.arquillian.junit5.ArquillianExtension;
-import org.jboss.arquillian.test.api.ArquillianResource;
 import org.jboss.shrinkwrap.api.ShrinkWrap;
 import org.jboss.shrinkwrap.api.importer.ZipImporter;
 import org.jboss.shrinkwrap.api.spec.WebArchive;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.extension.ExtendWith;
 import org.nakhoda.api.settings.FreePorts;
 import org.nakhoda.client.host.FileTree;
 import org.nakhoda.it.cluster.Kubectl;
@@ -30,7 +26,6 @@ import org.nakhoda.it.cluster.Pki;
 import org.nakhoda.it.cluster.Shell;
 
 /** What holds in every server that is given the WAR and a few system properties. */
-@ExtendWith(ArquillianExtension.class)
 @Timeout(600)
 abstract class WarInAServer {
     static final String LOOPBACK = "127.0.0.1";
@@ -40,47 +35,42 @@ abstract class WarInAServer {
     static final Path FOLDER = Path.of("/var/tmp/nakhoda-it-war-" + API_PORT);
     static final Path DATA = FOLDER.resolve("data");
 
-    /** As arquillian.xml calls it. */
-    private static final String SERVER = "server";
-
-    private static final String WAR = "nakhoda";
-
-    @ArquillianResource
-    private ContainerController servers;
-
-    @ArquillianResource
-    private Deployer deployer;
-
-    @Deployment(name = WAR, managed = false, testable = false)
+    @Deployment(testable = false)
     public static WebArchive war() {
-        return ShrinkWrap.create(ZipImporter.class, WAR + ".war")
+        return ShrinkWrap.create(ZipImporter.class, "nakhoda.war")
                 .importFrom(
                         HOME.resolve("src/dist/target/nakhoda/apiserver.war").toFile())
                 .as(WebArchive.class);
     }
 
-    /** Unpacks the server, and tells its adapter where it is and what Java is started with. */
-    abstract Map<String, String> server(String javaOptions) throws Exception;
+    /** Unpacks a server, and tells its adapter where it is and what Java is started with. */
+    interface Setup {
+        Map<String, String> configuration(String javaOptions) throws Exception;
+    }
+
+    /** Arquillian checks an adapter's configuration before any method of a test is run. */
+    static ArquillianExtension arquillian(Setup setup) {
+        try {
+            FileTree.createPassable(FOLDER);
+            Runtime.getRuntime().addShutdownHook(new Thread(WarInAServer::clearAway));
+            setup.configuration(String.join(
+                            " ",
+                            "-Xmx1g -XX:TieredStopAtLevel=1 -XX:+UseSerialGC",
+                            "-Djava.io.tmpdir=" + FOLDER,
+                            "-Dnakhoda.data-dir=" + DATA,
+                            "-Dnakhoda.node-name=m1",
+                            "-Dnakhoda.node-address=" + LOOPBACK,
+                            "-Dnakhoda.api-address=" + LOOPBACK,
+                            "-Dnakhoda.api-port=" + API_PORT))
+                    .forEach((name, value) -> System.setProperty("arq.container.server.configuration." + name, value));
+        } catch (Exception e) {
+            throw new IllegalStateException("the server cannot be set up", e);
+        }
+        return new ArquillianExtension();
+    }
 
     @BeforeEach
-    void deployOnce() throws Exception {
-        if (servers.isStarted(SERVER)) {
-            return;
-        }
-        FileTree.createPassable(FOLDER);
-        Runtime.getRuntime().addShutdownHook(new Thread(WarInAServer::clearAway));
-        servers.start(
-                SERVER,
-                server(String.join(
-                        " ",
-                        "-Xmx1g -XX:TieredStopAtLevel=1 -XX:+UseSerialGC",
-                        "-Djava.io.tmpdir=" + FOLDER,
-                        "-Dnakhoda.data-dir=" + DATA,
-                        "-Dnakhoda.node-name=m1",
-                        "-Dnakhoda.node-address=" + LOOPBACK,
-                        "-Dnakhoda.api-address=" + LOOPBACK,
-                        "-Dnakhoda.api-port=" + API_PORT)));
-        deployer.deploy(WAR);
+    void awaitMaster() {
         eventually(() -> kubectl().ok("get serviceaccount default"));
     }
 

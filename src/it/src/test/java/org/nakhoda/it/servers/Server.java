@@ -96,7 +96,7 @@ final class Server implements AutoCloseable {
         assertThat(line).contains(REFUSED);
         // servers repeat the reason, and the next deployment's log is not to begin with that
         eventually(() -> {
-            assertThat(log()).containsPattern("WFLYCTL0186|CWWKZ00(02E|04E|12I)|Autodeploy failed");
+            assertThat(log()).containsPattern("WFLYCTL0186|CWWKZ00(02E|04E|12I|20I)|Autodeploy failed");
         });
         return line;
     }

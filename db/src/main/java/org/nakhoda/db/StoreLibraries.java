@@ -1,6 +1,7 @@
 package org.nakhoda.db;
 
 import java.sql.SQLException;
+import org.nakhoda.db.raft.RaftLibrary;
 import org.nakhoda.db.schema.HibernateNotes;
 import org.postgresql.Driver;
 
@@ -10,6 +11,7 @@ public final class StoreLibraries {
 
     /** For the end of the application, when every store is closed. */
     public static void release() {
+        RaftLibrary.release();
         HibernateNotes.remove();
 
         // where the server has the driver, too, it may be the server's that is seen here

@@ -6,7 +6,9 @@ import java.lang.runtime.ObjectMethods;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ForkJoinPool;
+import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 import org.nakhoda.apiserver.start.Closing;
 import org.nakhoda.client.connect.HttpClients;
 import org.nakhoda.client.queue.Delays;
@@ -30,7 +32,30 @@ public final class Traces {
 
     /** After all else. */
     public static void remove() {
-        Closing.all(HttpClients::endAll, Delays::forgetAll, StoreLibraries::release, Traces::displaceLastRecord);
+        Closing.all(
+                HttpClients::endAll,
+                Delays::forgetAll,
+                StoreLibraries::release,
+                () -> leaveIdleThreads(Traces.class.getClassLoader()),
+                Traces::displaceLastRecord);
+    }
+
+    /**
+     * A pool's thread may keep the application that it has once served as its context: those of GlassFish's timers do, and those of Java
+     * that wait for processes. One that is at work, such as the one that undeploys, still needs it.
+     */
+    static void leaveIdleThreads(ClassLoader application) {
+        Thread.getAllStackTraces().forEach((thread, stack) -> {
+            if (thread.getContextClassLoader() == application
+                    && Stream.of(stack).anyMatch(Traces::waitsForTask)) {
+                thread.setContextClassLoader(ClassLoader.getSystemClassLoader());
+            }
+        });
+    }
+
+    private static boolean waitsForTask(StackTraceElement frame) {
+        return frame.getClassName().equals(ThreadPoolExecutor.class.getName())
+                && frame.getMethodName().equals("getTask");
     }
 
     /** Java 17 remembers the class for which it has last made a record's methods: let that be one of its own. */

@@ -9,7 +9,9 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.FutureTask;
+import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -19,6 +21,8 @@ import org.junit.jupiter.api.io.TempDir;
 class RaftLibraryTest {
     @Test
     void no_thread_outlives_the_application(@TempDir Path directory) throws Exception {
+        // Java's one thread for timeouts is not to be made by the application, which the WAR sees to, too
+        new CompletableFuture<>().completeOnTimeout(null, 0, TimeUnit.SECONDS).join();
         URLClassLoader application = application();
         try (application) {
             FutureTask<?> life = new FutureTask<>((Callable<?>) application

@@ -15,6 +15,12 @@ import org.nakhoda.it.cluster.Shell;
 /** What differs between application servers for who sets one up. Paths are below the folder that its archive is unpacked in. */
 public enum Brand {
     WILDFLY("wildfly-dist", "standalone/deployments", "standalone/log/server.log", 8080, "bin/standalone.sh") {
+        /** An idle thread of its EJB pool has the last timer that it ran on its stack, until it runs another. */
+        @Override
+        int loadersKept() {
+            return 1;
+        }
+
         @Override
         String addDataSource(Shell home, Pool pool) throws IOException {
             String name = "java:/jdbc/" + pool.name();
@@ -121,6 +127,11 @@ public enum Brand {
     }
 
     void setUp(Shell home) throws IOException {}
+
+    /** How many ended deployments the server itself holds on to. */
+    int loadersKept() {
+        return 0;
+    }
 
     /**
      * To the running server; as GlassFish and its descendant have it, unless a server has another way.

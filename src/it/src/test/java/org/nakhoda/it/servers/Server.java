@@ -57,11 +57,22 @@ final class Server implements AutoCloseable {
                         "-XX:SoftRefLRUPolicyMSPerMB=0 -Dnakhoda.settings=" + folder.resolve("settings")),
                 brand.unpack(folder));
         Files.createDirectories(deployed(""));
-        try (ZipOutputStream out = new ZipOutputStream(Files.newOutputStream(deployed("neighbour.war")))) {
+        copyNeighbour();
+    }
+
+    /** Copies the other application in, over the one that may be there. */
+    void copyNeighbour() throws IOException {
+        Path coming = folder.resolve("coming");
+        try (ZipOutputStream out = new ZipOutputStream(Files.newOutputStream(coming))) {
             out.putNextEntry(new ZipEntry("WEB-INF/"));
             out.putNextEntry(new ZipEntry("index.html"));
             out.write("next door".getBytes(StandardCharsets.UTF_8));
         }
+        Files.move(coming, deployed("neighbour.war"), StandardCopyOption.ATOMIC_MOVE);
+    }
+
+    Brand brand() {
+        return brand;
     }
 
     Machine machine() {

@@ -161,17 +161,19 @@ class ServersIT {
         requireNothingLeft(server);
     }
 
-    private static void requireNothingLeft(Server server) {
+    private static void requireNothingLeft(Server server) throws IOException {
+        // a server may remember the application that it has deployed last, whichever that is
+        server.copyNeighbour();
         eventually(() -> {
             assertThat(server.jcmd("Thread.print").lines().filter(line -> line.startsWith("\"")))
                     .noneMatch(Pattern.compile(
-                                    "door-|\"master-|store-|kube-|HttpClient-|grpc|nkm-|delays|certificates|CachedSingleThread")
+                                    "door-|\"master-|store-|kube-|HttpClient-|grpc|nkm-|\"timer|delays|certificates|CachedSingleThread")
                             .asPredicate());
             assertThat(server.machine().shell().run("ss", "-Hltnp").orFail()).doesNotContain(":644", "postgres");
-            // Java 17 and the servers remember the last application, until the next one takes its place
-            assertThat(server.loaders()).isLessThanOrEqualTo(1);
+            assertThat(server.loaders())
+                    .as("class loaders in %s", server)
+                    .isLessThanOrEqualTo(server.brand().loadersKept());
         });
-        System.out.println(server + " keeps " + server.loaders() + " class loaders");
     }
 
     @Order(5)
@@ -202,6 +204,9 @@ class ServersIT {
         }
         first.forget();
         requireNothingLeft(first);
+        for (Server other : others) {
+            requireNothingLeft(other);
+        }
     }
 
     @Order(6)

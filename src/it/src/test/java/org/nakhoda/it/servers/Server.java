@@ -40,6 +40,8 @@ final class Server implements AutoCloseable {
     /** How much of the log is of earlier deployments. */
     private int read;
 
+    private int neighbours;
+
     Server(Brand brand, Machine machine, Path folder, Path war) throws IOException {
         this.brand = brand;
         this.machine = machine;
@@ -60,15 +62,25 @@ final class Server implements AutoCloseable {
         copyNeighbour();
     }
 
-    /** Copies the other application in, over the one that may be there. */
-    void copyNeighbour() throws IOException {
+    /** Until the other application answers in a new version: the server has then done with what was copied or deleted before. */
+    void replaceNeighbour() throws IOException {
+        String text = copyNeighbour();
+        eventually(() -> {
+            assertThat(neighbour()).isEqualTo(text);
+        });
+    }
+
+    /** @return what it answers */
+    private String copyNeighbour() throws IOException {
+        String text = "next door, version " + ++neighbours;
         Path coming = folder.resolve("coming");
         try (ZipOutputStream out = new ZipOutputStream(Files.newOutputStream(coming))) {
             out.putNextEntry(new ZipEntry("WEB-INF/"));
             out.putNextEntry(new ZipEntry("index.html"));
-            out.write("next door".getBytes(StandardCharsets.UTF_8));
+            out.write(text.getBytes(StandardCharsets.UTF_8));
         }
         Files.move(coming, deployed("neighbour.war"), StandardCopyOption.ATOMIC_MOVE);
+        return text;
     }
 
     Brand brand() {
@@ -100,7 +112,11 @@ final class Server implements AutoCloseable {
         assertThat(await(READY)).contains(READY + machine.address() + ":6443", "export KUBECONFIG=" + kubeconfig());
     }
 
-    /** @return the line with the reason */
+    /**
+     * The other application goes on.
+     *
+     * @return the line with the reason
+     */
     String refusal(String... settings) throws IOException {
         copyWar(settings);
         String line = await(READY);
@@ -109,6 +125,9 @@ final class Server implements AutoCloseable {
         eventually(() -> {
             assertThat(log()).containsPattern("WFLYCTL0186|CWWKZ00(02E|04E|12I|20I)|Autodeploy failed");
         });
+        // Payara tries a failed file once more by itself
+        Files.delete(deployed("nakhoda.war"));
+        replaceNeighbour();
         return line;
     }
 
@@ -176,8 +195,7 @@ final class Server implements AutoCloseable {
                 .count();
     }
 
-    /** What the other application answers. */
-    String neighbour() {
+    private String neighbour() {
         return kubectl()
                 .ok("--kubeconfig=/dev/null --server=http://localhost:%d get --raw /neighbour/index.html", brand.port);
     }

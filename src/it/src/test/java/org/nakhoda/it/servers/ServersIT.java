@@ -163,7 +163,7 @@ class ServersIT {
 
     private static void requireNothingLeft(Server server) throws IOException {
         // a server may remember the application that it has deployed last, whichever that is
-        server.copyNeighbour();
+        server.replaceNeighbour();
         eventually(() -> {
             assertThat(server.jcmd("Thread.print").lines().filter(line -> line.startsWith("\"")))
                     .noneMatch(Pattern.compile(
@@ -257,9 +257,6 @@ class ServersIT {
         Server server = server(brand);
         server.forget();
         assertThat(server.refusal("data-source=jdbc/none")).contains("the server has no data source jdbc/none");
-        eventually(() -> {
-            assertThat(server.neighbour()).isEqualTo("next door");
-        });
         Path built = Path.of(System.getProperty("nakhoda.home"), "src/dist/target/nakhoda/postgres");
         network.clients().run("cp", "-r", built.toString(), FOLDER.toString()).orFail();
         Path driver = Path.of(org.postgresql.Driver.class

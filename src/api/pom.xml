@@ -49,6 +49,12 @@
         </exclusion>
       </exclusions>
     </dependency>
+    <!-- for org.nakhoda.api.cel, which only the API server and the scheduler use: they bring it themselves -->
+    <dependency>
+      <groupId>dev.cel</groupId>
+      <artifactId>cel</artifactId>
+      <scope>provided</scope>
+    </dependency>
     <!-- read while building, by org.nakhoda.api.protobuf.build, and by its tests; never on a runtime class path -->
     <dependency>
       <groupId>io.kubernetes</groupId>

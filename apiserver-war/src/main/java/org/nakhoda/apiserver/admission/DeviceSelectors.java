@@ -3,10 +3,10 @@ package org.nakhoda.apiserver.admission;
 import java.util.ArrayList;
 import java.util.List;
 import org.nakhoda.api.catalogue.Tree;
+import org.nakhoda.api.cel.DeviceLanguage;
 import org.nakhoda.api.status.ApiException;
 import org.nakhoda.api.validation.FieldErrors;
 import org.nakhoda.api.validation.FieldPath;
-import org.nakhoda.apiserver.cel.DeviceLanguage;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 

@@ -5,10 +5,10 @@ import java.util.Set;
 import org.nakhoda.api.apiextensions.CustomResourceDefinitionKind;
 import org.nakhoda.api.apiextensions.SchemaDeclaration;
 import org.nakhoda.api.apiextensions.SchemaRules;
+import org.nakhoda.api.cel.RuleLanguage;
 import org.nakhoda.api.status.ApiException;
 import org.nakhoda.api.validation.FieldErrors;
 import org.nakhoda.apiserver.admission.AdmissionStep;
-import org.nakhoda.apiserver.cel.RuleLanguage;
 import tools.jackson.databind.JsonNode;
 
 /** Refuses definitions whose rules cannot be understood, or can cost too much. A schema that an update leaves as it is is not looked at again. */

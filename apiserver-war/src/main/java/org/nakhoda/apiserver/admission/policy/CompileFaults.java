@@ -1,8 +1,8 @@
 package org.nakhoda.apiserver.admission.policy;
 
+import org.nakhoda.api.cel.ExpressionFault;
 import org.nakhoda.api.validation.FieldErrors;
 import org.nakhoda.api.validation.FieldPath;
-import org.nakhoda.apiserver.cel.ExpressionFault;
 
 /** Is told of each expression that cannot be understood, and where it stands. */
 @FunctionalInterface

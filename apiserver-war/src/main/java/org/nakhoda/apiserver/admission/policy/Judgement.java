@@ -6,12 +6,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.nakhoda.api.catalogue.Tree;
+import org.nakhoda.api.cel.Activation;
+import org.nakhoda.api.cel.AdmissionExpression;
+import org.nakhoda.api.cel.AdmissionLanguage.Dialect;
+import org.nakhoda.api.cel.AdmissionLanguage.Result;
+import org.nakhoda.api.cel.ExpressionFault;
 import org.nakhoda.api.validation.FieldPath;
-import org.nakhoda.apiserver.cel.Activation;
-import org.nakhoda.apiserver.cel.AdmissionExpression;
-import org.nakhoda.apiserver.cel.AdmissionLanguage.Dialect;
-import org.nakhoda.apiserver.cel.AdmissionLanguage.Result;
-import org.nakhoda.apiserver.cel.ExpressionFault;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 

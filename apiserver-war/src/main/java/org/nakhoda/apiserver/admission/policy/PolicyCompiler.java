@@ -3,12 +3,12 @@ package org.nakhoda.apiserver.admission.policy;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import org.nakhoda.api.catalogue.Tree;
+import org.nakhoda.api.cel.AdmissionExpression;
+import org.nakhoda.api.cel.AdmissionLanguage;
+import org.nakhoda.api.cel.AdmissionLanguage.Dialect;
+import org.nakhoda.api.cel.AdmissionLanguage.Result;
+import org.nakhoda.api.cel.ExpressionFault;
 import org.nakhoda.api.validation.FieldPath;
-import org.nakhoda.apiserver.cel.AdmissionExpression;
-import org.nakhoda.apiserver.cel.AdmissionLanguage;
-import org.nakhoda.apiserver.cel.AdmissionLanguage.Dialect;
-import org.nakhoda.apiserver.cel.AdmissionLanguage.Result;
-import org.nakhoda.apiserver.cel.ExpressionFault;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 

@@ -1,13 +1,13 @@
 package org.nakhoda.apiserver.admission.policy;
 
 import org.nakhoda.api.catalogue.ResourceType;
+import org.nakhoda.api.cel.Activation;
 import org.nakhoda.api.json.Json;
 import org.nakhoda.api.meta.GroupResource;
 import org.nakhoda.api.meta.ResourceKey;
 import org.nakhoda.apiserver.admission.AdmissionStep.AdmissionRequest;
 import org.nakhoda.apiserver.admission.RequestFacts;
 import org.nakhoda.apiserver.authz.Authorizer;
-import org.nakhoda.apiserver.cel.Activation;
 import org.nakhoda.db.store.ClusterStore;
 import tools.jackson.databind.JsonNode;
 
@@ -28,8 +28,7 @@ public record PolicyInput(ResourceType seen, Activation.Objects objects) {
                         RequestFacts.of(request, seen),
                         namespace)
                 .authorizing(
-                        authorizer,
-                        request.user(),
+                        new UserRights(authorizer, request.user()),
                         seen.group(),
                         seen.resource().resource(),
                         request.subresource(),

@@ -7,8 +7,10 @@ import static org.nakhoda.apiserver.bootstrap.RoleDeclaration.clusterRole;
 import static org.nakhoda.apiserver.bootstrap.RoleDeclaration.role;
 
 import java.util.List;
+import org.nakhoda.api.masters.MasterKind;
 import org.nakhoda.api.metrics.MetricsKinds;
 import org.nakhoda.api.networking.NetworkPodKind;
+import org.nakhoda.api.scheduling.WhatIfKind;
 import tools.jackson.databind.node.ObjectNode;
 
 /** What the cluster's own parts may do beyond what Kubernetes' default roles grant to its parts of the same names. */
@@ -37,6 +39,10 @@ final class ComponentRoles {
                 clusterRole("nakhoda:metrics-reader")
                         .allow(MetricsKinds.GROUP, "nodes pods", "get list")
                         .partOf("view")
+                        .build(),
+                // no part of view: it shows the taints of nodes and the names of others' pods
+                clusterRole("nakhoda:scheduling-reader")
+                        .allow("core", "pods/scheduling", "get")
                         .build(),
                 // whoever may do this gets the cluster's keys
                 clusterRole("nakhoda:master-joiner")
@@ -105,6 +111,13 @@ final class ComponentRoles {
                 .allow("core", "bindings pods/binding", "create")
                 .allow("core", "pods/status", "patch update")
                 .allow("core", "namespaces replicationcontrollers services", READ)
+                .allow("core", "pods/scheduling", "update")
+                .allow(MasterKind.GROUP, WhatIfKind.PLURAL, "delete get list watch")
+                .allow(MasterKind.GROUP, WhatIfKind.PLURAL + "/status", "patch")
+                .allow("apps", "deployments", "get")
+                .allow("resource.k8s.io", "deviceclasses resourceslices", READ)
+                .allow("resource.k8s.io", "resourceclaims resourceclaims/status", "get list watch patch update")
+                .allow("resource.k8s.io", "resourceclaims/binding", "patch update")
                 .allow("apps", "replicasets statefulsets", READ)
                 .allow("policy", "poddisruptionbudgets", READ)
                 .allow("scheduling.k8s.io", "priorityclasses", READ)

@@ -7,6 +7,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import org.nakhoda.api.metrics.MetricsKinds;
+import org.nakhoda.api.scheduling.PodSchedulingKind;
 import org.nakhoda.api.status.ApiException;
 import org.nakhoda.api.status.Reason;
 import org.nakhoda.apiserver.authn.MasterCertificates;
@@ -23,7 +24,7 @@ import org.nakhoda.db.store.ClusterStore;
 import org.nakhoda.db.store.StoreException;
 
 /**
- * Sends what may write to the leading master while this one follows, and questions for what only that one measures. A request
+ * Sends what may write to the leading master while this one follows, and questions for what only that one knows. A request
  * that came from a master is not sent on again: whoever sent it looks for the leader anew. While nobody leads a request waits,
  * but not for long, and only so many do.
  */
@@ -67,7 +68,7 @@ public final class ForwardedWrites implements Forwarding {
 
     @Override
     public Optional<ApiResponse> instead(ApiRequest request, RequestTarget target) {
-        if (store.epoch().isPresent() || !mayWrite(target) && !asksForMetrics(target)) {
+        if (store.epoch().isPresent() || !mayWrite(target) && !asksForLeadersMemory(target)) {
             return Optional.empty();
         }
         Optional<Masters> masters = store.masters();
@@ -100,9 +101,10 @@ public final class ForwardedWrites implements Forwarding {
                 && !elsewhere.test(target);
     }
 
-    /** See {@link org.nakhoda.apiserver.resourcemetrics.ResourceMetrics}. */
-    private boolean asksForMetrics(RequestTarget target) {
-        return target.group().equals(MetricsKinds.GROUP)
+    /** What nodes and pods use, and why the scheduler has decided so. */
+    private boolean asksForLeadersMemory(RequestTarget target) {
+        return (target.group().equals(MetricsKinds.GROUP)
+                        || target.subresource().equals(PodSchedulingKind.SUBRESOURCE))
                 && target.readOnly()
                 && !target.longRunning()
                 && !elsewhere.test(target);

@@ -115,6 +115,7 @@ final class Binding {
 
     private void scheduled(ObjectNode pod) {
         ObjectNode status = pod.withObject("/status");
+        status.remove("nominatedNodeName");
         ArrayNode conditions = status.withArray("/conditions");
         for (int i = 0; i < conditions.size(); i++) {
             if (conditions.get(i).path("type").asString("").equals("PodScheduled")) {

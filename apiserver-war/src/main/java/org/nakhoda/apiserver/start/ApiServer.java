@@ -175,6 +175,7 @@ public final class ApiServer implements Api, AutoCloseable {
                                         VersionInfo.ofThisBuild().program()))
                         .nodes(store, dialer, proxied, new Connecting(admission, authorizer))
                         .usage(store, usage)
+                        .scheduling(store)
                         .all(),
                 new Watches(store, timer),
                 authorizer,

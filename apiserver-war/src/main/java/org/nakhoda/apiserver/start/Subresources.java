@@ -6,6 +6,7 @@ import org.nakhoda.api.catalogue.Catalogue;
 import org.nakhoda.api.catalogue.ResourceType;
 import org.nakhoda.api.masters.MasterKind;
 import org.nakhoda.api.metrics.MetricsKinds;
+import org.nakhoda.api.scheduling.PodSchedulingKind;
 import org.nakhoda.apiserver.admission.AdmissionStep;
 import org.nakhoda.apiserver.authn.ServiceAccountTokenAuthenticator;
 import org.nakhoda.apiserver.authz.AccessReviews;
@@ -19,6 +20,7 @@ import org.nakhoda.apiserver.registry.ComponentStatuses;
 import org.nakhoda.apiserver.registry.Connecting;
 import org.nakhoda.apiserver.registry.MasterObjects;
 import org.nakhoda.apiserver.registry.ObjectsOnDemand;
+import org.nakhoda.apiserver.registry.PodDecisions;
 import org.nakhoda.apiserver.registry.Questions;
 import org.nakhoda.apiserver.request.ApiRequest;
 import org.nakhoda.apiserver.request.ApiResponse;
@@ -90,6 +92,11 @@ final class Subresources {
                 return Relay.pass(request, proxied.passage(request, target));
             }));
         }
+        return this;
+    }
+
+    Subresources scheduling(ClusterStore store) {
+        handlers.add(new PodDecisions(store, kind(MasterKind.GROUP, PodSchedulingKind.KIND)));
         return this;
     }
 

@@ -70,7 +70,9 @@ import org.nakhoda.api.resource.DeviceClassKind;
 import org.nakhoda.api.resource.ResourceClaimKind;
 import org.nakhoda.api.resource.ResourceClaimTemplateKind;
 import org.nakhoda.api.resource.ResourceSliceKind;
+import org.nakhoda.api.scheduling.PodSchedulingKind;
 import org.nakhoda.api.scheduling.PriorityClassKind;
+import org.nakhoda.api.scheduling.WhatIfKind;
 import org.nakhoda.api.storage.CsiDriverKind;
 import org.nakhoda.api.storage.CsiNodeKind;
 import org.nakhoda.api.storage.CsiStorageCapacityKind;
@@ -194,6 +196,8 @@ public final class BuiltinCatalogue implements Catalogue {
                 MasterKind.declare(),
                 MasterJoinKind.declare(),
                 NetworkPodKind.declare(),
+                PodSchedulingKind.declare(),
+                WhatIfKind.declare(),
                 MetricsKinds.declareNode(),
                 MetricsKinds.declarePod());
     }

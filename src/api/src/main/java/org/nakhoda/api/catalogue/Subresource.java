@@ -23,6 +23,7 @@ public record Subresource(String name, String group, String version, String kind
             case "attach" -> new Subresource(name, "", "v1", "PodAttachOptions", STREAM_VERBS);
             case "portforward" -> new Subresource(name, "", "v1", "PodPortForwardOptions", STREAM_VERBS);
             case "join" -> new Subresource(name, parent.group(), "v1", "MasterJoin", List.of("create"));
+            case "scheduling" -> new Subresource(name, "nakhoda.org", "v1", "PodScheduling", List.of("get", "update"));
             case "transfer" -> own(parent, name, List.of("create"));
             case "log" -> own(parent, name, List.of("get"));
             case "finalize" -> own(parent, name, List.of("update"));

@@ -25,6 +25,7 @@ public final class PodKind {
                         "portforward",
                         "proxy",
                         "resize",
+                        "scheduling",
                         "status")
                 .schema(BuiltinSchemas.of("io.k8s.api.core.v1.Pod"))
                 .strategy(new PodStrategy())

@@ -38,6 +38,7 @@ final class PodStrategy extends ObjectStrategy {
     @Override
     public void prepareForCreate(ObjectNode pod, Instant now) {
         super.prepareForCreate(pod, now);
+        LabelKeys.merge(pod);
         ObjectNode status = pod.putObject("status");
         status.put("phase", "Pending");
         status.put("qosClass", PodResources.ofSpec(pod.path("spec")).qosClass().text());

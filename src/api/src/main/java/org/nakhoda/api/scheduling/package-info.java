@@ -1,2 +1,2 @@
-/** Priority classes: the scheduling.k8s.io group. */
+/** Priority classes (scheduling.k8s.io), and the kinds by which the scheduler explains itself. */
 package org.nakhoda.api.scheduling;

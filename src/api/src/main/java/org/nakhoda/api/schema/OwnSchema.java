@@ -37,7 +37,11 @@ public record OwnSchema(
     }
 
     public static Schema texts(String description) {
-        return new OwnSchema(Type.OBJECT, null, description, null, Map.of(), text(""), null);
+        return map(description, text(""));
+    }
+
+    public static Schema map(String description, Schema values) {
+        return new OwnSchema(Type.OBJECT, null, description, null, Map.of(), values, null);
     }
 
     public static Schema list(String description, Schema items) {

@@ -67,6 +67,7 @@ class ProtobufEncoderTest {
                 .containsExactly(
                         "nakhoda.org/v1 Master",
                         "nakhoda.org/v1 NetworkPod",
+                        "nakhoda.org/v1 WhatIf",
                         "metrics.k8s.io/v1beta1 NodeMetrics",
                         "metrics.k8s.io/v1beta1 PodMetrics");
         assertThat(ProtobufEncoder.knows("apps.example.org/v1", "Deployment")).isFalse();

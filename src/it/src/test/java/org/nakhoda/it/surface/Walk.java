@@ -80,7 +80,7 @@ final class Walk {
         writes();
         statusAndScale();
         deletions();
-        step(kind.serves("watch"), "watch", () -> saw(events));
+        step(!watches.isEmpty(), "watch", () -> saw(events));
         watches.forEach(Walk::close);
     }
 

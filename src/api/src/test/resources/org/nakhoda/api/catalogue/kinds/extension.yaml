@@ -146,6 +146,14 @@
   valid: {metadata: {name: nowhere, namespace: team}, spec: {nodeName: n1}, status: {phase: Running, podIPs: [{ip: 10.244.0.5}]}}
   faults:
     metadata.name: {metadata: {name: A_B}}
+- kind: nakhoda.org/v1 WhatIf
+  columns: Name, Phase, Waits, Age
+  valid: {metadata: {name: a}, spec: {drain: n1}}
+  faults:
+    spec: {spec: {removeZone: a}}
+    spec.scale.kind: {spec: {drain: null, scale: {kind: Job, namespace: team, name: a, replicas: 1}}}
+    spec.scale.name: {spec: {drain: null, scale: {kind: Deployment, namespace: team, name: ../a, replicas: 1}}}
+    spec.scale.replicas: {spec: {drain: null, scale: {kind: Deployment, namespace: team, name: a, replicas: -1}}}
 - kind: metrics.k8s.io/v1beta1 NodeMetrics
   columns: Name, cpu, memory, Window
   valid: {metadata: {name: n1}, timestamp: "2026-01-01T00:00:00Z", window: 10s, usage: {cpu: 123456n, memory: 1000Ki}}

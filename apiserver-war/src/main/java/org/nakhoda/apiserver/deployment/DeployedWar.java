@@ -13,6 +13,7 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
+import org.nakhoda.api.schedulerconfig.SchedulerConfiguration;
 import org.nakhoda.api.settings.InvalidSettingsException;
 import org.nakhoda.api.settings.Settings;
 import org.nakhoda.apiserver.extension.ExtensionClient;
@@ -64,6 +65,7 @@ public final class DeployedWar implements Deployment {
             Stream.concat(resolver.unknownVariables().stream(), ProcessSettings.unknown(system).stream())
                     .forEach(name -> LOG.warn("{} is no setting and has no effect", name));
             Settings asked = ProcessSettings.resolve(system, resolver);
+            aside(() -> SchedulerConfiguration.of(asked));
             if (asked.hosted().partsOnly()) {
                 settings = aside(() -> withParts(asked));
                 return;

@@ -18,8 +18,13 @@ public final class AffinityValidation {
     private AffinityValidation() {}
 
     static void validate(JsonNode affinity, FieldPath path, FieldErrors errors) {
-        JsonNode node = affinity.path("nodeAffinity");
-        FieldPath at = path.child("nodeAffinity");
+        ofNodes(affinity.path("nodeAffinity"), path.child("nodeAffinity"), errors);
+        pods(affinity.path("podAffinity"), path.child("podAffinity"), errors);
+        pods(affinity.path("podAntiAffinity"), path.child("podAntiAffinity"), errors);
+    }
+
+    /** A NodeAffinity, of a pod or of a scheduler's profile. */
+    public static void ofNodes(JsonNode node, FieldPath at, FieldErrors errors) {
         if (node.path(REQUIRED).isObject()) {
             nodeSelector(node.path(REQUIRED), at.child(REQUIRED), errors);
         }
@@ -29,8 +34,6 @@ public final class AffinityValidation {
             weight(preferred, one, errors);
             nodeTerm(preferred.path("preference"), one.child("preference"), errors);
         }
-        pods(affinity.path("podAffinity"), path.child("podAffinity"), errors);
-        pods(affinity.path("podAntiAffinity"), path.child("podAntiAffinity"), errors);
     }
 
     /** A NodeSelector, of a pod or of a volume. */

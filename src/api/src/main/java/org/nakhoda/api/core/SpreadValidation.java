@@ -12,12 +12,12 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /** How pods are to be spread over the topology. */
-final class SpreadValidation {
+public final class SpreadValidation {
     private static final List<String> POLICIES = List.of("Honor", "Ignore");
 
     private SpreadValidation() {}
 
-    static void validate(JsonNode constraints, FieldPath path, FieldErrors errors) {
+    public static void validate(JsonNode constraints, FieldPath path, FieldErrors errors) {
         Set<String> seen = new HashSet<>();
         int index = 0;
         for (ObjectNode constraint : Tree.objects(constraints)) {

@@ -68,6 +68,7 @@ public enum Setting {
     MASTER_HEAP(
             "master-heap", "auto", "the master's maximum Java heap; auto is a 22nd of the memory, and 768m at least"),
     MASTER_JAVA_OPTIONS("master-java-options", "", "further options of the master's Java, separated by spaces"),
+    SCHEDULER_CONFIG("scheduler-config", "", "file with a KubeSchedulerConfiguration: profiles, weights, extenders"),
     ENCRYPTION_PROVIDER_CONFIG(
             "encryption-provider-config", "", "file with an EncryptionConfiguration: what is encrypted at rest"),
     AUDIT_POLICY_FILE("audit-policy-file", "", "file with the audit Policy; nothing is audited unless set"),

@@ -26,6 +26,7 @@ import org.nakhoda.api.validation.Addresses;
  * @param balancerAddresses where LoadBalancer services get their addresses; an empty list stands for the nodes' own, and
  *     nothing for none
  * @param cgroupRoot empty for the machine's own
+ * @param schedulerConfig a file with Kubernetes' KubeSchedulerConfiguration
  * @param encryptionProviderConfig a file with Kubernetes' EncryptionConfiguration
  */
 public record Settings(
@@ -55,6 +56,7 @@ public record Settings(
         boolean embeddedComponents,
         String masterHeap,
         List<String> masterJavaOptions,
+        Optional<Path> schedulerConfig,
         Optional<Path> encryptionProviderConfig,
         AuditSettings audit,
         String logLevel,
@@ -203,6 +205,7 @@ public record Settings(
                     flag(Setting.EMBEDDED_COMPONENTS),
                     matching(Setting.MASTER_HEAP, HEAP, "auto, or a number with m or g, such as 768m"),
                     javaOptions(),
+                    file(Setting.SCHEDULER_CONFIG),
                     file(Setting.ENCRYPTION_PROVIDER_CONFIG),
                     AuditSettings.read(this, faults),
                     oneOf(Setting.LOG_LEVEL, Set.of("DEBUG", "INFO", "WARN", "ERROR")),

@@ -142,6 +142,7 @@ public final class SettingsFile {
             case EMBEDDED_COMPONENTS -> Boolean.toString(s.embeddedComponents());
             case MASTER_HEAP -> s.masterHeap();
             case MASTER_JAVA_OPTIONS -> String.join(" ", s.masterJavaOptions());
+            case SCHEDULER_CONFIG -> text(s.schedulerConfig());
             case ENCRYPTION_PROVIDER_CONFIG -> text(s.encryptionProviderConfig());
             case AUDIT_POLICY_FILE -> text(s.audit().policyFile());
             case AUDIT_LOG_PATH -> text(log.path());

@@ -5,6 +5,8 @@ import java.nio.file.Files;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import org.nakhoda.api.schedulerconfig.SchedulerConfiguration;
+import org.nakhoda.api.settings.InvalidSettingsException;
 import org.nakhoda.api.settings.Setting;
 import org.nakhoda.api.settings.Settings;
 import org.nakhoda.client.host.DataFolder;
@@ -54,6 +56,9 @@ public final class HostChecks {
         if (!hosted.isEmpty()) {
             checks.add(new Check("settings", () -> hosted));
         }
+        if (settings.schedulerConfig().isPresent()) {
+            checks.add(new Check("scheduler", this::schedulerFaults));
+        }
         checks.add(dataFolder());
         checks.add(new Check("ports", () -> portFaults(several)));
         if (!settings.worker()) {
@@ -70,6 +75,15 @@ public final class HostChecks {
                 .ifPresent(database ->
                         checks.add(Check.one("database", () -> DatabaseTrial.fault(database, distribution))));
         return List.copyOf(checks);
+    }
+
+    private List<String> schedulerFaults() {
+        try {
+            SchedulerConfiguration.of(settings);
+            return List.of();
+        } catch (InvalidSettingsException e) {
+            return e.faults();
+        }
     }
 
     /** Whether the data folder can hold a cluster. */

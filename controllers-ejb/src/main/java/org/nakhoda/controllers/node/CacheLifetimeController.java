@@ -42,7 +42,7 @@ public final class CacheLifetimeController implements Reconciler<ObjectName> {
         if (node.isPresent()) {
             Map<String, String> annotations = node.get().getMetadata().getAnnotations();
             String present = annotations == null ? null : annotations.get(ANNOTATION);
-            String wanted = CacheLifetime.seconds(nodes.all().size(), present);
+            String wanted = CacheLifetime.seconds(nodes.size(), present);
             if (!wanted.equals(present)) {
                 MergePatch.of(node.get())
                         .metadata(metadata -> metadata.putObject("annotations").put(ANNOTATION, wanted))

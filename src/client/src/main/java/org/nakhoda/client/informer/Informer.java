@@ -124,6 +124,11 @@ public final class Informer<T extends HasMetadata> implements Lister<T> {
     }
 
     @Override
+    public int size() {
+        return store.names().size();
+    }
+
+    @Override
     public List<T> inNamespace(String namespace) {
         return indexed(NAMESPACE, namespace);
     }

@@ -14,6 +14,11 @@ public interface Lister<T extends HasMetadata> {
 
     List<T> all();
 
+    /** How many there are, without reading any. */
+    default int size() {
+        return all().size();
+    }
+
     List<T> inNamespace(String namespace);
 
     /** The objects whose controller (the owner reference marked so) has this uid. */

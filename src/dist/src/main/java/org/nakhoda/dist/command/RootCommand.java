@@ -31,6 +31,8 @@ import picocli.CommandLine.Command;
             NodesCommand.class,
             DrainCommand.class,
             RemoveCommand.class,
+            WhyCommand.class,
+            WhatIfCommand.class,
             DemoCommand.class,
             DoctorCommand.class,
             StatusCommand.class,

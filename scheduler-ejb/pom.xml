@@ -16,6 +16,17 @@
       <groupId>org.nakhoda</groupId>
       <artifactId>nakhoda-client</artifactId>
     </dependency>
+    <!-- devices are selected by expressions -->
+    <dependency>
+      <groupId>dev.cel</groupId>
+      <artifactId>cel</artifactId>
+    </dependency>
+    <!-- the one that the expression language is built with -->
+    <dependency>
+      <groupId>com.google.protobuf</groupId>
+      <artifactId>protobuf-java</artifactId>
+      <version>${kubernetes-protobuf.version}</version>
+    </dependency>
     <dependency>
       <groupId>org.slf4j</groupId>
       <artifactId>slf4j-api</artifactId>

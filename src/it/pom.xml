@@ -56,6 +56,13 @@
       <type>pom</type>
       <scope>test</scope>
     </dependency>
+    <!-- the scheduler's, which runs in the tests' process, too -->
+    <dependency>
+      <groupId>com.google.protobuf</groupId>
+      <artifactId>protobuf-java</artifactId>
+      <version>${kubernetes-protobuf.version}</version>
+      <scope>test</scope>
+    </dependency>
     <!-- a client that this product is tried with and knows nothing of -->
     <dependency>
       <groupId>io.kubernetes</groupId>

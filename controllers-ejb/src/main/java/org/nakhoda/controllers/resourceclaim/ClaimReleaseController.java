@@ -8,6 +8,7 @@ import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import java.net.HttpURLConnection;
 import java.util.Optional;
+import org.nakhoda.api.resource.ResourceClaimKind;
 import org.nakhoda.client.informer.Informer;
 import org.nakhoda.client.informer.Lister;
 import org.nakhoda.client.meta.Owners;
@@ -96,7 +97,7 @@ public final class ClaimReleaseController implements Reconciler<ObjectName> {
         if (release.letGo()) {
             client.resource(new ResourceClaimBuilder(current)
                             .editMetadata()
-                            .removeFromFinalizers(Release.FINALIZER)
+                            .removeFromFinalizers(ResourceClaimKind.FINALIZER)
                             .endMetadata()
                             .build())
                     .update();

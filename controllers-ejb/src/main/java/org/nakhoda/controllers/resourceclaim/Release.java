@@ -4,6 +4,7 @@ import io.fabric8.kubernetes.api.model.resource.v1.ResourceClaim;
 import io.fabric8.kubernetes.api.model.resource.v1.ResourceClaimConsumerReference;
 import java.util.List;
 import java.util.function.Predicate;
+import org.nakhoda.api.resource.ResourceClaimKind;
 import org.nakhoda.client.meta.Owners;
 
 /**
@@ -16,9 +17,6 @@ import org.nakhoda.client.meta.Owners;
  * @param letGo whether nothing holds the claim any more: its finalizer is to fall
  */
 record Release(List<ResourceClaimConsumerReference> users, boolean report, boolean deallocate, boolean letGo) {
-    /** Whoever allocates devices puts it on the claim. */
-    static final String FINALIZER = "resource.kubernetes.io/delete-protection";
-
     /** @param needed whether a user still needs the claim */
     static Release of(ResourceClaim claim, Predicate<ResourceClaimConsumerReference> needed) {
         List<ResourceClaimConsumerReference> before =
@@ -27,7 +25,7 @@ record Release(List<ResourceClaimConsumerReference> users, boolean report, boole
         List<ResourceClaimConsumerReference> users =
                 before.stream().filter(needed).toList();
         boolean left = users.size() < before.size();
-        boolean held = claim.getMetadata().getFinalizers().contains(FINALIZER);
+        boolean held = claim.getMetadata().getFinalizers().contains(ResourceClaimKind.FINALIZER);
         boolean over = users.isEmpty() && held && (left || Owners.isTerminating(claim));
         return new Release(users, left || over && allocated, over && allocated, over);
     }

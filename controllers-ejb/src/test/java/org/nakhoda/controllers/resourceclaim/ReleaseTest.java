@@ -8,13 +8,14 @@ import io.fabric8.kubernetes.api.model.resource.v1.ResourceClaimConsumerReferenc
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.nakhoda.api.resource.ResourceClaimKind;
 
 class ReleaseTest {
     private static ResourceClaim claim(String... users) {
         return new ResourceClaimBuilder()
                 .withNewMetadata()
                 .withName("gpu")
-                .withFinalizers(Release.FINALIZER)
+                .withFinalizers(ResourceClaimKind.FINALIZER)
                 .endMetadata()
                 .withNewStatus()
                 .withNewAllocation()

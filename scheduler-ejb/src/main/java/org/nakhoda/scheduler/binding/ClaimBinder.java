@@ -2,6 +2,7 @@ package org.nakhoda.scheduler.binding;
 
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.client.KubernetesClient;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -25,8 +26,6 @@ import org.nakhoda.scheduler.plugin.VolumeBinding;
  * annotation, and waits for them without a thread.
  */
 public final class ClaimBinder implements VolumeBinding.Binder {
-    private static final long LONGEST_WAIT_SECONDS = 600;
-
     private final KubernetesClient client;
     private final Storage storage;
     private final Set<Waiting> waiting = ConcurrentHashMap.newKeySet();
@@ -39,7 +38,7 @@ public final class ClaimBinder implements VolumeBinding.Binder {
     }
 
     @Override
-    public CompletionStage<Void> bind(List<ClaimChoice> choices, String node) {
+    public CompletionStage<Void> bind(List<ClaimChoice> choices, String node, Duration timeout) {
         Set<ObjectName> claims =
                 choices.stream().map(choice -> ObjectName.of(choice.claim())).collect(Collectors.toSet());
         Waiting one = new Waiting(claims, node, new CompletableFuture<>());
@@ -47,16 +46,17 @@ public final class ClaimBinder implements VolumeBinding.Binder {
         waiting.add(one);
         one.bound().whenComplete((done, fault) -> waiting.remove(one));
         try {
-            choices.forEach(choice -> write(choice, node));
+            choices.forEach(choice -> write(choice));
         } catch (RuntimeException e) {
             one.bound().completeExceptionally(e);
             return one.bound();
         }
         complete(one);
-        return one.bound().orTimeout(LONGEST_WAIT_SECONDS, TimeUnit.SECONDS);
+        return one.bound().orTimeout(timeout.toSeconds(), TimeUnit.SECONDS);
     }
 
-    private void write(ClaimChoice choice, String node) {
+    private void write(ClaimChoice choice) {
+        String node = choice.node();
         PersistentVolumeClaim claim = choice.claim();
         if (choice.volume().isPresent()) {
             Reservation.write(choice.volume().get(), claim, client);

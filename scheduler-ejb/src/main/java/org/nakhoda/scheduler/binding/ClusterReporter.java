@@ -1,98 +1,111 @@
 package org.nakhoda.scheduler.binding;
 
+import io.fabric8.kubernetes.api.model.ObjectReference;
 import io.fabric8.kubernetes.api.model.Pod;
-import io.fabric8.kubernetes.api.model.PodBuilder;
-import io.fabric8.kubernetes.api.model.PodCondition;
-import io.fabric8.kubernetes.api.model.PodConditionBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
-import io.fabric8.kubernetes.client.dsl.base.PatchContext;
-import io.fabric8.kubernetes.client.dsl.base.PatchType;
-import java.time.Clock;
-import java.util.concurrent.Executor;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.function.UnaryOperator;
+import org.nakhoda.api.scheduling.PodSchedulingKind;
 import org.nakhoda.client.event.EventRecorder;
-import org.nakhoda.client.meta.Timestamps;
-import org.nakhoda.scheduler.cycle.Profile;
+import org.nakhoda.client.informer.Lister;
+import org.nakhoda.client.write.RawObjects;
+import org.nakhoda.scheduler.cycle.Lane;
 import org.nakhoda.scheduler.cycle.Reporter;
+import org.nakhoda.scheduler.explain.Explanation;
+import org.nakhoda.scheduler.framework.ClusterEvent;
 import org.nakhoda.scheduler.framework.Decision;
+import org.nakhoda.scheduler.queue.Standing;
 import org.nakhoda.scheduler.snapshot.PodInfo;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import tools.jackson.databind.JsonNode;
 
-/** Reports by Events and by the PodScheduled condition, off the scheduling thread. */
+/** Reports by Events, by the PodScheduled condition and by the subresource {@code scheduling}, off the scheduling thread. */
 public final class ClusterReporter implements Reporter {
     private static final Logger LOG = LoggerFactory.getLogger(ClusterReporter.class);
-    private static final String CONDITION = "PodScheduled";
 
-    private final KubernetesClient client;
-    private final EventRecorder events;
-    private final Executor executor;
-    private final Clock clock;
+    private final RawObjects objects;
+    private final Function<PodInfo, EventRecorder> events;
+    private final PendingStatuses statuses;
+    private final Lane lane;
+    private final InstantSource clock;
 
-    public ClusterReporter(KubernetesClient client, Executor executor, Clock clock) {
-        this.client = client;
-        this.events = new EventRecorder(client, Profile.DEFAULT_NAME, "", executor, clock);
-        this.executor = executor;
+    /** @param events of the scheduler that a pod names */
+    public ClusterReporter(
+            KubernetesClient client,
+            Lister<Pod> pods,
+            Function<PodInfo, EventRecorder> events,
+            Lane lane,
+            InstantSource clock) {
+        this.objects = new RawObjects(client);
+        this.events = events;
+        this.statuses = new PendingStatuses(client, pods, lane, clock);
+        this.lane = lane;
         this.clock = clock;
+    }
+
+    static ObjectReference reference(PodInfo pod) {
+        ObjectReference reference = new ObjectReference();
+        reference.setApiVersion("v1");
+        reference.setKind("Pod");
+        reference.setNamespace(pod.namespace());
+        reference.setName(pod.name());
+        reference.setUid(pod.uid());
+        return reference;
     }
 
     @Override
     public void scheduled(PodInfo pod, Decision.Placed decision) {
-        events.normal(
-                pod.pod(),
-                "Scheduled",
-                "Successfully assigned " + pod.namespace() + "/" + pod.name() + " to " + decision.node());
+        events.apply(pod)
+                .record(
+                        reference(pod),
+                        EventRecorder.Type.NORMAL,
+                        "Scheduled",
+                        "Successfully assigned " + pod + " to " + decision.node());
+        explain(pod, explanation -> explanation.placed(decision));
     }
 
     @Override
-    public void unschedulable(PodInfo pod, Decision.Unschedulable decision) {
+    public void unschedulable(
+            PodInfo pod,
+            Decision.Unschedulable decision,
+            Optional<String> nominated,
+            Standing standing,
+            Set<ClusterEvent.Kind> wakesOn) {
         String message = decision.message();
-        events.warning(pod.pod(), "FailedScheduling", message);
-        if (!isTold(pod.pod(), message)) {
-            executor.execute(() -> tell(pod, message));
-        }
+        events.apply(pod).record(reference(pod), EventRecorder.Type.WARNING, "FailedScheduling", message);
+        statuses.tell(pod, "Unschedulable", message, nominated);
+        explain(pod, explanation -> explanation
+                .unschedulable(decision, message, nominated)
+                .queue(standing, wakesOn));
     }
 
     @Override
-    public void failed(PodInfo pod, String node, Exception cause) {
-        events.warning(pod.pod(), "FailedScheduling", "binding to " + node + " failed: " + cause.getMessage());
+    public void failed(PodInfo pod, String why) {
+        events.apply(pod).record(reference(pod), EventRecorder.Type.WARNING, "FailedScheduling", why);
+        statuses.tell(pod, "SchedulerError", why, Optional.empty());
+        explain(pod, explanation -> explanation.failed(why));
     }
 
-    private static boolean isTold(Pod pod, String message) {
-        return pod.getStatus() != null
-                && pod.getStatus().getConditions() != null
-                && pod.getStatus().getConditions().stream()
-                        .anyMatch(c -> CONDITION.equals(c.getType())
-                                && "False".equals(c.getStatus())
-                                && message.equals(c.getMessage()));
+    @Override
+    public void awaitRoom() throws InterruptedException {
+        lane.awaitRoom();
     }
 
-    private void tell(PodInfo pod, String message) {
-        PodCondition condition = new PodConditionBuilder()
-                .withType(CONDITION)
-                .withStatus("False")
-                .withReason("Unschedulable")
-                .withMessage(message)
-                .withLastTransitionTime(Timestamps.time(clock.instant()))
-                .build();
-        Pod patch = new PodBuilder()
-                .withNewMetadata()
-                .withUid(pod.uid())
-                .endMetadata()
-                .withNewStatus()
-                .withConditions(condition)
-                .endStatus()
-                .build();
-        try {
-            client.pods()
-                    .inNamespace(pod.namespace())
-                    .withName(pod.name())
-                    .subresource("status")
-                    .patch(
-                            PatchContext.of(PatchType.STRATEGIC_MERGE),
-                            client.getKubernetesSerialization().asJson(patch));
-        } catch (KubernetesClientException e) {
-            LOG.debug("pod {}/{} was not told why it waits: {}", pod.namespace(), pod.name(), e.getMessage());
-        }
+    private void explain(PodInfo pod, UnaryOperator<Explanation> writing) {
+        Instant now = clock.instant();
+        lane.execute(() -> {
+            JsonNode explanation = writing.apply(new Explanation(pod, now)).json();
+            try {
+                objects.replace(DefaultBinder.path(pod) + "/" + PodSchedulingKind.SUBRESOURCE, explanation);
+            } catch (KubernetesClientException e) {
+                LOG.debug("the decision about pod {} is not kept: {}", pod, e.getMessage());
+            }
+        });
     }
 }

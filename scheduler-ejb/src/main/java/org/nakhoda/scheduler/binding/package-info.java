@@ -1,2 +1,2 @@
-/** Where the scheduler acts: bindings, events and conditions, through the cluster's API. */
+/** The scheduler's side of the API: what it looks up in informers, and all that it writes. */
 package org.nakhoda.scheduler.binding;

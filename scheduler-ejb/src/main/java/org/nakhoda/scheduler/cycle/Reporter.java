@@ -1,14 +1,27 @@
 package org.nakhoda.scheduler.cycle;
 
+import java.util.Optional;
+import java.util.Set;
+import org.nakhoda.scheduler.framework.ClusterEvent;
 import org.nakhoda.scheduler.framework.Decision;
+import org.nakhoda.scheduler.queue.Standing;
 import org.nakhoda.scheduler.snapshot.PodInfo;
 
-/** Tells the cluster what became of a pod: events, and the pod's PodScheduled condition. Must not block for long. */
+/** Tells the cluster what became of a pod. Returns at once. */
 public interface Reporter {
     void scheduled(PodInfo pod, Decision.Placed decision);
 
-    void unschedulable(PodInfo pod, Decision.Unschedulable decision);
+    /** @param nominated the node on which room is being made for the pod */
+    void unschedulable(
+            PodInfo pod,
+            Decision.Unschedulable decision,
+            Optional<String> nominated,
+            Standing standing,
+            Set<ClusterEvent.Kind> wakesOn);
 
-    /** A node was found, but the binding failed. */
-    void failed(PodInfo pod, String node, Exception cause);
+    /** The attempt or the binding went wrong. */
+    void failed(PodInfo pod, String why);
+
+    /** Waits while too much is still to be told. */
+    default void awaitRoom() throws InterruptedException {}
 }

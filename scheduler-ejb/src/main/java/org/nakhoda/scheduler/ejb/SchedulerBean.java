@@ -12,10 +12,11 @@ import jakarta.enterprise.concurrent.ManagedThreadFactory;
 import jakarta.enterprise.inject.Instance;
 import jakarta.inject.Inject;
 import java.time.Clock;
+import org.nakhoda.api.schedulerconfig.SchedulerConfiguration;
 import org.nakhoda.client.component.Component;
 import org.nakhoda.client.component.Deployment;
 import org.nakhoda.client.component.Part;
-import org.nakhoda.scheduler.cycle.SchedulerLoop;
+import org.nakhoda.scheduler.run.SchedulerLoop;
 
 /**
  * The scheduler's heartbeat: once a second it makes sure that the loop runs exactly while this process leads. No pod waits
@@ -53,7 +54,11 @@ public class SchedulerBean {
         if (place.leftToOthers()) {
             return Component.Work.NONE;
         }
-        SchedulerLoop loop = new SchedulerLoop(place.controlPlane(), place.executor(), Clock.systemUTC());
+        SchedulerLoop loop = new SchedulerLoop(
+                place.settings().map(SchedulerConfiguration::of).orElse(SchedulerConfiguration.DEFAULT),
+                place.controlPlane(),
+                place.executor(),
+                Clock.systemUTC());
         return new Component.Work(
                 () -> {
                     if (place.controlPlane().leading()) {

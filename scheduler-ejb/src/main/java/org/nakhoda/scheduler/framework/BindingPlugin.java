@@ -2,19 +2,19 @@ package org.nakhoda.scheduler.framework;
 
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import org.nakhoda.scheduler.snapshot.NodeInfo;
 import org.nakhoda.scheduler.snapshot.PodInfo;
 
 /**
- * Reserve, Permit, PreBind and Bind: what happens after a node was chosen. Called in this order, off the scheduling
- * thread; when one fails, {@link #unreserve} of every plugin is called in reverse and the pod goes back to the queue.
+ * Reserve, PreBind and Bind: what happens after a node was chosen, in this order. When one fails, by an exception, the pod goes back
+ * to the queue.
  */
 public interface BindingPlugin extends Plugin {
-    default void reserve(PodInfo pod, String node) {}
+    /** Sets aside, in memory only, what the next decision must not give to another pod. On the thread that decides. */
+    default void reserve(PodInfo pod, NodeInfo node) {}
 
-    default void unreserve(PodInfo pod, String node) {}
-
-    /** May refuse by throwing, or hold the binding back by not returning yet. */
-    default void permit(PodInfo pod, String node) {}
+    /** The pod is bound, or will not be. */
+    default void release(PodInfo pod) {}
 
     /**
      * Makes ready what the pod needs on the node, while the pod's room there is kept. Takes its time without holding a thread.

@@ -1,25 +1,78 @@
 package org.nakhoda.scheduler.framework;
 
-import io.fabric8.kubernetes.api.model.Node;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.function.Predicate;
 import org.nakhoda.client.queue.ObjectName;
+import org.nakhoda.scheduler.snapshot.NodeFacts;
 import org.nakhoda.scheduler.snapshot.PodInfo;
 
 /** A change in the cluster that may wake waiting pods. */
 public sealed interface ClusterEvent {
-    record NodeAdded(Node node) implements ClusterEvent {}
+    Kind kind();
 
-    /** Something about a node changed that scheduling looks at. */
-    record NodeChanged(Node before, Node after) implements ClusterEvent {}
+    /** What a plugin may wait for. */
+    enum Kind {
+        NODE("a node comes or changes"),
+        NODE_GONE("a node goes"),
+        POD_FREED("a pod ends or shrinks"),
+        POD_PLACED("a pod gets a node"),
+        POD_CHANGED("a pod changes its labels or begins to terminate"),
+        NAMESPACE("a namespace changes its labels"),
+        CLAIM("one of its volume claims changes"),
+        STORAGE("volumes, their classes or drivers change"),
+        DEVICES("devices, their classes or claims change");
 
-    /** A bound pod ended, shrank or went away: its room is free. */
-    record PodFreed(PodInfo pod) implements ClusterEvent {}
+        private final String words;
 
-    /** A claim came, changed or went. */
-    record ClaimChanged(ObjectName claim) implements ClusterEvent {}
+        Kind(String words) {
+            this.words = words;
+        }
 
-    /** A persistent volume or a storage class came or changed. */
-    record StorageChanged() implements ClusterEvent {}
+        /** Completes "when". */
+        public String words() {
+            return words;
+        }
+    }
 
-    /** A pod was bound, which may satisfy another's affinity. */
-    record PodPlaced(PodInfo pod) implements ClusterEvent {}
+    /** @param before empty if the node is new */
+    record NodeChanged(Optional<NodeFacts> before, NodeFacts after) implements ClusterEvent {
+        @Override
+        public Kind kind() {
+            return Kind.NODE;
+        }
+
+        /** Whether the node is new, or this part of it. */
+        public boolean in(Function<NodeFacts, Object> part) {
+            return before.isEmpty() || !part.apply(before.get()).equals(part.apply(after));
+        }
+
+        /** Whether something holds of the node that did not. */
+        public boolean became(Predicate<NodeFacts> fit) {
+            return fit.test(after) && before.filter(fit).isEmpty();
+        }
+    }
+
+    /** @param states the pod as it was and as it is, as far as it took room */
+    record OfPod(Kind kind, List<PodInfo> states) implements ClusterEvent {
+        public static OfPod freed(PodInfo pod) {
+            return new OfPod(Kind.POD_FREED, List.of(pod));
+        }
+
+        public boolean any(Predicate<PodInfo> test) {
+            return states.stream().anyMatch(test);
+        }
+    }
+
+    /** A claim to a volume came, changed or went. */
+    record ClaimChanged(ObjectName claim) implements ClusterEvent {
+        @Override
+        public Kind kind() {
+            return Kind.CLAIM;
+        }
+    }
+
+    /** One of which no plugin asks more than its kind. */
+    record Other(Kind kind) implements ClusterEvent {}
 }

@@ -1,111 +1,119 @@
 package org.nakhoda.scheduler.framework;
 
 import java.util.ArrayList;
-import java.util.Comparator;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import org.nakhoda.scheduler.framework.Decision.Candidate;
+import java.util.StringJoiner;
 import org.nakhoda.scheduler.framework.Decision.Rejection;
 import org.nakhoda.scheduler.framework.FilterPlugin.NodeFilter;
-import org.nakhoda.scheduler.framework.FilterPlugin.Refusal;
-import org.nakhoda.scheduler.framework.ScorePlugin.NodeScorer;
 import org.nakhoda.scheduler.snapshot.NodeInfo;
 import org.nakhoda.scheduler.snapshot.PodInfo;
 import org.nakhoda.scheduler.snapshot.Snapshot;
 
-/** Runs the deciding extension points in their order over a snapshot. Pure: the same input gives the same decision. */
-public final class Framework {
-    private final List<FilterPlugin> filters;
-    private final List<ScorePlugin> scorers;
+/**
+ * Runs the deciding extension points in their order over a snapshot. The same input gives the same decision, as far as extenders do.
+ *
+ * @param percentage of the nodes that are enough to choose from; 0 for the fewer the more there are
+ */
+public record Framework(
+        List<FilterPlugin> filters,
+        List<Weighted> scorers,
+        List<PostFilterPlugin> postFilters,
+        List<Extender> extenders,
+        int percentage) {
+    private static final int ALWAYS_LOOKED_FOR = 100;
 
-    public Framework(List<FilterPlugin> filters, List<ScorePlugin> scorers) {
-        this.filters = List.copyOf(filters);
-        this.scorers = List.copyOf(scorers);
-    }
+    public record Weighted(ScorePlugin plugin, int weight) {}
 
-    /**
-     * Chooses a node for the pod. Of several best nodes the one with the fewest pods is taken, then the first by name.
-     */
-    public Decision decide(PodInfo pod, Snapshot snapshot) {
-        List<NodeFilter> active = new ArrayList<>(filters.size());
-        List<String> names = new ArrayList<>(filters.size());
-        for (FilterPlugin plugin : filters) {
-            NodeFilter filter = plugin.preFilter(pod, snapshot);
-            if (filter instanceof Refusal refusal) {
-                return refused(plugin.name(), refusal, snapshot);
-            }
-            if (filter != NodeFilter.SKIP) {
-                active.add(filter);
-                names.add(plugin.name());
-            }
-        }
+    /** @param from the position of the node to look at first, any number: moving it on gives all nodes their chance */
+    public Decision decide(PodInfo pod, Snapshot snapshot, int from) {
+        Attempt attempt = new Attempt(pod, snapshot, filters);
         List<Rejection> rejections = new ArrayList<>();
-        List<NodeInfo> feasible = filter(snapshot, active, names, rejections);
+        List<NodeInfo> feasible = snapshot.nominations()
+                .of(pod)
+                .flatMap(snapshot::node)
+                .map(promised -> feasible(attempt, List.of(promised), 0, new ArrayList<>()))
+                .filter(found -> !found.isEmpty())
+                .orElseGet(() -> feasible(attempt, attempt.nodes(), from, rejections));
+        int nodeCount = snapshot.nodes().size();
         if (feasible.isEmpty()) {
-            return new Decision.Unschedulable(snapshot.nodes().size(), rejections);
+            rejections.addAll(attempt.passedOver());
+            return new Decision.Unschedulable(nodeCount, rejections, attempt.refusal(), wayOut(attempt, rejections));
         }
-        List<Candidate> candidates = score(pod, feasible, snapshot);
-        return new Decision.Placed(candidates.get(0).node(), candidates, rejections);
+        Ranking ranking = new Ranking(feasible);
+        for (Weighted scorer : scorers) {
+            scorer.plugin()
+                    .score(pod, feasible, snapshot)
+                    .ifPresent(scores -> ranking.add(scorer.plugin().name(), scores, scorer.weight()));
+        }
+        for (Extender extender : feasible.size() > 1 ? extenders : List.<Extender>of()) {
+            Map<String, Long> scores = extender.prioritize(pod, feasible);
+            if (!scores.isEmpty()) {
+                ranking.add(
+                        extender.name(), ScorePlugin.each(feasible, node -> scores.getOrDefault(node.name(), 0L)), 1);
+            }
+        }
+        List<Decision.Candidate> best = ranking.best();
+        return new Decision.Placed(
+                snapshot.node(best.get(0).node()).orElseThrow(), nodeCount, feasible.size(), best, rejections);
     }
 
-    private static Decision refused(String plugin, Refusal refusal, Snapshot snapshot) {
-        List<Rejection> rejections = snapshot.nodes().stream()
-                .map(node -> new Rejection(node.name(), plugin, List.of(refusal.reason()), true))
-                .toList();
-        return new Decision.Unschedulable(rejections.size(), rejections, Optional.of(refusal.reason()));
-    }
-
-    private static List<NodeInfo> filter(
-            Snapshot snapshot, List<NodeFilter> active, List<String> names, List<Rejection> rejections) {
-        List<NodeInfo> feasible = new ArrayList<>();
-        for (NodeInfo node : snapshot.nodes()) {
-            Rejection rejection = firstRejection(node, active, names);
-            if (rejection == null) {
-                feasible.add(node);
+    private List<NodeInfo> feasible(Attempt attempt, List<NodeInfo> nodes, int from, List<Rejection> rejections) {
+        int enough = enough(nodes.size());
+        List<NodeInfo> feasible = new ArrayList<>(enough);
+        int position = nodes.isEmpty() ? 0 : Math.floorMod(from, nodes.size());
+        for (int looked = 0; looked < nodes.size() && feasible.size() < enough; looked++) {
+            NodeInfo node = nodes.get(position);
+            position = position + 1 == nodes.size() ? 0 : position + 1;
+            Optional<Rejection> rejection = attempt.judge(node);
+            if (rejection.isPresent()) {
+                rejections.add(rejection.get());
             } else {
-                rejections.add(rejection);
+                feasible.add(node);
+            }
+        }
+        for (Extender extender : extenders) {
+            if (!feasible.isEmpty()) {
+                ask(extender, attempt.pod(), feasible, rejections);
             }
         }
         return feasible;
     }
 
-    private static Rejection firstRejection(NodeInfo node, List<NodeFilter> filters, List<String> names) {
-        for (int i = 0; i < filters.size(); i++) {
-            if (filters.get(i).filter(node) instanceof Feasibility.Rejected rejected) {
-                return new Rejection(node.name(), names.get(i), rejected.reasons(), rejected.unresolvable());
+    private static void ask(Extender extender, PodInfo pod, List<NodeInfo> feasible, List<Rejection> rejections) {
+        Map<String, Feasibility.Rejected> refused = extender.filter(pod, feasible);
+        for (NodeInfo node : feasible) {
+            Feasibility.Rejected verdict = refused.get(node.name());
+            if (verdict != null) {
+                NodeFilter by = new FilterPlugin.Refusal("the extender has to accept it");
+                rejections.add(new Rejection(node, extender.name(), verdict, by));
             }
         }
-        return null;
+        feasible.removeIf(node -> refused.containsKey(node.name()));
     }
 
-    private List<Candidate> score(PodInfo pod, List<NodeInfo> feasible, Snapshot snapshot) {
-        List<Map<String, Long>> byNode = new ArrayList<>(feasible.size());
-        for (int i = 0; i < feasible.size(); i++) {
-            byNode.add(new LinkedHashMap<>());
+    private int enough(int nodes) {
+        if (nodes < ALWAYS_LOOKED_FOR) {
+            return nodes;
         }
-        for (ScorePlugin plugin : scorers) {
-            NodeScorer scorer = plugin.preScore(pod, feasible, snapshot);
-            long[] scores = feasible.stream().mapToLong(scorer::score).toArray();
-            scorer.normalize(scores);
-            for (int i = 0; i < scores.length; i++) {
-                byNode.get(i).put(plugin.name(), scores[i] * plugin.weight());
+        int share = percentage > 0 ? percentage : Math.max(5, 50 - nodes / 125);
+        return Math.max(ALWAYS_LOOKED_FOR, nodes * share / 100);
+    }
+
+    private WayOut wayOut(Attempt attempt, List<Rejection> rejections) {
+        StringJoiner why = new StringJoiner(", ");
+        boolean keepsNomination = true;
+        for (PostFilterPlugin plugin : postFilters) {
+            WayOut found = plugin.postFilter(attempt, rejections);
+            if (!(found instanceof WayOut.None none)) {
+                return found;
             }
+            if (!none.why().isEmpty()) {
+                why.add(none.why());
+            }
+            keepsNomination &= none.keepsNomination();
         }
-        Map<String, Integer> podCounts = new LinkedHashMap<>();
-        List<Candidate> candidates = new ArrayList<>(feasible.size());
-        for (int i = 0; i < feasible.size(); i++) {
-            NodeInfo node = feasible.get(i);
-            podCounts.put(node.name(), node.pods().size());
-            long total =
-                    byNode.get(i).values().stream().mapToLong(Long::longValue).sum();
-            candidates.add(new Candidate(node.name(), total, byNode.get(i)));
-        }
-        candidates.sort(Comparator.comparingLong(Candidate::total)
-                .reversed()
-                .thenComparing(c -> podCounts.get(c.node()))
-                .thenComparing(Candidate::node));
-        return candidates;
+        return new WayOut.None(why.toString(), keepsNomination);
     }
 }

@@ -5,8 +5,8 @@ import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import java.util.Optional;
 
 /**
- * How a claim is served on the node that was chosen.
+ * How a claim is served on a node.
  *
  * @param volume the one that the claim is to have; empty if one has to be made for it
  */
-public record ClaimChoice(PersistentVolumeClaim claim, Optional<PersistentVolume> volume) {}
+public record ClaimChoice(PersistentVolumeClaim claim, String node, Optional<PersistentVolume> volume) {}

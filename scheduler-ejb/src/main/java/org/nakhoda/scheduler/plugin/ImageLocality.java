@@ -1,6 +1,7 @@
 package org.nakhoda.scheduler.plugin;
 
 import java.util.List;
+import java.util.Optional;
 import org.nakhoda.scheduler.framework.ScorePlugin;
 import org.nakhoda.scheduler.snapshot.NodeInfo;
 import org.nakhoda.scheduler.snapshot.PodInfo;
@@ -15,32 +16,28 @@ public final class ImageLocality implements ScorePlugin {
     private static final long MOST_PER_CONTAINER = 1000L << 20;
 
     @Override
-    public String name() {
-        return "ImageLocality";
-    }
-
-    @Override
-    public int weight() {
-        return 1;
-    }
-
-    @Override
-    public NodeScorer preScore(PodInfo pod, List<NodeInfo> feasible, Snapshot snapshot) {
-        double nodes = snapshot.nodes().size();
-        List<Spread> spreads = pod.images().stream()
-                .map(image -> new Spread(image, snapshot.nodesWithImage(image) / nodes))
-                .filter(spread -> spread.share() > 0)
+    public Optional<long[]> score(PodInfo pod, List<NodeInfo> feasible, Snapshot snapshot) {
+        List<String> present = pod.wishes().images().stream()
+                .map(ImageLocality::normalized)
+                .filter(image -> snapshot.nodesWithImage(image) > 0)
                 .toList();
-        long most = MOST_PER_CONTAINER * Math.max(1, pod.images().size());
-        return node -> {
+        if (present.isEmpty()) {
+            return Optional.empty();
+        }
+        long most = MOST_PER_CONTAINER * pod.wishes().images().size();
+        return Optional.of(ScorePlugin.each(feasible, node -> {
             long sum = 0;
-            for (Spread spread : spreads) {
-                sum += (long) (node.imageSize(spread.image()) * spread.share());
+            for (String image : present) {
+                sum += node.facts().images().getOrDefault(image, 0L)
+                        * snapshot.nodesWithImage(image)
+                        / snapshot.nodes().size();
             }
-            long bounded = Math.max(LEAST, Math.min(most, sum));
-            return (bounded - LEAST) * MAX_SCORE / (most - LEAST);
-        };
+            return (Math.max(LEAST, Math.min(most, sum)) - LEAST) * MAX_SCORE / (most - LEAST);
+        }));
     }
 
-    private record Spread(String image, double share) {}
+    /** Runtimes report images with a tag; a name without one means {@code latest}. */
+    private static String normalized(String image) {
+        return image.lastIndexOf(':') <= image.lastIndexOf('/') ? image + ":latest" : image;
+    }
 }

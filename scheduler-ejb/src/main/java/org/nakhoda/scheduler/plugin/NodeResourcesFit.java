@@ -3,89 +3,154 @@ package org.nakhoda.scheduler.plugin;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import org.nakhoda.api.schedulerconfig.Arguments;
 import org.nakhoda.scheduler.framework.ClusterEvent;
 import org.nakhoda.scheduler.framework.Feasibility;
 import org.nakhoda.scheduler.framework.FilterPlugin;
 import org.nakhoda.scheduler.framework.ScorePlugin;
+import org.nakhoda.scheduler.snapshot.NodeFacts;
 import org.nakhoda.scheduler.snapshot.NodeInfo;
 import org.nakhoda.scheduler.snapshot.PodInfo;
 import org.nakhoda.scheduler.snapshot.Resources;
 import org.nakhoda.scheduler.snapshot.Snapshot;
 
-/** The pod's requests fit beside those of the node's pods; nodes with more left over score higher (least allocated). */
+/** The pod's requests fit beside those of the node's pods; nodes score by what is left over, or by what is used. */
 public final class NodeResourcesFit implements FilterPlugin, ScorePlugin {
-    @Override
-    public String name() {
-        return "NodeResourcesFit";
+    private final Arguments.Fit arguments;
+
+    public NodeResourcesFit(Arguments.Fit arguments) {
+        this.arguments = arguments;
     }
 
     @Override
     public NodeFilter preFilter(PodInfo pod, Snapshot snapshot) {
-        Resources wanted = pod.requests();
-        return node -> {
-            List<String> lacking = lacking(wanted, node);
-            return lacking.isEmpty()
-                    ? Feasibility.FITS
-                    : new Feasibility.Rejected(lacking, neverFits(wanted, node.allocatable()));
+        return new Wanted(pod.requests()
+                .amounts()
+                .filter(wanted -> !arguments.ignores(wanted.resource()))
+                .toArray(Resources.Amount[]::new));
+    }
+
+    private static final class Wanted implements NodeFilter {
+        private final Resources.Amount[] amounts;
+
+        Wanted(Resources.Amount[] amounts) {
+            this.amounts = amounts;
+        }
+
+        @Override
+        public Feasibility filter(NodeInfo node) {
+            boolean fits = !isCrowded(node);
+            for (int i = 0; fits && i < amounts.length; i++) {
+                fits = missing(amounts[i], node) <= 0;
+            }
+            if (fits) {
+                return Feasibility.FITS;
+            }
+            List<String> reasons = new ArrayList<>(isCrowded(node) ? List.of("Too many pods") : List.of());
+            boolean never = false;
+            for (Resources.Amount wanted : amounts) {
+                if (missing(wanted, node) > 0) {
+                    reasons.add("Insufficient " + wanted.resource());
+                    never |= wanted.units() > node.allocatable().of(wanted.resource());
+                }
+            }
+            return new Feasibility.Rejected(reasons, never);
+        }
+
+        private static boolean isCrowded(NodeInfo node) {
+            return node.pods().size() >= node.facts().allowedPods();
+        }
+
+        private static long missing(Resources.Amount wanted, NodeInfo node) {
+            return wanted.units()
+                    - (node.allocatable().of(wanted.resource())
+                            - node.requested().of(wanted.resource()));
+        }
+
+        @Override
+        public String remedy(NodeInfo node) {
+            List<String> words = new ArrayList<>();
+            for (Resources.Amount wanted : amounts) {
+                long missing = missing(wanted, node);
+                if (missing > 0) {
+                    words.add(new Resources.Amount(wanted.resource(), missing).toString());
+                }
+            }
+            if (isCrowded(node)) {
+                words.add("a place among its " + node.facts().allowedPods() + " pods");
+            }
+            return "it lacks " + String.join(" and ", words);
+        }
+
+        @Override
+        public double distance(NodeInfo node) {
+            double distance = isCrowded(node) ? 1 : 0;
+            for (Resources.Amount wanted : amounts) {
+                distance += Math.max(0, (double) missing(wanted, node) / wanted.units());
+            }
+            return distance;
+        }
+    }
+
+    @Override
+    public Optional<long[]> score(PodInfo pod, List<NodeInfo> feasible, Snapshot snapshot) {
+        long[] sums = new long[feasible.size()];
+        long[] weights = new long[feasible.size()];
+        boolean shaped = arguments.strategy() == Arguments.Strategy.REQUESTED_TO_CAPACITY_RATIO;
+        arguments.weights().forEach((resource, weight) -> {
+            long wanted = pod.scored().of(resource);
+            if (wanted == 0 && Resources.isExtended(resource)) {
+                return;
+            }
+            for (int i = 0; i < sums.length; i++) {
+                long capacity = feasible.get(i).allocatable().of(resource);
+                if (capacity > 0) {
+                    long score =
+                            score(Math.min(capacity, feasible.get(i).scored().of(resource) + wanted), capacity);
+                    sums[i] += score * weight;
+                    weights[i] += shaped && score == 0 ? 0 : weight;
+                }
+            }
+        });
+        for (int i = 0; i < sums.length; i++) {
+            sums[i] = weights[i] == 0 ? 0 : (sums[i] + (shaped ? weights[i] / 2 : 0)) / weights[i];
+        }
+        return Optional.of(sums);
+    }
+
+    private long score(long used, long capacity) {
+        return switch (arguments.strategy()) {
+            case LEAST_ALLOCATED -> (capacity - used) * MAX_SCORE / capacity;
+            case MOST_ALLOCATED -> used * MAX_SCORE / capacity;
+            case REQUESTED_TO_CAPACITY_RATIO -> onShape((int) (used * 100 / capacity));
         };
     }
 
-    private static List<String> lacking(Resources wanted, NodeInfo node) {
-        List<String> lacking = new ArrayList<>(0);
-        Resources has = node.allocatable();
-        Resources used = node.requested();
-        if (node.pods().size() + 1 > node.allowedPods()) {
-            lacking.add("Too many pods");
+    /** The shape's points are joined by straight lines, and it is level beyond them. */
+    private long onShape(int utilization) {
+        Map.Entry<Integer, Integer> left = arguments.shape().floorEntry(utilization);
+        Map.Entry<Integer, Integer> right = arguments.shape().higherEntry(utilization);
+        if (left == null || right == null) {
+            return 10L * (left == null ? right : left).getValue();
         }
-        if (wanted.milliCpu() > 0 && wanted.milliCpu() > has.milliCpu() - used.milliCpu()) {
-            lacking.add("Insufficient cpu");
-        }
-        if (wanted.memory() > 0 && wanted.memory() > has.memory() - used.memory()) {
-            lacking.add("Insufficient memory");
-        }
-        if (wanted.ephemeralStorage() > 0
-                && wanted.ephemeralStorage() > has.ephemeralStorage() - used.ephemeralStorage()) {
-            lacking.add("Insufficient ephemeral-storage");
-        }
-        for (Map.Entry<String, Long> other : wanted.others().entrySet()) {
-            long free = has.others().getOrDefault(other.getKey(), 0L)
-                    - used.others().getOrDefault(other.getKey(), 0L);
-            if (other.getValue() > free) {
-                lacking.add("Insufficient " + other.getKey());
-            }
-        }
-        return lacking;
-    }
-
-    private static boolean neverFits(Resources wanted, Resources has) {
-        return wanted.milliCpu() > has.milliCpu()
-                || wanted.memory() > has.memory()
-                || wanted.ephemeralStorage() > has.ephemeralStorage()
-                || wanted.others().entrySet().stream()
-                        .anyMatch(o -> o.getValue() > has.others().getOrDefault(o.getKey(), 0L));
+        return 10L * left.getValue()
+                + 10L
+                        * (right.getValue() - left.getValue())
+                        * (utilization - left.getKey())
+                        / (right.getKey() - left.getKey());
     }
 
     @Override
-    public int weight() {
-        return 1;
-    }
-
-    @Override
-    public NodeScorer preScore(PodInfo pod, List<NodeInfo> feasible, Snapshot snapshot) {
-        return node -> (freeShare(node.milliCpuWith(pod), node.allocatable().milliCpu())
-                        + freeShare(node.memoryWith(pod), node.allocatable().memory()))
-                / 2;
-    }
-
-    private static long freeShare(long used, long capacity) {
-        return capacity == 0 || used > capacity ? 0 : (capacity - used) * MAX_SCORE / capacity;
+    public Set<ClusterEvent.Kind> wakesOn() {
+        return Set.of(ClusterEvent.Kind.NODE, ClusterEvent.Kind.POD_FREED);
     }
 
     @Override
     public boolean mayHelp(ClusterEvent event, PodInfo pod) {
-        if (event instanceof ClusterEvent.NodeChanged changed) {
-            return !NodeInfo.allocatable(changed.before()).equals(NodeInfo.allocatable(changed.after()));
-        }
-        return event instanceof ClusterEvent.NodeAdded || event instanceof ClusterEvent.PodFreed;
+        return !(event instanceof ClusterEvent.NodeChanged node)
+                || node.in(NodeFacts::allocatable)
+                || node.in(NodeFacts::allowedPods);
     }
 }

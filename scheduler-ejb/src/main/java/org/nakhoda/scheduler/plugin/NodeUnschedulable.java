@@ -2,6 +2,7 @@ package org.nakhoda.scheduler.plugin;
 
 import io.fabric8.kubernetes.api.model.Taint;
 import io.fabric8.kubernetes.api.model.TaintBuilder;
+import java.util.Set;
 import org.nakhoda.client.pod.Tolerations;
 import org.nakhoda.scheduler.framework.ClusterEvent;
 import org.nakhoda.scheduler.framework.Feasibility;
@@ -15,24 +16,23 @@ public final class NodeUnschedulable implements FilterPlugin {
             .withKey("node.kubernetes.io/unschedulable")
             .withEffect(Tolerations.NO_SCHEDULE)
             .build();
-
-    @Override
-    public String name() {
-        return "NodeUnschedulable";
-    }
+    private static final NodeFilter OPEN = NodeFilter.of(
+            node -> !node.facts().unschedulable(),
+            Feasibility.unresolvable("node(s) were unschedulable"),
+            node -> "it is cordoned: kubectl uncordon " + node.name());
 
     @Override
     public NodeFilter preFilter(PodInfo pod, Snapshot snapshot) {
-        boolean tolerated = Tolerations.tolerate(pod.tolerations(), CORDON);
-        return node -> node.unschedulable() && !tolerated
-                ? Feasibility.unresolvable("node(s) were unschedulable")
-                : Feasibility.FITS;
+        return Tolerations.tolerate(pod.spec().getTolerations(), CORDON) ? NodeFilter.SKIP : OPEN;
+    }
+
+    @Override
+    public Set<ClusterEvent.Kind> wakesOn() {
+        return Set.of(ClusterEvent.Kind.NODE);
     }
 
     @Override
     public boolean mayHelp(ClusterEvent event, PodInfo pod) {
-        return event instanceof ClusterEvent.NodeAdded
-                || event instanceof ClusterEvent.NodeChanged changed
-                        && !Boolean.TRUE.equals(changed.after().getSpec().getUnschedulable());
+        return event instanceof ClusterEvent.NodeChanged node && node.became(facts -> !facts.unschedulable());
     }
 }

@@ -2,11 +2,17 @@ package org.nakhoda.scheduler.plugin;
 
 import io.fabric8.kubernetes.api.model.PersistentVolume;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
+import io.fabric8.kubernetes.api.model.storage.CSIDriver;
+import io.fabric8.kubernetes.api.model.storage.CSIStorageCapacity;
 import io.fabric8.kubernetes.api.model.storage.StorageClass;
+import io.fabric8.kubernetes.api.model.storage.VolumeAttachment;
 import java.util.Collection;
-import java.util.Map;
+import java.util.List;
 import java.util.Optional;
+import java.util.OptionalInt;
 import org.nakhoda.client.queue.ObjectName;
+import org.nakhoda.client.volume.PodClaims;
+import org.nakhoda.scheduler.snapshot.PodInfo;
 
 /** What there is of persistent storage, as scheduling needs to know it. Answers at once, from memory. */
 public interface Storage {
@@ -18,6 +24,28 @@ public interface Storage {
 
     Optional<StorageClass> storageClass(String name);
 
-    /** Empty if there is no such node. */
-    Map<String, String> nodeLabels(String node);
+    Optional<CSIDriver> driver(String name);
+
+    /** What drivers say that they have left for a class. */
+    List<CSIStorageCapacity> capacities(String storageClass);
+
+    /** How many volumes of a driver a node takes; empty if it does not say. */
+    OptionalInt limit(String node, String driver);
+
+    List<VolumeAttachment> attachments(String node);
+
+    /** The claims of a pod that exist. */
+    default List<PersistentVolumeClaim> claims(PodInfo pod) {
+        return pod.claims().stream()
+                .map(PodClaims.Use::claim)
+                .distinct()
+                .flatMap(name -> claim(name).stream())
+                .toList();
+    }
+
+    default Optional<PersistentVolume> volumeOf(PersistentVolumeClaim claim) {
+        return Optional.ofNullable(claim.getSpec().getVolumeName())
+                .filter(name -> !name.isEmpty())
+                .flatMap(this::volume);
+    }
 }

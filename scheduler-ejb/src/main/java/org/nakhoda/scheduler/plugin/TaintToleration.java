@@ -1,74 +1,65 @@
 package org.nakhoda.scheduler.plugin;
 
 import io.fabric8.kubernetes.api.model.Taint;
-import io.fabric8.kubernetes.api.model.Toleration;
 import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.nakhoda.client.pod.Tolerations;
 import org.nakhoda.scheduler.framework.ClusterEvent;
 import org.nakhoda.scheduler.framework.Feasibility;
 import org.nakhoda.scheduler.framework.FilterPlugin;
 import org.nakhoda.scheduler.framework.ScorePlugin;
+import org.nakhoda.scheduler.snapshot.NodeFacts;
 import org.nakhoda.scheduler.snapshot.NodeInfo;
 import org.nakhoda.scheduler.snapshot.PodInfo;
 import org.nakhoda.scheduler.snapshot.Snapshot;
 
 /** Keeps pods off nodes whose taints they do not tolerate, and prefers nodes with few soft taints. */
 public final class TaintToleration implements FilterPlugin, ScorePlugin {
-    @Override
-    public String name() {
-        return "TaintToleration";
-    }
+    private static final Feasibility TAINTED = Feasibility.unresolvable("node(s) had untolerated taint(s)");
 
     @Override
     public NodeFilter preFilter(PodInfo pod, Snapshot snapshot) {
-        return node -> {
-            for (Taint taint : node.taints()) {
-                boolean hard = !Tolerations.PREFER_NO_SCHEDULE.equals(taint.getEffect());
-                if (hard && !Tolerations.tolerate(pod.tolerations(), taint)) {
-                    String value = taint.getValue() == null ? "" : taint.getValue();
-                    return Feasibility.unresolvable(
-                            "node(s) had untolerated taint {" + taint.getKey() + ": " + value + "}");
-                }
-            }
-            return Feasibility.FITS;
-        };
+        return NodeFilter.of(node -> admits(node.facts(), pod), TAINTED, node -> untolerated(node.facts(), pod, false)
+                .map(TaintToleration::text)
+                .collect(Collectors.joining(" and ", "the pod has to tolerate ", "")));
+    }
+
+    static boolean admits(NodeFacts node, PodInfo pod) {
+        return node.taints().isEmpty()
+                || untolerated(node, pod, false).findAny().isEmpty();
+    }
+
+    private static Stream<Taint> untolerated(NodeFacts node, PodInfo pod, boolean soft) {
+        return node.taints().stream()
+                .filter(taint -> Tolerations.PREFER_NO_SCHEDULE.equals(taint.getEffect()) == soft)
+                .filter(taint -> !Tolerations.tolerate(pod.spec().getTolerations(), taint));
+    }
+
+    private static String text(Taint taint) {
+        String value = taint.getValue() == null || taint.getValue().isEmpty() ? "" : "=" + taint.getValue();
+        return taint.getKey() + value + ":" + taint.getEffect();
     }
 
     @Override
-    public int weight() {
-        return 3;
+    public Optional<long[]> score(PodInfo pod, List<NodeInfo> feasible, Snapshot snapshot) {
+        long[] taints = ScorePlugin.each(
+                feasible,
+                node -> node.facts().taints().isEmpty()
+                        ? 0
+                        : untolerated(node.facts(), pod, true).count());
+        return Optional.of(ScorePlugin.scaleToMax(taints, true));
     }
 
     @Override
-    public NodeScorer preScore(PodInfo pod, List<NodeInfo> feasible, Snapshot snapshot) {
-        List<Toleration> soft = pod.tolerations().stream()
-                .filter(t -> t.getEffect() == null
-                        || t.getEffect().isEmpty()
-                        || t.getEffect().equals(Tolerations.PREFER_NO_SCHEDULE))
-                .toList();
-        return new NodeScorer() {
-            @Override
-            public long score(NodeInfo node) {
-                return node.taints().stream()
-                        .filter(taint -> Tolerations.PREFER_NO_SCHEDULE.equals(taint.getEffect()))
-                        .filter(taint -> !Tolerations.tolerate(soft, taint))
-                        .count();
-            }
-
-            @Override
-            public void normalize(long[] scores) {
-                ScorePlugin.scaleToMax(scores, true);
-            }
-        };
+    public Set<ClusterEvent.Kind> wakesOn() {
+        return Set.of(ClusterEvent.Kind.NODE);
     }
 
     @Override
     public boolean mayHelp(ClusterEvent event, PodInfo pod) {
-        return event instanceof ClusterEvent.NodeAdded
-                || event instanceof ClusterEvent.NodeChanged changed
-                        && !changed.before()
-                                .getSpec()
-                                .getTaints()
-                                .equals(changed.after().getSpec().getTaints());
+        return event instanceof ClusterEvent.NodeChanged node && node.became(facts -> admits(facts, pod));
     }
 }

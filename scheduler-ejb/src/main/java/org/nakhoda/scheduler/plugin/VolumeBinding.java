@@ -1,16 +1,23 @@
 package org.nakhoda.scheduler.plugin;
 
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
+import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentHashMap;
 import org.nakhoda.client.meta.Owners;
 import org.nakhoda.client.volume.PodClaims;
 import org.nakhoda.scheduler.framework.BindingPlugin;
 import org.nakhoda.scheduler.framework.ClusterEvent;
+import org.nakhoda.scheduler.framework.Feasibility;
 import org.nakhoda.scheduler.framework.FilterPlugin;
+import org.nakhoda.scheduler.snapshot.NodeFacts;
+import org.nakhoda.scheduler.snapshot.NodeInfo;
 import org.nakhoda.scheduler.snapshot.PodInfo;
 import org.nakhoda.scheduler.snapshot.Snapshot;
 
@@ -23,20 +30,26 @@ public final class VolumeBinding implements FilterPlugin, BindingPlugin {
     @FunctionalInterface
     public interface Binder {
         /** @return completes when all of the claims are bound, and exceptionally if one cannot be */
-        CompletionStage<Void> bind(List<ClaimChoice> choices, String node);
+        CompletionStage<Void> bind(List<ClaimChoice> choices, String node, Duration timeout);
     }
+
+    static final Set<ClusterEvent.Kind> WAKES_ON = Set.of(
+            ClusterEvent.Kind.NODE, ClusterEvent.Kind.CLAIM, ClusterEvent.Kind.STORAGE, ClusterEvent.Kind.POD_FREED);
 
     private final Storage storage;
     private final Binder binder;
+    private final Duration timeout;
 
-    public VolumeBinding(Storage storage, Binder binder) {
+    /** By the uids of pods that are not bound yet. */
+    private final Map<String, Promise> promised = new ConcurrentHashMap<>();
+
+    private record Promise(NodeInfo node, List<ClaimChoice> choices) {}
+
+    /** @param timeout for claims to be bound */
+    public VolumeBinding(Storage storage, Binder binder, Duration timeout) {
         this.storage = storage;
         this.binder = binder;
-    }
-
-    @Override
-    public String name() {
-        return "VolumeBinding";
+        this.timeout = timeout;
     }
 
     @Override
@@ -49,10 +62,8 @@ public final class VolumeBinding implements FilterPlugin, BindingPlugin {
         if (fault.isPresent()) {
             return new Refusal(fault.get());
         }
-        Optional<VolumeNeeds> needs = VolumeNeeds.of(claims(pod), storage);
-        return needs.isEmpty()
-                ? new Refusal("pod has unbound immediate PersistentVolumeClaims")
-                : node -> needs.get().verdict(node.name(), node.labels());
+        Optional<VolumeNeeds> needs = needs(pod);
+        return needs.isEmpty() ? new Refusal("pod has unbound immediate PersistentVolumeClaims") : needs.get();
     }
 
     private Optional<String> fault(PodInfo pod, PodClaims.Use use) {
@@ -82,44 +93,64 @@ public final class VolumeBinding implements FilterPlugin, BindingPlugin {
                 : Optional.empty();
     }
 
-    private List<PersistentVolumeClaim> claims(PodInfo pod) {
-        return pod.claims().stream()
-                .map(PodClaims.Use::claim)
-                .distinct()
-                .flatMap(name -> storage.claim(name).stream())
-                .toList();
+    private Optional<VolumeNeeds> needs(PodInfo pod) {
+        return VolumeNeeds.of(
+                pod,
+                storage,
+                promised.values().stream()
+                        .flatMap(promise -> promise.choices().stream())
+                        .toList());
+    }
+
+    @Override
+    public void reserve(PodInfo pod, NodeInfo node) {
+        if (!pod.claims().isEmpty()) {
+            VolumeNeeds needs = needs(pod)
+                    .filter(now -> now.filter(node).equals(Feasibility.FITS))
+                    .orElseThrow(
+                            () -> new IllegalStateException("the pod's volumes cannot be had on this node any more"));
+            promised.put(pod.uid(), new Promise(node, needs.choose(node)));
+        }
     }
 
     @Override
     public CompletionStage<Void> preBind(PodInfo pod, String node) {
-        if (pod.claims().isEmpty()) {
-            return CompletableFuture.completedStage(null);
-        }
-        List<ClaimChoice> choices = VolumeNeeds.of(claims(pod), storage)
-                .flatMap(needs -> needs.choose(node, storage.nodeLabels(node)))
-                .orElseThrow(() -> new IllegalStateException("the pod's volumes cannot be had on this node any more"));
-        return choices.isEmpty()
+        Promise promise = promised.get(pod.uid());
+        return promise == null || promise.choices().isEmpty()
                 ? CompletableFuture.completedStage(null)
-                : binder.bind(choices, node).thenRun(() -> requireReached(pod, node));
+                : binder.bind(promise.choices(), node, timeout).thenRun(() -> requireReached(pod, promise.node()));
     }
 
     /** While a claim waited it may have got another volume than the one that was meant for it. */
-    private void requireReached(PodInfo pod, String node) {
-        boolean reached = VolumeNeeds.of(claims(pod), storage)
-                .filter(needs -> !needs.areReached(node, storage.nodeLabels(node)))
-                .isEmpty();
-        if (!reached) {
+    private void requireReached(PodInfo pod, NodeInfo node) {
+        if (needs(pod).flatMap(needs -> needs.unreached(node).findAny()).isPresent()) {
             throw new IllegalStateException("the pod's claims got volumes that this node does not reach");
         }
     }
 
     @Override
+    public void release(PodInfo pod) {
+        promised.remove(pod.uid());
+    }
+
+    @Override
+    public Set<ClusterEvent.Kind> wakesOn() {
+        return WAKES_ON;
+    }
+
+    @Override
     public boolean mayHelp(ClusterEvent event, PodInfo pod) {
+        return concerns(event, pod);
+    }
+
+    /** Whether an event may have to do with a pod's volumes. */
+    static boolean concerns(ClusterEvent event, PodInfo pod) {
         if (event instanceof ClusterEvent.ClaimChanged changed) {
             return pod.claims().stream().anyMatch(use -> use.claim().equals(changed.claim()));
         }
-        return event instanceof ClusterEvent.StorageChanged
-                || event instanceof ClusterEvent.NodeAdded
-                || event instanceof ClusterEvent.NodeChanged;
+        if (event instanceof ClusterEvent.OfPod freed) {
+            return freed.any(other -> !other.claims().isEmpty());
+        }
+        return !(event instanceof ClusterEvent.NodeChanged node) || node.in(NodeFacts::labels);
     }
 }

@@ -4,14 +4,19 @@ import io.fabric8.kubernetes.api.model.PersistentVolume;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.api.model.storage.StorageClass;
 import java.util.ArrayList;
-import java.util.Collection;
+import java.util.Comparator;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.nakhoda.client.queue.ObjectName;
 import org.nakhoda.client.volume.StorageClasses;
-import org.nakhoda.client.volume.VolumeMarks;
 import org.nakhoda.client.volume.VolumeMatch;
 import org.nakhoda.scheduler.framework.Feasibility;
+import org.nakhoda.scheduler.framework.FilterPlugin;
+import org.nakhoda.scheduler.snapshot.NodeInfo;
+import org.nakhoda.scheduler.snapshot.PodInfo;
 
 /**
  * What a pod's claims ask of its node.
@@ -19,20 +24,20 @@ import org.nakhoda.scheduler.framework.Feasibility;
  * @param bound the volumes that the pod has already
  * @param missing whether a claim is bound to a volume that does not exist
  * @param open the claims that get their volumes only where the pod goes
- * @param volumes all that there are, if there are open claims
+ * @param volumes all that no other claim is about to get, if there are open claims
  */
-record VolumeNeeds(
-        List<PersistentVolume> bound, boolean missing, List<Open> open, Collection<PersistentVolume> volumes) {
-    private static final String NOBODY = "kubernetes.io/no-provisioner";
+record VolumeNeeds(List<PersistentVolume> bound, boolean missing, List<OpenClaim> open, List<PersistentVolume> volumes)
+        implements FilterPlugin.NodeFilter {
 
-    record Open(PersistentVolumeClaim claim, StorageClass storageClass) {}
-
-    /** @return empty if a claim does not wait for a node, and yet has no volume */
-    static Optional<VolumeNeeds> of(List<PersistentVolumeClaim> claims, Storage storage) {
+    /**
+     * @param promised what was chosen for pods that are not bound yet
+     * @return empty if a claim does not wait for a node, and yet has no volume
+     */
+    static Optional<VolumeNeeds> of(PodInfo pod, Storage storage, List<ClaimChoice> promised) {
         List<PersistentVolume> bound = new ArrayList<>();
-        List<Open> open = new ArrayList<>();
+        List<OpenClaim> open = new ArrayList<>();
         boolean missing = false;
-        for (PersistentVolumeClaim claim : claims) {
+        for (PersistentVolumeClaim claim : storage.claims(pod)) {
             String named = claim.getSpec().getVolumeName();
             if (VolumeMatch.isBound(claim)) {
                 Optional<PersistentVolume> volume = storage.volume(named);
@@ -45,61 +50,77 @@ record VolumeNeeds(
             if (waiting.isEmpty() || named != null && !named.isEmpty()) {
                 return Optional.empty();
             }
-            open.add(new Open(claim, waiting.get()));
+            open.add(OpenClaim.of(claim, waiting.get(), storage, promised));
         }
-        return Optional.of(new VolumeNeeds(bound, missing, open, open.isEmpty() ? List.of() : storage.volumes()));
+        Set<ObjectName> gone = promised.stream()
+                .flatMap(choice -> choice.volume().stream())
+                .map(ObjectName::of)
+                .collect(Collectors.toSet());
+        // the smallest claims choose first, as in Kubernetes
+        open.sort(Comparator.comparing(OpenClaim::size));
+        return Optional.of(new VolumeNeeds(
+                bound,
+                missing,
+                open,
+                open.isEmpty()
+                        ? List.of()
+                        : storage.volumes().stream()
+                                .filter(volume -> !gone.contains(ObjectName.of(volume)))
+                                .toList()));
     }
 
-    Feasibility verdict(String node, Map<String, String> labels) {
-        List<String> reasons = new ArrayList<>();
+    @Override
+    public Feasibility filter(NodeInfo node) {
+        List<String> reasons = new ArrayList<>(0);
         if (missing) {
             reasons.add("node(s) unavailable due to one or more pvc(s) bound to non-existent pv(s)");
         }
-        if (!areReached(node, labels)) {
+        if (unreached(node).findAny().isPresent()) {
             reasons.add("node(s) didn't match PersistentVolume's node affinity");
         }
-        if (choose(node, labels).isEmpty()) {
-            reasons.add("node(s) didn't find available persistent volumes to bind");
+        List<ClaimChoice> choices = choose(node);
+        if (choices.size() < open.size()) {
+            reasons.add(
+                    open.get(choices.size()).lacksRoom(node)
+                            ? "node(s) did not have enough free storage"
+                            : "node(s) didn't find available persistent volumes to bind");
         }
-        return reasons.isEmpty() ? Feasibility.FITS : Feasibility.unresolvable(reasons.toArray(String[]::new));
+        return reasons.isEmpty() ? Feasibility.FITS : new Feasibility.Rejected(reasons, true);
     }
 
-    /** Whether a node reaches the volumes that the pod has already. */
-    boolean areReached(String node, Map<String, String> labels) {
-        return bound.stream().allMatch(volume -> VolumeMatch.isReachable(volume, node, labels));
+    @Override
+    public String remedy(NodeInfo node) {
+        if (missing) {
+            return "the volume that a claim is bound to has to exist";
+        }
+        return unreached(node)
+                .findFirst()
+                .map(volume ->
+                        "it has to reach the volume " + volume.getMetadata().getName())
+                .orElseGet(() -> "it needs a volume for the claim "
+                        + open.get(choose(node).size()).claim().getMetadata().getName());
     }
 
-    /** What each open claim gets on a node; empty if one can get nothing there. */
-    Optional<List<ClaimChoice>> choose(String node, Map<String, String> labels) {
+    /** Of the volumes that the pod has already. */
+    Stream<PersistentVolume> unreached(NodeInfo node) {
+        return bound.stream().filter(volume -> !VolumeMatch.isReachable(volume, node.name(), node.labels()));
+    }
+
+    /** What the open claims get on a node, up to the first that can get nothing there. */
+    List<ClaimChoice> choose(NodeInfo node) {
         List<ClaimChoice> choices = new ArrayList<>();
-        List<PersistentVolume> left = new ArrayList<>(volumes);
-        for (Open one : open) {
-            String selected = VolumeMarks.of(one.claim(), VolumeMarks.SELECTED_NODE);
-            if (!selected.isEmpty() && !selected.equals(node)) {
-                // a volume may be on its way there
-                return Optional.empty();
+        List<PersistentVolume> left = volumes;
+        for (OpenClaim one : open) {
+            Optional<ClaimChoice> choice = one.choose(node, left);
+            if (choice.isEmpty()) {
+                break;
             }
-            Optional<PersistentVolume> reserved = VolumeMatch.reserved(one.claim(), left);
-            Optional<PersistentVolume> volume = reserved.isPresent() || !selected.isEmpty()
-                    ? reserved
-                    : VolumeMatch.free(
-                            one.claim(), left, candidate -> VolumeMatch.isReachable(candidate, node, labels));
-            if (volume.isPresent() ? !VolumeMatch.isReachable(volume.get(), node, labels) : !makes(one, labels)) {
-                return Optional.empty();
+            choices.add(choice.get());
+            if (choices.size() < open.size()) {
+                left = new ArrayList<>(left);
+                choice.get().volume().ifPresent(left::remove);
             }
-            volume.ifPresent(left::remove);
-            choices.add(new ClaimChoice(one.claim(), volume));
         }
-        return Optional.of(choices);
-    }
-
-    private static boolean makes(Open one, Map<String, String> labels) {
-        var topologies = one.storageClass().getAllowedTopologies();
-        return !NOBODY.equals(one.storageClass().getProvisioner())
-                && (topologies == null
-                        || topologies.isEmpty()
-                        || topologies.stream().anyMatch(term -> term.getMatchLabelExpressions().stream()
-                                .allMatch(expression ->
-                                        expression.getValues().contains(labels.get(expression.getKey())))));
+        return choices;
     }
 }

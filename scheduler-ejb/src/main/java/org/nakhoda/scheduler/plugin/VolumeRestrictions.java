@@ -1,19 +1,23 @@
 package org.nakhoda.scheduler.plugin;
 
-import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
-import java.util.Optional;
+import java.util.List;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.nakhoda.client.queue.ObjectName;
 import org.nakhoda.client.volume.PodClaims;
 import org.nakhoda.scheduler.framework.ClusterEvent;
 import org.nakhoda.scheduler.framework.Feasibility;
 import org.nakhoda.scheduler.framework.FilterPlugin;
+import org.nakhoda.scheduler.snapshot.Disk;
+import org.nakhoda.scheduler.snapshot.NodeInfo;
 import org.nakhoda.scheduler.snapshot.PodInfo;
 import org.nakhoda.scheduler.snapshot.Snapshot;
 
-/** Keeps a claim of access mode ReadWriteOncePod to one pod of the whole cluster. */
+/** Keeps a claim of access mode ReadWriteOncePod to one pod of the whole cluster, and a {@link Disk} to one writer of a node. */
 public final class VolumeRestrictions implements FilterPlugin {
+    private static final Feasibility NO_DISK = Feasibility.rejected("node(s) had no available disk");
     private static final Feasibility IN_USE = Feasibility.rejected(
             "node(s) unavailable due to PersistentVolumeClaim with ReadWriteOncePod access mode already"
                     + " in-use by another pod");
@@ -25,37 +29,74 @@ public final class VolumeRestrictions implements FilterPlugin {
     }
 
     @Override
-    public String name() {
-        return "VolumeRestrictions";
-    }
-
-    @Override
     public NodeFilter preFilter(PodInfo pod, Snapshot snapshot) {
-        Set<ObjectName> exclusive = pod.claims().stream()
-                .map(PodClaims.Use::claim)
-                .filter(this::isForOnePod)
+        if (pod.claims().isEmpty() && pod.disks().isEmpty()) {
+            return NodeFilter.SKIP;
+        }
+        Set<ObjectName> exclusive = storage.claims(pod).stream()
+                .filter(claim -> claim.getSpec().getAccessModes().contains("ReadWriteOncePod"))
+                .map(ObjectName::of)
                 .collect(Collectors.toSet());
-        boolean inUse = !exclusive.isEmpty()
-                && snapshot.nodes().stream()
-                        .flatMap(node -> node.pods().stream())
-                        .anyMatch(other -> uses(other, exclusive));
-        return inUse ? node -> IN_USE : NodeFilter.SKIP;
+        List<PodInfo> users = exclusive.isEmpty()
+                ? List.of()
+                : snapshot.nodes().stream()
+                        .flatMap(node -> users(node, exclusive))
+                        .toList();
+        return new NodeFilter() {
+            @Override
+            public Feasibility filter(NodeInfo node) {
+                if (!pod.disks().isEmpty() && node.pods().stream().anyMatch(other -> sharesDisk(pod, other))) {
+                    return NO_DISK;
+                }
+                long difference = node.actual() == node
+                        ? 0
+                        : users(node, exclusive).count()
+                                - users(node.actual(), exclusive).count();
+                return users.size() + difference > 0 ? IN_USE : Feasibility.FITS;
+            }
+
+            @Override
+            public String remedy(NodeInfo node) {
+                return Stream.of(
+                                users.stream(),
+                                users(node, exclusive),
+                                node.pods().stream().filter(other -> sharesDisk(pod, other)))
+                        .flatMap(Function.identity())
+                        .map(PodInfo::toString)
+                        .distinct()
+                        .collect(Collectors.joining(" and ", "the volume has to be given up by ", ""));
+            }
+        };
     }
 
-    private boolean isForOnePod(ObjectName name) {
-        Optional<PersistentVolumeClaim> claim = storage.claim(name);
-        return claim.isPresent() && claim.get().getSpec().getAccessModes().contains("ReadWriteOncePod");
+    private static Stream<PodInfo> users(NodeInfo node, Set<ObjectName> claims) {
+        return node.pods().stream().filter(other -> uses(other, claims));
     }
 
     private static boolean uses(PodInfo pod, Set<ObjectName> claims) {
         return pod.claims().stream().anyMatch(use -> claims.contains(use.claim()));
     }
 
+    private static boolean sharesDisk(PodInfo pod, PodInfo other) {
+        return other.disks().stream().anyMatch(disk -> pod.disks().stream().anyMatch(disk::conflictsWith));
+    }
+
+    @Override
+    public Set<ClusterEvent.Kind> wakesOn() {
+        return Set.of(
+                ClusterEvent.Kind.NODE,
+                ClusterEvent.Kind.NODE_GONE,
+                ClusterEvent.Kind.POD_FREED,
+                ClusterEvent.Kind.CLAIM);
+    }
+
     @Override
     public boolean mayHelp(ClusterEvent event, PodInfo pod) {
-        return event instanceof ClusterEvent.PodFreed freed
-                && uses(
-                        freed.pod(),
-                        pod.claims().stream().map(PodClaims.Use::claim).collect(Collectors.toSet()));
+        if (event instanceof ClusterEvent.OfPod freed) {
+            Set<ObjectName> claims =
+                    pod.claims().stream().map(PodClaims.Use::claim).collect(Collectors.toSet());
+            return freed.any(other -> uses(other, claims) || sharesDisk(pod, other));
+        }
+        return VolumeBinding.concerns(event, pod);
     }
 }

@@ -1,23 +1,20 @@
 package org.nakhoda.scheduler.queue;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
-import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.ArrayDeque;
+import java.time.InstantSource;
+import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.Deque;
 import java.util.HashMap;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableSet;
 import java.util.Optional;
-import java.util.PriorityQueue;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
-import java.util.function.BiPredicate;
-import java.util.function.Predicate;
 import org.nakhoda.scheduler.framework.ClusterEvent;
 import org.nakhoda.scheduler.snapshot.PodInfo;
 
@@ -25,115 +22,91 @@ import org.nakhoda.scheduler.snapshot.PodInfo;
  * The scheduling queue. A pod is in one place at a time:
  *
  * <pre>
- *   add ──> READY ──take──> (being tried) ──> gone: bound, or removed
- *    │        ^  ^                 │
- *    │        │  └─ back-off over ─┤ retry, or rejected while something changed
- *    │        │                BACKING OFF
- *    │        │                    ^
- *    │        └────────────────────┤ event that may help, or waited for too long
- *    v                             │
- *   HELD (gated)  <── add ──   WAITING (rejected)
+ *   add ──> READY ──take──> TRIED ──placed──> BINDING ──> gone: bound, or removed
+ *    │       ^  ^            │  │                │
+ *    │       │  └─ back-off over, or nobody else is ready ── BACKING OFF <── retry
+ *    │       │               │  └── rejected while something changed ──┘ ^
+ *    v       │               v                                           │
+ *   HELD ─ add, or long ─ WAITING (rejected) ── event that may help ─────┘
  * </pre>
  *
  * <p>An event that comes while a pod is being tried is remembered until that attempt ends, so that none is missed
- * between the snapshot and the rejection. Safe for use by several threads; no callback runs under the lock other than
- * the pure predicates given to the constructor.
+ * between the snapshot and the rejection. Safe for use by several threads; the {@link Rules} are asked under the lock.
  */
 public final class SchedulingQueue {
-    private static final Duration FIRST_BACKOFF = Duration.ofSeconds(1);
-    private static final Duration LONGEST_BACKOFF = Duration.ofSeconds(10);
     private static final Duration LONGEST_WAIT = Duration.ofMinutes(5);
+    private static final int NAMED = 3;
 
-    private final ReentrantLock lock = new ReentrantLock();
-    private final Condition changed = lock.newCondition();
-    private final Clock clock;
-    private final Predicate<PodInfo> heldBack;
-    private final BiPredicate<ClusterEvent, QueuedPod> mayHelp;
+    /** What the plugins say. Pure. */
+    public interface Rules {
+        boolean holdsBack(PodInfo pod);
 
-    @GuardedBy("lock")
-    private final PriorityQueue<QueuedPod> ready;
+        /** The same for all pods of one profile that the same plugins have rejected. */
+        Set<ClusterEvent.Kind> wakesOn(QueuedPod rejected);
 
-    @GuardedBy("lock")
-    private final PriorityQueue<Delayed> backingOff = new PriorityQueue<>(Comparator.comparing(Delayed::until));
-
-    /** Where each known pod is, by uid. */
-    @GuardedBy("lock")
-    private final Map<String, Place> places = new HashMap<>();
-
-    /** Those of {@link #places} that were rejected, in the order in which they were. */
-    @GuardedBy("lock")
-    private final Map<String, Place> waiting = new LinkedHashMap<>();
-
-    /** The attempts that are going on: when each began, counted in events. */
-    @GuardedBy("lock")
-    private final Map<String, Long> attempts = new HashMap<>();
-
-    /** What happened since the oldest attempt that is still going on. */
-    @GuardedBy("lock")
-    private final Deque<Seen> recent = new ArrayDeque<>();
-
-    @GuardedBy("lock")
-    private long sequence;
+        boolean mayHelp(ClusterEvent event, QueuedPod rejected);
+    }
 
     private enum State {
         READY,
         BACKING_OFF,
         WAITING,
         HELD,
-        TRIED
+        TRIED,
+        BINDING
     }
 
-    private record Place(State state, QueuedPod queued, Instant since) {}
+    private record Place(State state, QueuedPod queued) {}
 
-    private record Delayed(QueuedPod queued, Instant until) {}
+    private final ReentrantLock lock = new ReentrantLock();
+    private final Condition changed = lock.newCondition();
+    private final InstantSource clock;
+    private final Rules rules;
+    private final Duration firstBackoff;
+    private final Duration longestBackoff;
 
-    private record Seen(long sequence, ClusterEvent event) {}
+    /** Where each known pod is, by uid. */
+    @GuardedBy("lock")
+    private final Map<String, Place> places = new HashMap<>();
 
-    /**
-     * @param order who comes first among those that are ready
-     * @param heldBack pods that must not be tried at all yet
-     * @param mayHelp whether an event may make a rejected pod schedulable
-     */
-    public SchedulingQueue(
-            Clock clock,
-            Comparator<QueuedPod> order,
-            Predicate<PodInfo> heldBack,
-            BiPredicate<ClusterEvent, QueuedPod> mayHelp) {
+    @GuardedBy("lock")
+    private final NavigableSet<QueuedPod> ready = new TreeSet<>(QueuedPod.ORDER);
+
+    @GuardedBy("lock")
+    private final NavigableSet<QueuedPod> backingOff =
+            new TreeSet<>(Comparator.comparing(this::endOfBackoff).thenComparing(QueuedPod::uid));
+
+    /** Those of them that back off after a rejection. After an error a pod sits its time out: the API server may be in trouble. */
+    @GuardedBy("lock")
+    private final NavigableSet<QueuedPod> woken = new TreeSet<>(QueuedPod.ORDER);
+
+    @GuardedBy("lock")
+    private final Waiting waiting = new Waiting();
+
+    /** What has happened since each attempt began that is going on. */
+    @GuardedBy("lock")
+    private final Map<String, List<ClusterEvent>> missed = new HashMap<>();
+
+    public SchedulingQueue(InstantSource clock, Rules rules, Duration firstBackoff, Duration longestBackoff) {
         this.clock = clock;
-        this.heldBack = heldBack;
-        this.mayHelp = mayHelp;
-        this.ready = new PriorityQueue<>(order);
+        this.rules = rules;
+        this.firstBackoff = firstBackoff;
+        this.longestBackoff = longestBackoff;
     }
 
-    /** Takes in a new pod, or the new state of a known one; a changed specification is a reason to try it again. */
+    /** Takes in a new pod, or the new state of a known one; a change in what it asks for is a reason to try it again. */
     public void add(PodInfo pod) {
         lock.lock();
         try {
             Place place = places.get(pod.uid());
             if (place == null) {
-                enqueueLocked(QueuedPod.arriving(pod, clock.instant()));
-                return;
-            }
-            QueuedPod known = place.queued();
-            boolean needsChanged = !known.pod().needsTheSameAs(pod);
-            QueuedPod newer = known.withPod(pod);
-            switch (place.state()) {
-                case TRIED -> putLocked(new Place(State.TRIED, newer, place.since()));
-                case READY -> {
-                    ready.remove(known);
-                    enqueueLocked(newer);
-                }
-                case BACKING_OFF -> {
-                    backingOff.removeIf(delayed -> delayed.queued().equals(known));
-                    backingOff.add(new Delayed(newer, place.since().plus(backoff(newer.attempts()))));
-                    putLocked(new Place(State.BACKING_OFF, newer, place.since()));
-                }
-                case WAITING, HELD -> {
-                    if (needsChanged) {
-                        enqueueLocked(newer);
-                    } else {
-                        putLocked(new Place(place.state(), newer, place.since()));
-                    }
+                enqueueLocked(new QueuedPod(pod, clock.instant(), 0, 0, Set.of()));
+            } else if (!place.queued().pod().equals(pod)) {
+                QueuedPod newer = place.queued().withPod(pod);
+                switch (place.state()) {
+                    case TRIED -> places.put(pod.uid(), new Place(State.TRIED, newer));
+                    case BINDING, BACKING_OFF -> moveLocked(place.state(), newer);
+                    case READY, WAITING, HELD -> enqueueLocked(newer);
                 }
             }
         } finally {
@@ -145,38 +118,35 @@ public final class SchedulingQueue {
     public void remove(String uid) {
         lock.lock();
         try {
-            Place place = places.remove(uid);
-            if (place != null) {
-                takeOutLocked(place);
-            }
+            takeOutLocked(uid);
         } finally {
             lock.unlock();
         }
     }
 
-    /** The next pod to try; waits up to {@code longest}. Whoever takes it answers with one of the methods below. */
-    public Optional<QueuedPod> take(Duration longest) throws InterruptedException {
+    /** The next pod to try; waits up to {@code longest}. Whoever takes it answers with one of the next three methods. */
+    public Optional<PodInfo> take(Duration longest) throws InterruptedException {
         long left = longest.toNanos();
         lock.lockInterruptibly();
         try {
             while (true) {
                 Instant now = clock.instant();
                 promoteLocked(now);
-                QueuedPod next = ready.poll();
-                if (next != null) {
-                    putLocked(new Place(State.TRIED, next, now));
-                    attempts.put(next.pod().uid(), sequence);
-                    return Optional.of(next);
+                NavigableSet<QueuedPod> from = ready.isEmpty() ? woken : ready;
+                if (!from.isEmpty()) {
+                    QueuedPod next = from.first();
+                    moveLocked(State.TRIED, next);
+                    return Optional.of(next.pod());
                 }
                 if (left <= 0) {
                     return Optional.empty();
                 }
-                long untilBackoff = backingOff.isEmpty()
-                        ? Long.MAX_VALUE
-                        : Math.max(
-                                1,
-                                Duration.between(now, backingOff.peek().until()).toNanos());
-                long wait = Math.min(left, untilBackoff);
+                long wait = backingOff.isEmpty()
+                        ? left
+                        : Math.min(
+                                left,
+                                Duration.between(now, endOfBackoff(backingOff.first()))
+                                        .toNanos());
                 left -= wait - Math.max(0, changed.awaitNanos(wait));
             }
         } finally {
@@ -184,37 +154,74 @@ public final class SchedulingQueue {
         }
     }
 
-    /** The attempt found no node. The pod waits until something changes that may help it. */
-    public void rejected(QueuedPod tried, Set<String> plugins) {
+    /**
+     * The attempt has found a node.
+     *
+     * @return false if the pod was removed meanwhile
+     */
+    public boolean placed(PodInfo tried) {
         lock.lock();
         try {
-            Place place = places.get(tried.pod().uid());
-            Long began = attempts.get(tried.pod().uid());
-            if (place == null || began == null) {
-                return;
+            Place place = places.get(tried.uid());
+            if (place != null) {
+                moveLocked(State.BINDING, place.queued());
             }
-            QueuedPod failed = place.queued().failed(plugins);
-            boolean changedMeanwhile =
-                    recent.stream().anyMatch(seen -> seen.sequence() > began && mayHelp.test(seen.event(), failed));
-            if (changedMeanwhile) {
-                backOffLocked(failed, place.since());
-            } else {
-                putLocked(new Place(State.WAITING, failed, clock.instant()));
-            }
-            endAttemptLocked(failed.pod().uid());
+            return place != null;
         } finally {
             lock.unlock();
         }
     }
 
-    /** The attempt went wrong for a reason that is not the cluster's state: try again after a while. */
-    public void retry(QueuedPod tried) {
+    /**
+     * The attempt found no node. The pod waits until something changes that may help it.
+     *
+     * @return empty if the pod was removed meanwhile
+     */
+    public Optional<Standing> rejected(PodInfo tried, Set<String> plugins) {
         lock.lock();
         try {
-            Place place = places.get(tried.pod().uid());
-            if (place != null && place.state() == State.TRIED) {
-                backOffLocked(place.queued().failed(Set.of()), place.since());
-                endAttemptLocked(place.queued().pod().uid());
+            Place place = places.get(tried.uid());
+            if (place == null || place.state() != State.TRIED) {
+                return Optional.empty();
+            }
+            QueuedPod rejected = place.queued().rejected(plugins, clock.instant());
+            Standing standing = new Standing(
+                    rejected.refusals(),
+                    ready.size(),
+                    ready.stream()
+                            .limit(NAMED)
+                            .map(queued -> queued.pod().toString())
+                            .toList(),
+                    waiting.size() + woken.size(),
+                    endOfBackoff(rejected),
+                    rejected.queuedAt().plus(LONGEST_WAIT));
+            Set<ClusterEvent.Kind> heeded = rules.wakesOn(rejected);
+            boolean outdated = !rejected.pod().equals(tried)
+                    || missed.get(tried.uid()).stream()
+                            .anyMatch(event -> heeded.contains(event.kind()) && rules.mayHelp(event, rejected));
+            moveLocked(outdated ? State.BACKING_OFF : State.WAITING, rejected);
+            return Optional.of(standing);
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    /** The attempt or the binding went wrong for a reason that is not the cluster's state: try again after a while. */
+    public void retry(PodInfo pod) {
+        backOff(pod, State.TRIED);
+    }
+
+    /** What a rejected pod waits for will not come by itself: the same, unless it has been woken meanwhile. */
+    public void disappoint(PodInfo pod) {
+        backOff(pod, State.WAITING);
+    }
+
+    private void backOff(PodInfo pod, State during) {
+        lock.lock();
+        try {
+            Place place = places.get(pod.uid());
+            if (place != null && (place.state() == during || during == State.TRIED && place.state() == State.BINDING)) {
+                moveLocked(State.BACKING_OFF, place.queued().failed(clock.instant()));
             }
         } finally {
             lock.unlock();
@@ -225,99 +232,100 @@ public final class SchedulingQueue {
     public void wake(ClusterEvent event) {
         lock.lock();
         try {
-            sequence++;
-            if (!attempts.isEmpty()) {
-                recent.add(new Seen(sequence, event));
+            for (List<ClusterEvent> events : missed.values()) {
+                events.add(event);
             }
-            List<Place> woken = waiting.values().stream()
-                    .filter(place -> mayHelp.test(event, place.queued()))
-                    .toList();
-            for (Place place : woken) {
-                backOffLocked(place.queued(), place.since());
+            for (QueuedPod helped : waiting.helpedBy(event, rules)) {
+                moveLocked(State.BACKING_OFF, helped);
             }
         } finally {
             lock.unlock();
         }
     }
 
-    /** How many pods are known: ready, backing off, waiting, held back or being tried. */
-    public int size() {
+    /** Those that have no node, are not about to get one and are not held back; in the order of their turns. */
+    public List<PodInfo> pending() {
         lock.lock();
         try {
-            return places.size();
+            return places.values().stream()
+                    .filter(place -> place.state() != State.BINDING && place.state() != State.HELD)
+                    .map(Place::queued)
+                    .sorted(QueuedPod.ORDER)
+                    .map(QueuedPod::pod)
+                    .toList();
         } finally {
             lock.unlock();
         }
     }
 
-    @GuardedBy("lock")
-    private void putLocked(Place place) {
-        String uid = place.queued().pod().uid();
-        places.put(uid, place);
-        if (place.state() == State.WAITING) {
-            waiting.put(uid, place);
-        } else {
-            waiting.remove(uid);
+    /** Whether the pod was added, and not removed. */
+    public boolean has(String uid) {
+        lock.lock();
+        try {
+            return places.containsKey(uid);
+        } finally {
+            lock.unlock();
         }
+    }
+
+    private Instant endOfBackoff(QueuedPod queued) {
+        int times = queued.errors() > 0 ? queued.errors() : queued.refusals();
+        Duration doubled = firstBackoff.multipliedBy(1L << Math.min(20, Math.max(0, times - 1)));
+        return queued.queuedAt().plus(doubled.compareTo(longestBackoff) > 0 ? longestBackoff : doubled);
     }
 
     @GuardedBy("lock")
     private void enqueueLocked(QueuedPod queued) {
-        State state = heldBack.test(queued.pod()) ? State.HELD : State.READY;
-        putLocked(new Place(state, queued, clock.instant()));
-        if (state == State.READY) {
-            ready.add(queued);
+        moveLocked(rules.holdsBack(queued.pod()) ? State.HELD : State.READY, queued);
+    }
+
+    @GuardedBy("lock")
+    private void moveLocked(State state, QueuedPod queued) {
+        takeOutLocked(queued.uid());
+        places.put(queued.uid(), new Place(state, queued));
+        switch (state) {
+            case READY -> ready.add(queued);
+            case BACKING_OFF -> {
+                backingOff.add(queued);
+                if (queued.errors() == 0) {
+                    woken.add(queued);
+                }
+            }
+            case WAITING -> waiting.put(queued);
+            case TRIED -> missed.put(queued.uid(), new ArrayList<>());
+            case HELD, BINDING -> {}
+        }
+        if (state == State.READY || state == State.BACKING_OFF) {
             changed.signal();
         }
     }
 
-    /** Ready at once if the last attempt is long enough ago. */
     @GuardedBy("lock")
-    private void backOffLocked(QueuedPod queued, Instant lastTried) {
-        putLocked(new Place(State.BACKING_OFF, queued, lastTried));
-        backingOff.add(new Delayed(queued, lastTried.plus(backoff(queued.attempts()))));
-        changed.signal();
-    }
-
-    private static Duration backoff(int attempts) {
-        long factor = 1L << Math.min(16, Math.max(0, attempts - 1));
-        Duration exponential = FIRST_BACKOFF.multipliedBy(factor);
-        return exponential.compareTo(LONGEST_BACKOFF) > 0 ? LONGEST_BACKOFF : exponential;
+    private void takeOutLocked(String uid) {
+        Place place = places.remove(uid);
+        if (place == null) {
+            return;
+        }
+        switch (place.state()) {
+            case READY -> ready.remove(place.queued());
+            case BACKING_OFF -> {
+                backingOff.remove(place.queued());
+                woken.remove(place.queued());
+            }
+            case WAITING -> waiting.remove(place.queued());
+            case TRIED -> missed.remove(uid);
+            case HELD, BINDING -> {}
+        }
     }
 
     @GuardedBy("lock")
     private void promoteLocked(Instant now) {
-        while (!backingOff.isEmpty() && !backingOff.peek().until().isAfter(now)) {
-            enqueueLocked(backingOff.poll().queued());
+        while (!backingOff.isEmpty() && !endOfBackoff(backingOff.first()).isAfter(now)) {
+            enqueueLocked(backingOff.first());
         }
-        while (!waiting.isEmpty()) {
-            Place longest = waiting.values().iterator().next();
-            if (longest.since().plus(LONGEST_WAIT).isAfter(now)) {
-                return;
-            }
-            enqueueLocked(longest.queued());
-        }
-    }
-
-    @GuardedBy("lock")
-    private void takeOutLocked(Place place) {
-        switch (place.state()) {
-            case READY -> ready.remove(place.queued());
-            case BACKING_OFF -> backingOff.removeIf(delayed -> delayed.queued().equals(place.queued()));
-            case WAITING -> waiting.remove(place.queued().pod().uid());
-            case TRIED -> endAttemptLocked(place.queued().pod().uid());
-            case HELD -> {}
-        }
-    }
-
-    /** Ends an attempt and forgets the events that no attempt under way can have missed. */
-    @GuardedBy("lock")
-    private void endAttemptLocked(String uid) {
-        attempts.remove(uid);
-        long oldest =
-                attempts.values().stream().mapToLong(Long::longValue).min().orElse(Long.MAX_VALUE);
-        while (!recent.isEmpty() && recent.peek().sequence() <= oldest) {
-            recent.poll();
+        while (waiting.longest() != null
+                && !waiting.longest().queuedAt().plus(LONGEST_WAIT).isAfter(now)) {
+            enqueueLocked(waiting.longest());
         }
     }
 }

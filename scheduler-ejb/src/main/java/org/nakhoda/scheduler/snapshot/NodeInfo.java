@@ -1,102 +1,87 @@
 package org.nakhoda.scheduler.snapshot;
 
-import io.fabric8.kubernetes.api.model.ContainerImage;
-import io.fabric8.kubernetes.api.model.Node;
-import io.fabric8.kubernetes.api.model.Quantity;
-import io.fabric8.kubernetes.api.model.Taint;
+import java.util.ArrayList;
 import java.util.Collection;
-import java.util.HashMap;
-import java.util.HashSet;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
-import org.nakhoda.api.quantity.ResourceList;
-import org.nakhoda.client.pod.Amounts;
-import org.nakhoda.client.pod.HostPort;
+import java.util.function.Predicate;
 
-/** A node and the pods that run on it or are assumed to. Immutable. */
+/**
+ * A node and the pods that run on it or are assumed to. Immutable.
+ *
+ * <p>Preemption asks the filters about a node as it would be, {@link #with} or {@link #without} some pods. Such a one knows the
+ * {@link #actual} node, so that a filter which has counted over the whole cluster can correct its count by the difference.
+ */
 public final class NodeInfo {
-    private final Node node;
-    private final Resources allocatable;
-    private final long allowedPods;
-    private final Resources requested;
-    private final long scoredMilliCpu;
-    private final long scoredMemory;
+    private static final int COUNTS_REMEMBERED = 4;
+
+    private final NodeFacts facts;
     private final List<PodInfo> pods;
-    private final Set<HostPort> usedPorts;
-    private final Map<String, Long> imageSizes;
+    private final List<PodInfo> podsWithTerms;
+    private final Resources requested;
+    private final Resources scored;
+    private final NodeInfo actual;
 
-    /** What a node has for pods: nothing until its agent has said so. */
-    public static Map<String, Quantity> allocatable(Node node) {
-        Map<String, Quantity> stated =
-                node.getStatus() == null ? null : node.getStatus().getAllocatable();
-        return stated == null ? Map.of() : stated;
+    /** Threads that race here count twice. */
+    private final Count[] counts = new Count[COUNTS_REMEMBERED];
+
+    private int oldestCount;
+
+    private record Count(PodSelection of, int pods) {}
+
+    NodeInfo(NodeFacts facts, Collection<PodInfo> pods) {
+        this(facts, List.copyOf(pods), null);
     }
 
-    NodeInfo(Node node, Collection<PodInfo> pods) {
-        this.node = node;
-        Map<String, Quantity> stated = allocatable(node);
-        ResourceList amounts = Amounts.of(stated);
-        this.allocatable = Resources.of(amounts);
-        this.allowedPods = amounts.get(Resources.PODS).value();
-        this.pods = List.copyOf(pods);
-        Resources sum = Resources.NONE;
-        long cpu = 0;
-        long memory = 0;
-        Set<HostPort> ports = new HashSet<>();
-        for (PodInfo pod : this.pods) {
-            sum = sum.plus(pod.requests());
-            cpu += pod.scored().milliCpu();
-            memory += pod.scored().memory();
-            ports.addAll(pod.hostPorts());
+    private NodeInfo(NodeFacts facts, List<PodInfo> pods, NodeInfo actual) {
+        this.facts = facts;
+        this.pods = pods;
+        this.actual = actual == null ? this : actual;
+        Resources requests = Resources.NONE;
+        Resources scores = Resources.NONE;
+        List<PodInfo> withTerms = new ArrayList<>(0);
+        for (PodInfo pod : pods) {
+            requests = requests.plus(pod.requests());
+            scores = scores.plus(pod.scored());
+            if (!pod.terms().isEmpty()) {
+                withTerms.add(pod);
+            }
         }
-        this.requested = sum;
-        this.scoredMilliCpu = cpu;
-        this.scoredMemory = memory;
-        this.usedPorts = Set.copyOf(ports);
-        this.imageSizes = imageSizes(node);
+        this.requested = requests;
+        this.scored = scores;
+        this.podsWithTerms = List.copyOf(withTerms);
     }
 
-    private static Map<String, Long> imageSizes(Node node) {
-        if (node.getStatus() == null || node.getStatus().getImages() == null) {
-            return Map.of();
-        }
-        Map<String, Long> sizes = new HashMap<>();
-        for (ContainerImage image : node.getStatus().getImages()) {
-            long size = image.getSizeBytes() == null ? 0 : image.getSizeBytes();
-            image.getNames().forEach(name -> sizes.put(name, size));
-        }
-        return sizes;
+    public NodeInfo with(List<PodInfo> more) {
+        List<PodInfo> all = new ArrayList<>(pods);
+        all.addAll(more);
+        return new NodeInfo(facts, Collections.unmodifiableList(all), actual);
     }
 
-    public Node node() {
-        return node;
+    public NodeInfo without(Predicate<PodInfo> gone) {
+        return new NodeInfo(facts, pods.stream().filter(gone.negate()).toList(), actual);
+    }
+
+    /** The node as the snapshot has it. */
+    public NodeInfo actual() {
+        return actual;
+    }
+
+    public NodeFacts facts() {
+        return facts;
     }
 
     public String name() {
-        return node.getMetadata().getName();
+        return facts.name();
     }
 
     public Map<String, String> labels() {
-        Map<String, String> labels = node.getMetadata().getLabels();
-        return labels == null ? Map.of() : labels;
-    }
-
-    public List<Taint> taints() {
-        List<Taint> taints = node.getSpec() == null ? null : node.getSpec().getTaints();
-        return taints == null ? List.of() : taints;
-    }
-
-    public boolean unschedulable() {
-        return node.getSpec() != null && Boolean.TRUE.equals(node.getSpec().getUnschedulable());
+        return facts.labels();
     }
 
     public Resources allocatable() {
-        return allocatable;
-    }
-
-    public long allowedPods() {
-        return allowedPods;
+        return facts.allocatable();
     }
 
     /** What the node's pods request together. */
@@ -104,31 +89,42 @@ public final class NodeInfo {
         return requested;
     }
 
+    /** The same, with something for containers that request nothing. */
+    public Resources scored() {
+        return scored;
+    }
+
     public List<PodInfo> pods() {
         return pods;
     }
 
-    public boolean portConflict(HostPort wanted) {
-        return usedPorts.stream().anyMatch(wanted::conflictsWith);
+    /** Those that have an affinity to other pods, or the opposite. */
+    public List<PodInfo> podsWithTerms() {
+        return podsWithTerms;
     }
 
-    /** The size of an image that the node has, by the name that a container gives; 0 if it is not there. */
-    public long imageSize(String name) {
-        return imageSizes.getOrDefault(normalized(name), imageSizes.getOrDefault(name, 0L));
-    }
-
-    /** CPU used by this node's pods and {@code pod}, with something for containers that request none, in thousandths. */
-    public long milliCpuWith(PodInfo pod) {
-        return scoredMilliCpu + pod.scored().milliCpu();
-    }
-
-    /** Memory in bytes, likewise. */
-    public long memoryWith(PodInfo pod) {
-        return scoredMemory + pod.scored().memory();
-    }
-
-    /** Runtimes report images with a tag; a name without one means {@code latest}. */
-    private static String normalized(String image) {
-        return image.lastIndexOf(':') <= image.lastIndexOf('/') && !image.contains("@") ? image + ":latest" : image;
+    /**
+     * The pods of one workload come in a row and ask the same of nodes that have not changed: so the answer is remembered.
+     *
+     * @param selection as {@link Snapshot#shared} gives it
+     */
+    @SuppressWarnings("ReferenceEquality")
+    public int count(PodSelection selection) {
+        if (pods.isEmpty()) {
+            return 0;
+        }
+        for (Count known : counts) {
+            if (known != null && known.of() == selection) {
+                return known.pods();
+            }
+        }
+        int found = 0;
+        for (PodInfo pod : pods) {
+            found += selection.matches(pod) ? 1 : 0;
+        }
+        int place = oldestCount;
+        counts[place] = new Count(selection, found);
+        oldestCount = (place + 1) % COUNTS_REMEMBERED;
+        return found;
     }
 }

@@ -3,6 +3,8 @@ package org.nakhoda.scheduler.snapshot;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Stream;
+import org.nakhoda.api.quantity.Quantity;
 import org.nakhoda.api.quantity.ResourceList;
 
 /**
@@ -37,6 +39,41 @@ public record Resources(long milliCpu, long memory, long ephemeralStorage, Map<S
                 list.get(MEMORY).value(),
                 list.get(EPHEMERAL_STORAGE).value(),
                 Map.copyOf(others));
+    }
+
+    /** So much of one resource, in the units of this class. */
+    public record Amount(String resource, long units) {
+        @Override
+        public String toString() {
+            boolean bytes =
+                    resource.equals(MEMORY) || resource.equals(EPHEMERAL_STORAGE) || resource.startsWith("hugepages-");
+            return (resource.equals(CPU)
+                            ? Quantity.ofMilli(units)
+                            : bytes ? Quantity.ofBytes(units) : Quantity.of(units))
+                    + " " + resource;
+        }
+    }
+
+    public static boolean isExtended(String resource) {
+        return !NAMED.contains(resource);
+    }
+
+    public long of(String resource) {
+        return switch (resource) {
+            case CPU -> milliCpu;
+            case MEMORY -> memory;
+            case EPHEMERAL_STORAGE -> ephemeralStorage;
+            default -> others.getOrDefault(resource, 0L);
+        };
+    }
+
+    /** Those that are not zero. */
+    public Stream<Amount> amounts() {
+        return Stream.concat(
+                        Stream.of(CPU, MEMORY, EPHEMERAL_STORAGE),
+                        others.keySet().stream().sorted())
+                .map(resource -> new Amount(resource, of(resource)))
+                .filter(amount -> amount.units() > 0);
     }
 
     public Resources plus(Resources more) {

@@ -1,15 +1,78 @@
 package org.nakhoda.scheduler.snapshot;
 
+import java.util.Arrays;
+import java.util.Collections;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
+import org.nakhoda.api.selector.LabelSelector;
 
-/** All nodes at one moment, in name order. */
-public record Snapshot(List<NodeInfo> nodes) {
-    public Snapshot {
-        nodes = List.copyOf(nodes);
+/** The cluster at one moment. */
+public final class Snapshot {
+    private static final int MOST_SELECTIONS = 1000;
+
+    private final List<NodeInfo> nodes;
+    private final NodeOrder order;
+    private final Map<String, Map<String, String>> namespaces;
+    private final Nominations nominations;
+    private final boolean anyTerms;
+    private final Map<PodSelection, PodSelection> selections;
+
+    /** @param selections goes on from one snapshot to the next */
+    Snapshot(
+            NodeInfo[] nodes,
+            NodeOrder order,
+            Map<String, Map<String, String>> namespaces,
+            Nominations nominations,
+            boolean anyTerms,
+            Map<PodSelection, PodSelection> selections) {
+        this.nodes = Collections.unmodifiableList(Arrays.asList(nodes));
+        this.order = order;
+        this.namespaces = namespaces;
+        this.nominations = nominations;
+        this.anyTerms = anyTerms;
+        this.selections = selections;
     }
 
-    /** On how many nodes an image is present. */
-    public long nodesWithImage(String image) {
-        return nodes.stream().filter(node -> node.imageSize(image) > 0).count();
+    /** One of each zone in turn, so that any stretch of them has all zones. */
+    public List<NodeInfo> nodes() {
+        return nodes;
+    }
+
+    public Optional<NodeInfo> node(String name) {
+        return Optional.ofNullable(order.positions().get(name)).map(nodes::get);
+    }
+
+    public int nodesWithImage(String image) {
+        return order.images().getOrDefault(image, 0);
+    }
+
+    public Map<String, String> labelsOfNamespace(String name) {
+        return namespaces.getOrDefault(name, Map.of());
+    }
+
+    List<String> namespaces(LabelSelector selector) {
+        return namespaces.entrySet().stream()
+                .filter(namespace -> selector.matches(namespace.getValue()))
+                .map(Map.Entry::getKey)
+                .toList();
+    }
+
+    public Nominations nominations() {
+        return nominations;
+    }
+
+    /** False if no pod on a node has {@link PodTerms}. */
+    public boolean anyTerms() {
+        return anyTerms;
+    }
+
+    /** One instance for selections that are equal, by which {@link NodeInfo#count} knows them again. */
+    public PodSelection shared(PodSelection selection) {
+        if (selections.size() > MOST_SELECTIONS) {
+            selections.clear();
+        }
+        return selections.computeIfAbsent(selection, Function.identity());
     }
 }

@@ -1,246 +1,226 @@
 package org.nakhoda.scheduler.plugin;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.nakhoda.scheduler.Cluster.labelled;
-import static org.nakhoda.scheduler.Cluster.node;
-import static org.nakhoda.scheduler.Cluster.pod;
+import static org.nakhoda.scheduler.Stage.labels;
+import static org.nakhoda.scheduler.Stage.requests;
+import static org.nakhoda.scheduler.Stage.spec;
 
-import io.fabric8.kubernetes.api.model.NodeSelectorRequirement;
 import io.fabric8.kubernetes.api.model.PersistentVolume;
-import io.fabric8.kubernetes.api.model.PersistentVolumeBuilder;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
-import io.fabric8.kubernetes.api.model.PersistentVolumeClaimBuilder;
-import io.fabric8.kubernetes.api.model.Pod;
-import io.fabric8.kubernetes.api.model.PodBuilder;
-import io.fabric8.kubernetes.api.model.Quantity;
+import io.fabric8.kubernetes.api.model.storage.CSIDriver;
+import io.fabric8.kubernetes.api.model.storage.CSIStorageCapacity;
 import io.fabric8.kubernetes.api.model.storage.StorageClass;
-import io.fabric8.kubernetes.api.model.storage.StorageClassBuilder;
-import java.util.ArrayList;
+import io.fabric8.kubernetes.api.model.storage.VolumeAttachment;
 import java.util.List;
-import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
-import org.nakhoda.client.queue.ObjectName;
 import org.nakhoda.client.volume.VolumeMarks;
-import org.nakhoda.scheduler.Cluster;
-import org.nakhoda.scheduler.framework.ClusterEvent;
-import org.nakhoda.scheduler.framework.Decision;
-import org.nakhoda.scheduler.framework.Framework;
-import org.nakhoda.scheduler.snapshot.PodInfo;
-import org.nakhoda.scheduler.snapshot.Snapshot;
+import org.nakhoda.scheduler.Stage;
+import org.nakhoda.scheduler.snapshot.NodeFacts;
 
 class VolumeStoriesTest {
-    private final SomeStorage storage = new SomeStorage();
-    private final List<ClaimChoice> chosen = new ArrayList<>();
-    private final VolumeBinding plugin = new VolumeBinding(storage, (choices, node) -> {
-        chosen.addAll(choices);
-        return CompletableFuture.completedStage(null);
-    });
-    private final Snapshot nodes = new Cluster()
-            .with(labelled(node("n1", "4", "8Gi"), "host", "n1"))
-            .with(labelled(node("n2", "4", "8Gi"), "host", "n2"))
-            .snapshot();
-    private final PodInfo pod = PodInfo.of(withClaim(pod("web", "1", "1Gi")));
+    private final Stage stage = new Stage().node("n1").node("n2");
 
-    private static Pod withClaim(Pod pod) {
-        return new PodBuilder(pod)
-                .editSpec()
-                .addNewVolume()
-                .withName("data")
-                .withNewPersistentVolumeClaim("data", false)
-                .endVolume()
-                .endSpec()
-                .build();
+    private static String using(String claim) {
+        return spec("volumes: [{name: data, persistentVolumeClaim: {claimName: " + claim + "}}]");
     }
 
-    private static StorageClass storageClass(String name, String mode, String provisioner) {
-        return new StorageClassBuilder()
-                .withNewMetadata()
-                .withName(name)
-                .endMetadata()
-                .withProvisioner(provisioner)
-                .withVolumeBindingMode(mode)
-                .build();
+    private Stage storageClass(String name, String provisioner) {
+        return stage.put(
+                StorageClass.class,
+                "{metadata: {name: %s}, provisioner: %s, volumeBindingMode: WaitForFirstConsumer}"
+                        .formatted(name, provisioner));
     }
 
-    private static PersistentVolumeClaim claim(String storageClass) {
-        return new PersistentVolumeClaimBuilder()
-                .withNewMetadata()
-                .withNamespace("default")
-                .withName("data")
-                .withUid("c1")
-                .endMetadata()
-                .withNewSpec()
-                .withStorageClassName(storageClass)
-                .withAccessModes("ReadWriteOnce")
-                .endSpec()
-                .build();
+    private Stage claim(String name, String storageClass, String annotations, String more) {
+        return stage.put(PersistentVolumeClaim.class, """
+                metadata: {name: %1$s, namespace: default, uid: uid-%1$s, annotations: {%3$s}}
+                spec: {storageClassName: '%2$s', accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Gi}}, %4$s}
+                """.formatted(name, storageClass, annotations, more));
     }
 
-    private static PersistentVolume volume(String name, String storageClass, String host) {
-        return new PersistentVolumeBuilder()
-                .withNewMetadata()
-                .withName(name)
-                .endMetadata()
-                .withNewSpec()
-                .withStorageClassName(storageClass)
-                .withAccessModes("ReadWriteOnce")
-                .withCapacity(Map.of("storage", new Quantity("1Gi")))
-                .withNewNodeAffinity()
-                .withNewRequired()
-                .addNewNodeSelectorTerm()
-                .withMatchExpressions(new NodeSelectorRequirement("host", "In", List.of(host)))
-                .endNodeSelectorTerm()
-                .endRequired()
-                .endNodeAffinity()
-                .endSpec()
-                .withNewStatus()
-                .withPhase("Available")
-                .endStatus()
-                .build();
+    private Stage claim(String name, String storageClass) {
+        return claim(name, storageClass, "", "");
     }
 
-    private static PersistentVolumeClaim bound(PersistentVolumeClaim claim, String volume) {
-        return new PersistentVolumeClaimBuilder(claim)
-                .editMetadata()
-                .addToAnnotations(VolumeMarks.BIND_COMPLETED, "yes")
-                .endMetadata()
-                .editSpec()
-                .withVolumeName(volume)
-                .endSpec()
-                .build();
+    private Stage bound(String claim, String volume) {
+        return claim(claim, "", VolumeMarks.BIND_COMPLETED + ": 'yes'", "volumeName: " + volume);
     }
 
-    private Decision decide() {
-        return new Framework(List.of(plugin), List.of()).decide(pod, nodes);
+    private Stage volume(String name, String storageClass, String host, String more) {
+        return stage.put(PersistentVolume.class, """
+                metadata: {name: %s}
+                status: {phase: Available}
+                spec: {storageClassName: '%s', accessModes: [ReadWriteOnce], capacity: {storage: 1Gi},
+                  nodeAffinity: {required: {nodeSelectorTerms: [{matchExpressions: [{key: kubernetes.io/hostname, operator: In, values: [%s]}]}]}}, %s}
+                """.formatted(name, storageClass, host, more));
     }
 
-    private String why() {
-        return ((Decision.Unschedulable) decide()).message();
-    }
-
-    private String where() {
-        return ((Decision.Placed) decide()).node();
+    private Stream<String> chosen() {
+        return stage.chosenVolumes.stream().map(choice -> choice.volume()
+                .map(volume -> volume.getMetadata().getName())
+                .orElse("a new one on " + choice.node()));
     }
 
     @Test
-    void aPodWaitsForItsClaimAndForAVolumeThatComesAtOnce() {
-        storage.classes.add(storageClass("now", "Immediate", "csi.example.com"));
+    void a_pod_waits_for_its_claim_then_for_its_volume_and_goes_where_that_is() {
+        stage.pod("web", using("data"));
+        assertThat(stage.why("web")).startsWith("0/2 nodes are available: persistentvolumeclaim \"data\" not found.");
 
-        assertThat(why()).isEqualTo("0/2 nodes are available: persistentvolumeclaim \"data\" not found.");
-        assertThat(plugin.mayHelp(new ClusterEvent.ClaimChanged(new ObjectName("default", "data")), pod))
-                .isTrue();
-        assertThat(plugin.mayHelp(new ClusterEvent.ClaimChanged(new ObjectName("default", "other")), pod))
-                .isFalse();
-
-        storage.claims.add(claim("now"));
-
-        assertThat(why()).isEqualTo("0/2 nodes are available: pod has unbound immediate PersistentVolumeClaims.");
+        assertThat(claim("data", "now").why("web"))
+                .startsWith("0/2 nodes are available: pod has unbound immediate PersistentVolumeClaims.");
+        assertThat(bound("data", "v").why("web"))
+                .contains(" 2 node(s) unavailable due to one or more pvc(s) bound to non-existent pv(s).");
+        assertThat(volume("v", "", "n3", "").why("web"))
+                .contains(" 2 node(s) didn't match PersistentVolume's node affinity.");
+        assertThat(stage.remedies("web")).contains("n1: it has to reach the volume v");
+        assertThat(stage.node("n3").where("web")).isEqualTo("n3");
     }
 
     @Test
-    void aPodGoesWhereItsVolumeIs() {
-        storage.volumes.add(volume("v", "", "n2"));
-        storage.claims.add(bound(claim(""), "v"));
+    void a_claim_that_waits_for_its_pod_gets_a_volume_of_the_node_or_a_new_one() {
+        storageClass("by-hand", "kubernetes.io/no-provisioner");
+        storageClass("standard", "nakhoda.org/node-directory");
+        claim("old", "by-hand").pod("one", using("old"));
+        assertThat(stage.why("one")).contains(" 2 node(s) didn't find available persistent volumes to bind.");
 
-        assertThat(where()).isEqualTo("n2");
+        volume("v", "by-hand", "n2", "");
+        claim("new", "standard").pod("two", using("new"));
 
-        storage.volumes.clear();
-
-        assertThat(why())
-                .isEqualTo("0/2 nodes are available: 2 node(s) unavailable due to one or more pvc(s) bound to"
-                        + " non-existent pv(s).");
+        assertThat(stage.where("one")).isEqualTo("n2");
+        assertThat(chosen()).containsExactly("v", "a new one on n1");
     }
 
     @Test
-    void aClaimThatWaitsForItsPodGetsAVolumeOfTheNodeOrANewOne() {
-        storage.classes.add(storageClass("by-hand", "WaitForFirstConsumer", "kubernetes.io/no-provisioner"));
-        storage.classes.add(storageClass("standard", "WaitForFirstConsumer", "nakhoda.org/node-directory"));
-        storage.claims.add(claim("by-hand"));
-        assertThat(why())
-                .isEqualTo("0/2 nodes are available: 2 node(s) didn't find available persistent volumes to bind.");
+    void a_pod_keeps_its_room_and_its_volume_while_that_is_bound_and_gives_them_back_if_that_fails() {
+        CompletableFuture<Void> slow = new CompletableFuture<>();
+        stage.volumes = slow;
+        storageClass("by-hand", "kubernetes.io/no-provisioner");
+        volume("v", "by-hand", "n2", "");
+        claim("a", "by-hand").pod("first", using("a"), requests("cpu: 4"));
 
-        PersistentVolume volume = volume("v", "by-hand", "n2");
-        storage.volumes.add(volume);
-        assertThat(where()).isEqualTo("n2");
-        plugin.preBind(pod, "n2");
-        assertThat(chosen).singleElement().satisfies(choice -> assertThat(choice.volume())
-                .contains(volume));
+        claim("b", "by-hand")
+                .pod("second", using("b"))
+                .pod("large", requests("cpu: 4"), spec("nodeSelector: {kubernetes.io/hostname: n2}"));
+        assertThat(stage.why("second")).contains("didn't find available persistent volumes");
+        assertThat(stage.why("large")).contains("Insufficient cpu");
 
-        chosen.clear();
-        storage.claims.set(0, claim("standard"));
-        assertThat(where()).isEqualTo("n1");
-        plugin.preBind(pod, "n1");
-        assertThat(chosen).singleElement().satisfies(choice -> assertThat(choice.volume())
-                .isEmpty());
+        stage.volumes = CompletableFuture.completedFuture(null);
+        slow.completeExceptionally(new IllegalStateException("no volume"));
+        assertThat(stage.settle().why("first")).isEqualTo("binding to n2 failed: no volume");
+        assertThat(Stream.of("second", "large").map(stage::where)).containsOnly("n2");
     }
 
     @Test
-    void aNodeThatWasSelectedForAClaimStaysSelected() {
-        storage.classes.add(storageClass("standard", "WaitForFirstConsumer", "nakhoda.org/node-directory"));
-        storage.claims.add(new PersistentVolumeClaimBuilder(claim("standard"))
-                .editMetadata()
-                .addToAnnotations(VolumeMarks.SELECTED_NODE, "n2")
-                .endMetadata()
-                .build());
+    void pods_that_share_a_claim_go_where_its_volume_is_being_made() {
+        stage.volumes = new CompletableFuture<>();
+        storageClass("standard", "nakhoda.org/node-directory");
+        claim("selected", "standard", VolumeMarks.SELECTED_NODE + ": n2", "");
 
-        assertThat(where()).isEqualTo("n2");
+        claim("shared", "standard")
+                .pod("one", using("shared"))
+                .pod("two", using("shared"))
+                .pod("three", using("selected"));
+        stage.volumes.complete(null);
+
+        assertThat(Stream.of("one", "two", "three").map(stage::where)).containsExactly("n1", "n1", "n2");
     }
 
     @Test
-    void aPodWhoseClaimGotAVolumeElsewhereIsNotBound() {
-        storage.classes.add(storageClass("standard", "WaitForFirstConsumer", "nakhoda.org/node-directory"));
-        storage.claims.add(claim("standard"));
-        storage.volumes.add(volume("elsewhere", "other", "n2"));
-        VolumeBinding late = new VolumeBinding(storage, (choices, node) -> {
-            storage.claims.set(0, bound(claim("standard"), "elsewhere"));
-            return CompletableFuture.completedStage(null);
-        });
+    void a_pod_whose_claim_got_a_volume_elsewhere_is_not_bound_but_tried_again() {
+        stage.volumes = new CompletableFuture<>();
+        storageClass("standard", "nakhoda.org/node-directory");
+        claim("data", "standard").pod("web", using("data"));
 
-        assertThat(late.preBind(pod, "n1").toCompletableFuture()).isCompletedExceptionally();
+        volume("elsewhere", "other", "n2", "");
+        bound("data", "elsewhere").volumes.complete(null);
+        assertThat(stage.settle().why("web")).contains("volumes that this node does not reach");
 
-        storage.claims.set(0, claim("standard"));
-        assertThat(late.preBind(pod, "n2").toCompletableFuture()).isCompleted();
+        stage.now = stage.now.plusSeconds(1);
+        assertThat(stage.settle().where("web")).isEqualTo("n2");
     }
 
     @Test
-    void aVolumeThatWasReservedForTheClaimIsTakenWhateverItsClass() {
-        storage.classes.add(storageClass("standard", "WaitForFirstConsumer", "nakhoda.org/node-directory"));
-        storage.claims.add(claim("standard"));
-        storage.volumes.add(new PersistentVolumeBuilder(volume("mine", "", "n2"))
-                .editSpec()
-                .withNewClaimRef()
-                .withNamespace("default")
-                .withName("data")
-                .endClaimRef()
-                .endSpec()
-                .build());
+    void a_volume_that_was_reserved_for_the_claim_is_taken_whatever_its_class() {
+        storageClass("standard", "nakhoda.org/node-directory");
+        volume("mine", "", "n2", "claimRef: {namespace: default, name: data}");
 
-        assertThat(where()).isEqualTo("n2");
+        assertThat(claim("data", "standard").pod("web", using("data")).where("web"))
+                .isEqualTo("n2");
     }
 
     @Test
-    void aClaimForOnePodHasNoSecondOne() {
-        storage.claims.add(new PersistentVolumeClaimBuilder(claim(""))
-                .editSpec()
-                .withAccessModes("ReadWriteOncePod")
-                .endSpec()
-                .build());
-        VolumeRestrictions restrictions = new VolumeRestrictions(storage);
-        Pod first = Cluster.on("n1", withClaim(pod("first", "1", "1Gi")));
-        Framework framework = new Framework(List.of(restrictions), List.of());
-        Cluster cluster = new Cluster().with(node("n1", "4", "8Gi")).with(node("n2", "4", "8Gi"));
-        assertThat(framework.decide(pod, cluster.snapshot())).isInstanceOf(Decision.Placed.class);
+    void a_volume_is_made_only_where_its_driver_has_room() {
+        String capacity =
+                "{metadata: {name: c}, storageClassName: fast, nodeTopology: {matchLabels: {kubernetes.io/hostname: n2}}, capacity: %s}";
+        stage.put(CSIDriver.class, "{metadata: {name: disks}, spec: {storageCapacity: true}}")
+                .put(CSIStorageCapacity.class, capacity.formatted("1Mi"));
+        storageClass("fast", "disks");
 
-        Decision decision = framework.decide(pod, cluster.with(first).snapshot());
+        assertThat(claim("data", "fast").pod("web", using("data")).why("web"))
+                .contains(" 2 node(s) did not have enough free storage.");
+        assertThat(stage.put(CSIStorageCapacity.class, capacity.formatted("1Gi"))
+                        .where("web"))
+                .isEqualTo("n2");
+    }
 
-        assertThat(((Decision.Unschedulable) decision).message())
-                .isEqualTo("0/2 nodes are available: 2 node(s) unavailable due to PersistentVolumeClaim with"
-                        + " ReadWriteOncePod access mode already in-use by another pod.");
-        assertThat(restrictions.mayHelp(new ClusterEvent.PodFreed(PodInfo.of(first)), pod))
-                .isTrue();
-        assertThat(restrictions.mayHelp(
-                        new ClusterEvent.PodFreed(PodInfo.of(Cluster.on("n1", pod("other", "1", "1Gi")))), pod))
-                .isFalse();
+    @Test
+    void a_volume_with_the_older_labels_stays_in_its_zones() {
+        stage.node("n1", labels(NodeFacts.ZONE + ": a")).node("n2", labels(NodeFacts.ZONE + ": b"));
+        stage.put(
+                PersistentVolume.class,
+                "{metadata: {name: v, labels: {failure-domain.beta.kubernetes.io/zone: c__d}}, spec: {}}");
+
+        assertThat(bound("data", "v").pod("web", using("data")).why("web"))
+                .contains(" 2 node(s) had no available volume zone.");
+        assertThat(stage.node("n3", labels(NodeFacts.ZONE + ": d")).where("web"))
+                .isEqualTo("n3");
+    }
+
+    @Test
+    void a_node_takes_so_many_volumes_of_a_driver_attached_ones_included_and_shared_ones_once() {
+        stage.removeNode("n2").storage.limits.put("n1", 2);
+        for (String name : List.of("a", "b", "c")) {
+            volume(name, "", "n1", "csi: {driver: disks, volumeHandle: " + name + "}");
+            bound(name, name);
+        }
+        stage.put(
+                VolumeAttachment.class,
+                "{metadata: {name: x}, spec: {nodeName: n1, source: {persistentVolumeName: a}}}");
+
+        stage.pod("one", using("b")).pod("sharing", using("b")).pod("third", using("c"));
+
+        assertThat(stage.where("sharing")).isEqualTo("n1");
+        assertThat(stage.why("third")).contains(" 1 node(s) exceed max volume count.");
+        assertThat(stage.delete("one").delete("sharing").where("third")).isEqualTo("n1");
+    }
+
+    @Test
+    void a_claim_for_one_pod_has_no_second_one_unless_that_preempts_the_first() {
+        stage.put(PersistentVolume.class, "{metadata: {name: v}, spec: {}}").put(PersistentVolumeClaim.class, """
+                metadata: {name: data, namespace: default, annotations: {pv.kubernetes.io/bind-completed: 'yes'}}
+                spec: {accessModes: [ReadWriteOncePod], volumeName: v}""");
+
+        stage.pod("first", using("data")).pod("second", using("data"));
+        assertThat(stage.why("second"))
+                .contains(
+                        " 2 node(s) unavailable due to PersistentVolumeClaim with ReadWriteOncePod access mode already in-use by another pod.");
+
+        assertThat(stage.pod("urgent", using("data"), spec("priority: 1")).victims)
+                .containsExactly("first");
+        assertThat(stage.delete("first").where("urgent")).isEqualTo("n1");
+    }
+
+    @Test
+    void a_disk_has_one_writer_on_a_node_or_any_readers() {
+        String disk = spec("volumes: [{name: d, iscsi: {iqn: target, readOnly: %s}}]");
+        stage.removeNode("n2")
+                .pod("reader", disk.formatted(true))
+                .pod("also", disk.formatted(true))
+                .pod("writer", disk.formatted(false));
+
+        assertThat(stage.where("also")).isEqualTo("n1");
+        assertThat(stage.why("writer")).contains(" 1 node(s) had no available disk.");
     }
 }

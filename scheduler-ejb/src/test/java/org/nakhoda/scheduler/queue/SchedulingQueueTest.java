@@ -1,167 +1,139 @@
 package org.nakhoda.scheduler.queue;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.nakhoda.scheduler.Cluster.node;
-import static org.nakhoda.scheduler.Cluster.pod;
 
 import io.fabric8.kubernetes.api.model.Pod;
-import io.fabric8.kubernetes.api.model.PodBuilder;
-import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
-import java.time.ZoneId;
-import java.time.ZoneOffset;
-import java.util.Optional;
+import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
+import org.nakhoda.scheduler.Stage;
 import org.nakhoda.scheduler.framework.ClusterEvent;
-import org.nakhoda.scheduler.plugin.PrioritySort;
-import org.nakhoda.scheduler.plugin.SchedulingGates;
 import org.nakhoda.scheduler.snapshot.PodInfo;
 
-class SchedulingQueueTest {
-    private static final ClusterEvent NEW_NODE = new ClusterEvent.NodeAdded(node("n", "1", "1Gi"));
+class SchedulingQueueTest implements SchedulingQueue.Rules {
+    private static final ClusterEvent HELPFUL = new ClusterEvent.Other(ClusterEvent.Kind.STORAGE);
+    private static final Set<String> PLUGINS = Set.of("VolumeBinding");
 
-    private final ManualClock clock = new ManualClock();
-    private final SchedulingQueue queue = new SchedulingQueue(
-            clock,
-            new PrioritySort().order().orElseThrow(),
-            pod -> new SchedulingGates().holdBack(pod).isPresent(),
-            (event, queued) -> event instanceof ClusterEvent.NodeAdded);
+    private Instant now = Instant.parse("2026-01-01T00:00:00Z");
+    private final SchedulingQueue queue =
+            new SchedulingQueue(() -> now, this, Duration.ofSeconds(1), Duration.ofSeconds(10));
+
+    @Override
+    public boolean holdsBack(PodInfo pod) {
+        return false;
+    }
+
+    @Override
+    public Set<ClusterEvent.Kind> wakesOn(QueuedPod rejected) {
+        return Set.of(HELPFUL.kind());
+    }
+
+    @Override
+    public boolean mayHelp(ClusterEvent event, QueuedPod rejected) {
+        return true;
+    }
+
+    private static PodInfo pod(String name, int priority) {
+        return PodInfo.of(Stage.read(
+                Pod.class,
+                "{metadata: {name: %1$s, namespace: a, uid: %1$s}, spec: {priority: %2$d}}".formatted(name, priority)));
+    }
+
+    private PodInfo tried(String name) throws InterruptedException {
+        queue.add(pod(name, 0));
+        return queue.take(Duration.ZERO).orElseThrow();
+    }
+
+    /** Null if there is none. */
+    private String next() throws InterruptedException {
+        return queue.take(Duration.ZERO).map(PodInfo::name).orElse(null);
+    }
 
     @Test
     void the_higher_priority_comes_first_and_then_who_waited_longest() throws Exception {
-        queue.add(info("early", 0));
-        clock.advance(Duration.ofSeconds(1));
-        queue.add(info("late", 0));
-        queue.add(info("urgent", 1000));
+        queue.add(pod("old", 0));
+        now = now.plusSeconds(1);
+        queue.add(pod("late", 0));
+        queue.add(pod("urgent", 1000));
 
-        assertThat(takeName()).isEqualTo("urgent");
-        assertThat(takeName()).isEqualTo("early");
-        assertThat(takeName()).isEqualTo("late");
+        assertThat(List.of(next(), next(), next())).containsExactly("urgent", "old", "late");
     }
 
     @Test
-    void a_rejected_pod_waits_until_an_event_may_help_it() throws Exception {
-        queue.add(info("stuck", 0));
-        QueuedPod tried = take().orElseThrow();
-        queue.rejected(tried, Set.of("NodeResourcesFit"));
-        clock.advance(Duration.ofSeconds(30));
+    void a_rejected_pod_waits_until_an_event_may_help_it_or_five_minutes_are_over() throws Exception {
+        queue.rejected(tried("stuck"), PLUGINS);
+        queue.add(pod("stuck", 0));
+        queue.wake(new ClusterEvent.Other(ClusterEvent.Kind.DEVICES));
+        assertThat(next()).isNull();
 
-        queue.wake(new ClusterEvent.PodPlaced(info("other", 0)));
-        assertThat(take()).isEmpty();
+        queue.wake(HELPFUL);
+        assertThat(next()).isEqualTo("stuck");
 
-        queue.wake(NEW_NODE);
-        assertThat(takeName()).isEqualTo("stuck");
+        Standing standing = queue.rejected(pod("stuck", 0), PLUGINS).orElseThrow();
+        assertThat(standing).isEqualTo(new Standing(2, 0, List.of(), 0, now.plusSeconds(2), now.plusSeconds(300)));
+        now = standing.notAfter();
+        assertThat(next()).isEqualTo("stuck");
     }
 
     @Test
-    void an_event_during_an_attempt_is_not_missed() throws Exception {
-        queue.add(info("unlucky", 0));
-        QueuedPod tried = take().orElseThrow();
+    void one_that_is_woken_lets_others_go_first_while_it_backs_off() throws Exception {
+        queue.add(pod("urgent", 9));
+        queue.rejected(queue.take(Duration.ZERO).orElseThrow(), PLUGINS);
+        queue.wake(HELPFUL);
+        queue.add(pod("a", 0));
+        queue.add(pod("b", 0));
+        assertThat(next()).isEqualTo("a");
 
-        queue.wake(NEW_NODE);
-        queue.rejected(tried, Set.of("NodeResourcesFit"));
-        clock.advance(Duration.ofSeconds(1));
+        now = now.plusSeconds(1);
 
-        assertThat(takeName()).isEqualTo("unlucky");
+        assertThat(next()).isEqualTo("urgent");
     }
 
     @Test
-    void a_pod_that_fails_again_and_again_backs_off_longer_but_not_beyond_ten_seconds() throws Exception {
-        queue.add(info("failing", 0));
+    void neither_an_event_nor_a_change_of_the_pod_during_its_attempt_is_missed() throws Exception {
+        PodInfo unlucky = tried("unlucky");
+        queue.wake(HELPFUL);
+        queue.rejected(unlucky, PLUGINS);
+        assertThat(next()).isEqualTo("unlucky");
+
+        queue.add(pod("unlucky", 1));
+        queue.rejected(unlucky, PLUGINS);
+        assertThat(next()).isEqualTo("unlucky");
+    }
+
+    @Test
+    void after_errors_a_pod_sits_out_a_pause_that_doubles_up_to_ten_seconds() throws Exception {
+        PodInfo failing = tried("failing");
         for (int seconds : new int[] {1, 2, 4, 8, 10, 10}) {
-            QueuedPod tried = take().orElseThrow();
-            queue.retry(tried);
-            clock.advance(Duration.ofSeconds(seconds).minusMillis(1));
-            assertThat(take()).isEmpty();
-            clock.advance(Duration.ofMillis(1));
+            queue.retry(failing);
+            now = now.plusSeconds(seconds).minusMillis(1);
+            assertThat(next()).isNull();
+            now = now.plusMillis(1);
+            assertThat(next()).isEqualTo("failing");
         }
-        assertThat(takeName()).isEqualTo("failing");
     }
 
     @Test
-    void a_gated_pod_is_held_until_its_last_gate_is_lifted() throws Exception {
-        Pod gated = new PodBuilder(pod("gated", "1", "1Gi"))
-                .editSpec()
-                .addNewSchedulingGate("example.com/quota")
-                .endSpec()
-                .build();
-        queue.add(PodInfo.of(gated));
-        assertThat(take()).isEmpty();
+    void a_pod_that_is_being_bound_is_not_tried_again_for_a_late_state_of_it() throws Exception {
+        queue.placed(tried("bound"));
 
-        Pod lifted = new PodBuilder(gated)
-                .editMetadata()
-                .withResourceVersion("2")
-                .endMetadata()
-                .editSpec()
-                .withSchedulingGates()
-                .endSpec()
-                .build();
-        queue.add(PodInfo.of(lifted));
+        queue.add(pod("bound", 1));
 
-        assertThat(takeName()).isEqualTo("gated");
-    }
-
-    @Test
-    void a_pod_that_waited_for_five_minutes_is_tried_again_without_any_event() throws Exception {
-        queue.add(info("patient", 0));
-        queue.rejected(take().orElseThrow(), Set.of("NodeAffinity"));
-
-        clock.advance(Duration.ofMinutes(5));
-
-        assertThat(takeName()).isEqualTo("patient");
+        assertThat(next()).isNull();
+        assertThat(queue.pending()).isEmpty();
     }
 
     @Test
     void a_pod_deleted_while_it_is_tried_does_not_come_back() throws Exception {
-        queue.add(info("gone", 0));
-        QueuedPod tried = take().orElseThrow();
+        PodInfo gone = tried("gone");
 
-        queue.remove("uid-gone");
-        queue.retry(tried);
-        clock.advance(Duration.ofMinutes(10));
+        queue.remove("gone");
 
-        assertThat(take()).isEmpty();
-        assertThat(queue.size()).isZero();
-    }
-
-    private Optional<QueuedPod> take() throws InterruptedException {
-        return queue.take(Duration.ZERO);
-    }
-
-    private String takeName() throws InterruptedException {
-        return take().orElseThrow().pod().name();
-    }
-
-    private static PodInfo info(String name, int priority) {
-        return PodInfo.of(new PodBuilder(pod(name, "1", "1Gi"))
-                .editSpec()
-                .withPriority(priority)
-                .endSpec()
-                .build());
-    }
-
-    private static final class ManualClock extends Clock {
-        private Instant now = Instant.parse("2026-01-01T00:00:00Z");
-
-        void advance(Duration by) {
-            now = now.plus(by);
-        }
-
-        @Override
-        public Instant instant() {
-            return now;
-        }
-
-        @Override
-        public ZoneId getZone() {
-            return ZoneOffset.UTC;
-        }
-
-        @Override
-        public Clock withZone(ZoneId zone) {
-            return this;
-        }
+        assertThat(queue.placed(gone)).isFalse();
+        assertThat(queue.rejected(gone, PLUGINS)).isEmpty();
+        queue.retry(gone);
+        assertThat(queue.has("gone")).isFalse();
     }
 }

@@ -35,14 +35,14 @@ import org.bouncycastle.operator.jcajce.JcaContentSignerBuilder;
 import org.bouncycastle.pkcs.PKCS10CertificationRequest;
 import org.bouncycastle.pkcs.jcajce.JcaPKCS10CertificationRequestBuilder;
 import org.junit.jupiter.api.Test;
+import org.nakhoda.api.schedulerconfig.SchedulerConfiguration;
 import org.nakhoda.api.settings.IpRange;
-import org.nakhoda.client.connect.Connection;
 import org.nakhoda.client.connect.HttpsControlPlane;
 import org.nakhoda.client.reconcile.LoopObserver;
 import org.nakhoda.controllers.ClusterFacts;
 import org.nakhoda.controllers.ControllerManager;
 import org.nakhoda.it.cluster.ControlPlaneCluster;
-import org.nakhoda.scheduler.cycle.SchedulerLoop;
+import org.nakhoda.scheduler.run.SchedulerLoop;
 
 /** The scheduler and the controllers taken out of the master: the same code in another process, over HTTPS. */
 class ComponentsOverHttpsIT {
@@ -73,8 +73,8 @@ class ComponentsOverHttpsIT {
 
             ExecutorService executor = Executors.newCachedThreadPool();
             ScheduledExecutorService heart = Executors.newSingleThreadScheduledExecutor();
-            HttpsControlPlane forScheduler = controlPlane(cluster, "scheduler", "kube-scheduler");
-            HttpsControlPlane forControllers = controlPlane(cluster, "controller-manager", "kube-controller-manager");
+            HttpsControlPlane forScheduler = cluster.controlPlane("scheduler", "kube-scheduler");
+            HttpsControlPlane forControllers = cluster.controlPlane("controller-manager", "kube-controller-manager");
             ControllerManager controllers = new ControllerManager(
                     forControllers,
                     executor,
@@ -84,7 +84,8 @@ class ComponentsOverHttpsIT {
                             Optional.of(new ClusterFacts.NodeCidrs(List.of(IpRange.parse("10.244.0.0/16")), 24, 64)),
                             Optional.of(Files.readString(cluster.pki().resolve("ca.crt"))),
                             Optional.empty()));
-            SchedulerLoop scheduler = new SchedulerLoop(forScheduler, executor, Clock.systemUTC());
+            SchedulerLoop scheduler =
+                    new SchedulerLoop(SchedulerConfiguration.DEFAULT, forScheduler, executor, Clock.systemUTC());
 
             // when both run elsewhere
             AtomicReference<RuntimeException> lastTrouble = new AtomicReference<>();
@@ -127,17 +128,6 @@ class ComponentsOverHttpsIT {
                 executor.shutdownNow();
             }
         }
-    }
-
-    private static HttpsControlPlane controlPlane(ControlPlaneCluster cluster, String file, String component) {
-        return new HttpsControlPlane(
-                Connection.byCertificate(
-                        cluster.server(),
-                        cluster.pki().resolve("ca.crt"),
-                        cluster.pki().resolve(file + ".crt"),
-                        cluster.pki().resolve(file + ".key")),
-                component,
-                "elsewhere");
     }
 
     /** Stands in for the node's agent, whose heartbeat this story is not about. */

@@ -10,6 +10,9 @@ import tools.jackson.databind.node.ObjectNode;
 
 /** A claim to devices, which pods use. */
 public final class ResourceClaimKind {
+    /** Whoever allocates devices puts it on the claim. */
+    public static final String FINALIZER = "resource.kubernetes.io/delete-protection";
+
     private ResourceClaimKind() {}
 
     public static ResourceType declare() {

@@ -76,11 +76,22 @@ public final class RawObjects {
      * @throws KubernetesClientException for any other refusal
      */
     public Optional<JsonNode> mergePatch(String path, JsonNode patch) {
-        return send(request(path)
-                .method(
-                        "PATCH",
-                        "application/merge-patch+json",
-                        new String(Json.bytes(patch), StandardCharsets.UTF_8)));
+        return send("PATCH", path, "application/merge-patch+json", patch);
+    }
+
+    /** The same with a strategic merge patch, in which lists such as conditions are merged by their keys. */
+    public Optional<JsonNode> strategicPatch(String path, JsonNode patch) {
+        return send("PATCH", path, "application/strategic-merge-patch+json", patch);
+    }
+
+    /**
+     * A POST.
+     *
+     * @return the server's answer; empty if there is no such path
+     * @throws KubernetesClientException for any other refusal
+     */
+    public Optional<JsonNode> create(String path, JsonNode object) {
+        return send("POST", path, "application/json", object);
     }
 
     /**
@@ -90,8 +101,11 @@ public final class RawObjects {
      * @throws KubernetesClientException for any other refusal
      */
     public Optional<JsonNode> replace(String path, JsonNode object) {
-        return send(request(path)
-                .method("PUT", "application/json", new String(Json.bytes(object), StandardCharsets.UTF_8)));
+        return send("PUT", path, "application/json", object);
+    }
+
+    private Optional<JsonNode> send(String method, String path, String type, JsonNode body) {
+        return send(request(path).method(method, type, new String(Json.bytes(body), StandardCharsets.UTF_8)));
     }
 
     private HttpRequest.Builder request(String path) {

@@ -75,11 +75,13 @@ class ArchitectureTest {
     }
 
     @Test
-    void the_api_servers_packages_have_no_cycles() {
-        slices().matching("org.nakhoda.apiserver.(*)..")
-                .should()
-                .beFreeOfCycles()
-                .check(ALL);
+    void the_packages_of_the_api_server_and_of_the_scheduler_have_no_cycles() {
+        for (String module : List.of("apiserver", "scheduler")) {
+            slices().matching("org.nakhoda." + module + ".(*)..")
+                    .should()
+                    .beFreeOfCycles()
+                    .check(ALL);
+        }
     }
 
     @Test
@@ -137,6 +139,7 @@ class ArchitectureTest {
                 .resideInAnyPackage(
                         "org.nakhoda.api..",
                         "org.nakhoda.db.store..",
+                        "org.nakhoda.scheduler.device..",
                         "org.nakhoda.scheduler.framework..",
                         "org.nakhoda.scheduler.plugin..",
                         "org.nakhoda.scheduler.queue..",

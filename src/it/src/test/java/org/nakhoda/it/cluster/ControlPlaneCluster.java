@@ -20,6 +20,7 @@ import java.util.List;
 import java.util.Map;
 import org.nakhoda.api.settings.FreePorts;
 import org.nakhoda.client.connect.Connection;
+import org.nakhoda.client.connect.HttpsControlPlane;
 import org.nakhoda.it.cluster.Shell.Result;
 
 /** A master without nodes, on loopback: for what concerns the API alone. Started by the launcher, purged when closed. */
@@ -111,6 +112,18 @@ public final class ControlPlaneCluster implements AutoCloseable {
 
     public Path pki() {
         return data.resolve("pki");
+    }
+
+    /** For a component that runs elsewhere, with the certificate of these files. */
+    public HttpsControlPlane controlPlane(String files, String component) {
+        return new HttpsControlPlane(
+                Connection.byCertificate(
+                        server(),
+                        pki().resolve("ca.crt"),
+                        pki().resolve(files + ".crt"),
+                        pki().resolve(files + ".key")),
+                component,
+                "elsewhere");
     }
 
     public URI server() {

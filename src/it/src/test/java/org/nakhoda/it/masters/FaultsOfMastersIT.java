@@ -1,5 +1,7 @@
 package org.nakhoda.it.masters;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import java.util.List;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.MethodOrderer;
@@ -8,7 +10,9 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.TestMethodOrder;
+import org.nakhoda.it.cluster.Eventually;
 import org.nakhoda.it.masters.fault.Faults;
+import org.nakhoda.it.masters.topology.MasterNode;
 import org.nakhoda.it.masters.topology.MastersCluster;
 
 /**
@@ -21,6 +25,19 @@ class FaultsOfMastersIT extends MastersUnderFaults {
     @Override
     MastersCluster masters() {
         return MastersCluster.start(3);
+    }
+
+    @Test
+    @Order(0)
+    void a_follower_tells_what_only_the_leader_knows_of_a_pod() {
+        MasterNode follower = cluster().follower();
+        Eventually.eventually(() ->
+                cluster().kubectl(follower, "run", "nowhere", "--image=none").orFail());
+
+        Eventually.eventually(() -> {
+            assertThat(follower.nakhoda(List.of("why", "nowhere")).orFail()).contains("no nodes available");
+        });
+        cluster().kubectl(follower, "delete", "pod", "nowhere").orFail();
     }
 
     @TestFactory

@@ -1,0 +1,92 @@
+package org.nakhoda.scheduler.device;
+
+import io.fabric8.kubernetes.api.model.Taint;
+import io.fabric8.kubernetes.api.model.Toleration;
+import io.fabric8.kubernetes.api.model.resource.v1.DeviceClass;
+import io.fabric8.kubernetes.api.model.resource.v1.DeviceRequest;
+import io.fabric8.kubernetes.api.model.resource.v1.DeviceSelector;
+import io.fabric8.kubernetes.api.model.resource.v1.ExactDeviceRequest;
+import java.util.List;
+import java.util.NoSuchElementException;
+import java.util.Objects;
+import org.nakhoda.api.cel.ExpressionFault;
+import org.nakhoda.client.pod.Amounts;
+import org.nakhoda.client.pod.Tolerations;
+
+/**
+ * One way to satisfy a request of a claim: its only one, or one of its {@code firstAvailable}.
+ *
+ * @param name as results have it: the request's, and after a slash the alternative's
+ */
+record Demand(String name, ExactDeviceRequest wanted, DeviceClass deviceClass) {
+    /**
+     * In the order of preference.
+     *
+     * @throws NoSuchElementException naming a class that does not exist
+     */
+    static List<Demand> of(DeviceRequest request, DeviceCache cache) {
+        if (request.getExactly() != null) {
+            return List.of(of(request.getName(), request.getExactly(), cache));
+        }
+        return request.getFirstAvailable().stream()
+                .map(one -> {
+                    ExactDeviceRequest wanted = new ExactDeviceRequest();
+                    wanted.setDeviceClassName(one.getDeviceClassName());
+                    wanted.setAllocationMode(one.getAllocationMode());
+                    wanted.setCount(one.getCount());
+                    wanted.setSelectors(one.getSelectors());
+                    wanted.setTolerations(one.getTolerations());
+                    wanted.setCapacity(one.getCapacity());
+                    return of(request.getName() + "/" + one.getName(), wanted, cache);
+                })
+                .toList();
+    }
+
+    private static Demand of(String name, ExactDeviceRequest wanted, DeviceCache cache) {
+        return new Demand(
+                name,
+                wanted,
+                cache.deviceClass(wanted.getDeviceClassName())
+                        .orElseThrow(() -> new NoSuchElementException("request " + name + ": device class "
+                                + wanted.getDeviceClassName() + " does not exist")));
+    }
+
+    boolean wantsAll() {
+        return "All".equals(wanted.getAllocationMode());
+    }
+
+    long count() {
+        return Objects.requireNonNullElse(wanted.getCount(), 1L);
+    }
+
+    boolean administers() {
+        return Boolean.TRUE.equals(wanted.getAdminAccess());
+    }
+
+    /** @param requests as a constraint or a configuration names them; none stands for all */
+    boolean isAmong(List<String> requests) {
+        return requests.isEmpty() || requests.stream().anyMatch(one -> name.equals(one) || name.startsWith(one + "/"));
+    }
+
+    boolean selects(Offer offer) throws ExpressionFault {
+        for (List<DeviceSelector> selectors : List.of(deviceClass.getSpec().getSelectors(), wanted.getSelectors())) {
+            for (DeviceSelector selector : selectors) {
+                if (!offer.isSelectedBy(selector.getCel().getExpression())) {
+                    return false;
+                }
+            }
+        }
+        return wanted.getCapacity() == null
+                || wanted.getCapacity().getRequests().entrySet().stream()
+                        .allMatch(least -> offer.hasCapacity(least.getKey(), Amounts.of(least.getValue())));
+    }
+
+    boolean tolerates(Offer offer) {
+        return offer.device().getTaints().stream()
+                .filter(taint -> !"None".equals(taint.getEffect()))
+                .allMatch(taint -> wanted.getTolerations().stream()
+                        .anyMatch(one -> Tolerations.tolerates(
+                                new Toleration(one.getEffect(), one.getKey(), one.getOperator(), null, one.getValue()),
+                                new Taint(taint.getEffect(), taint.getKey(), null, taint.getValue()))));
+    }
+}

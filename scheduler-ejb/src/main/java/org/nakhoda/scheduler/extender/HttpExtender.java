@@ -1,0 +1,179 @@
+package org.nakhoda.scheduler.extender;
+
+import static org.nakhoda.scheduler.extender.ExtenderServer.field;
+
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import org.nakhoda.api.catalogue.Tree;
+import org.nakhoda.api.json.Json;
+import org.nakhoda.api.schedulerconfig.ExtenderConfiguration;
+import org.nakhoda.scheduler.framework.Extender;
+import org.nakhoda.scheduler.framework.Feasibility;
+import org.nakhoda.scheduler.framework.WayOut;
+import org.nakhoda.scheduler.snapshot.NodeInfo;
+import org.nakhoda.scheduler.snapshot.PodInfo;
+import org.nakhoda.scheduler.snapshot.Snapshot;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.ObjectNode;
+
+/** Speaks the protocol of {@code k8s.io/kube-scheduler/extender/v1}. */
+public final class HttpExtender implements Extender {
+    private static final Logger LOG = LoggerFactory.getLogger(HttpExtender.class);
+
+    /** An extender scores from 0 to 10. */
+    private static final int SCALE = 10;
+
+    private final ExtenderConfiguration configuration;
+    private final ExtenderServer server;
+    private final Function<PodInfo, JsonNode> pods;
+    private final Function<String, JsonNode> nodes;
+
+    /** @param pods and {@code nodes} give the objects whole, as the API has them */
+    public HttpExtender(
+            ExtenderConfiguration configuration, Function<PodInfo, JsonNode> pods, Function<String, JsonNode> nodes) {
+        this.configuration = configuration;
+        this.server = new ExtenderServer(configuration);
+        this.pods = pods;
+        this.nodes = nodes;
+    }
+
+    @Override
+    public String name() {
+        return configuration.urlPrefix();
+    }
+
+    private boolean isAsked(String verb, PodInfo pod) {
+        return !verb.isEmpty()
+                && (configuration.managedResources().isEmpty()
+                        || configuration.managedResources().stream()
+                                .anyMatch(resource -> pod.requests().of(resource) > 0));
+    }
+
+    /** Empty if it is not asked, or has failed and may be ignored. */
+    private Optional<JsonNode> ask(String verb, PodInfo pod, boolean ignorable, Consumer<ObjectNode> more) {
+        if (!isAsked(verb, pod)) {
+            return Optional.empty();
+        }
+        ObjectNode question = Json.object().set("Pod", pods.apply(pod));
+        more.accept(question);
+        try {
+            return Optional.of(server.ask(verb, question));
+        } catch (IllegalStateException e) {
+            if (!ignorable) {
+                throw e;
+            }
+            LOG.warn("pod {} is decided on without it: {}", pod, e.getMessage());
+            return Optional.empty();
+        }
+    }
+
+    private void show(List<NodeInfo> shown, ObjectNode question) {
+        if (configuration.nodeCacheCapable()) {
+            shown.stream().map(NodeInfo::name).forEach(question.putArray("NodeNames")::add);
+        } else {
+            shown.stream()
+                    .map(NodeInfo::name)
+                    .map(nodes)
+                    .forEach(question.putObject("Nodes").putArray("items")::add);
+        }
+    }
+
+    @Override
+    public Map<String, Feasibility.Rejected> filter(PodInfo pod, List<NodeInfo> feasible) {
+        Map<String, Feasibility.Rejected> rejected = new HashMap<>();
+        ask(configuration.filterVerb(), pod, configuration.ignorable(), question -> show(feasible, question))
+                .ifPresent(answer -> {
+                    Set<String> kept = new HashSet<>();
+                    field(answer, "NodeNames").forEach(name -> kept.add(name.asString("")));
+                    field(answer, "Nodes").path("items").forEach(node -> kept.add(Tree.text(node, "metadata", "name")));
+                    feasible.stream()
+                            .map(NodeInfo::name)
+                            .filter(name -> !kept.contains(name))
+                            .forEach(name -> {
+                                JsonNode forGood = field(answer, "FailedAndUnresolvableNodes")
+                                        .path(name);
+                                String reason = forGood.asString(field(answer, "FailedNodes")
+                                        .path(name)
+                                        .asString("node(s) were refused by an extender"));
+                                rejected.put(name, new Feasibility.Rejected(List.of(reason), !forGood.isMissingNode()));
+                            });
+                });
+        return rejected;
+    }
+
+    @Override
+    public Map<String, Long> prioritize(PodInfo pod, List<NodeInfo> feasible) {
+        Map<String, Long> scores = new HashMap<>();
+        ask(configuration.prioritizeVerb(), pod, true, question -> show(feasible, question))
+                .ifPresent(answer -> answer.forEach(one -> scores.put(
+                        field(one, "Host").asString(""),
+                        field(one, "Score").asLong(0) * configuration.weight() * SCALE)));
+        return scores;
+    }
+
+    @Override
+    public List<WayOut.Preemption> preempt(PodInfo pod, List<WayOut.Preemption> candidates, Snapshot snapshot) {
+        return ask(
+                        configuration.preemptVerb(),
+                        pod,
+                        configuration.ignorable(),
+                        question -> showVictims(candidates, question))
+                .map(answer -> candidates.stream()
+                        .map(one -> agreed(
+                                one, field(answer, "NodeNameToMetaVictims").path(one.node()), snapshot))
+                        .filter(one -> !one.victims().isEmpty())
+                        .toList())
+                .orElse(candidates);
+    }
+
+    private void showVictims(List<WayOut.Preemption> candidates, ObjectNode question) {
+        boolean brief = configuration.nodeCacheCapable();
+        ObjectNode byNode = question.putObject(brief ? "NodeNameToMetaVictims" : "NodeNameToVictims");
+        for (WayOut.Preemption one : candidates) {
+            ArrayNode victims = byNode.putObject(one.node())
+                    .put("NumPDBViolations", one.violations())
+                    .putArray("Pods");
+            one.victims()
+                    .forEach(
+                            victim -> victims.add(brief ? Json.object().put("UID", victim.uid()) : pods.apply(victim)));
+        }
+    }
+
+    private static WayOut.Preemption agreed(WayOut.Preemption proposed, JsonNode answer, Snapshot snapshot) {
+        Set<String> uids = field(answer, "Pods")
+                .valueStream()
+                .map(one -> field(one, "UID").asString(""))
+                .collect(Collectors.toSet());
+        return new WayOut.Preemption(
+                proposed.node(),
+                snapshot.node(proposed.node()).orElseThrow().pods().stream()
+                        .filter(pod -> uids.contains(pod.uid()))
+                        .toList(),
+                field(answer, "NumPDBViolations").asInt(0));
+    }
+
+    @Override
+    public boolean bind(PodInfo pod, String node) {
+        if (!isAsked(configuration.bindVerb(), pod)) {
+            return false;
+        }
+        server.ask(
+                configuration.bindVerb(),
+                Json.object()
+                        .put("PodName", pod.name())
+                        .put("PodNamespace", pod.namespace())
+                        .put("PodUID", pod.uid())
+                        .put("Node", node));
+        return true;
+    }
+}

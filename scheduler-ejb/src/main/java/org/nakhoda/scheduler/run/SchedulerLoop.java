@@ -1,0 +1,106 @@
+package org.nakhoda.scheduler.run;
+
+import com.google.errorprone.annotations.concurrent.GuardedBy;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import java.time.Clock;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Executor;
+import java.util.concurrent.RejectedExecutionException;
+import org.nakhoda.api.schedulerconfig.SchedulerConfiguration;
+import org.nakhoda.client.ControlPlane;
+import org.nakhoda.client.informer.Informers;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Runs the scheduler while this process leads.
+ *
+ * <pre>
+ *   STOPPED ──start──> RUNNING (informers sync, then one pod after the other) ──stop──> STOPPED
+ * </pre>
+ *
+ * {@link #start} and {@link #stop} may be repeated and come from any thread; every run has its own client, caches and queue.
+ */
+public final class SchedulerLoop {
+    private static final Logger LOG = LoggerFactory.getLogger(SchedulerLoop.class);
+    private static final String USER = "system:kube-scheduler";
+
+    private final SchedulerConfiguration configuration;
+    private final ControlPlane controlPlane;
+    private final Executor executor;
+    private final Clock clock;
+    private final Object lock = new Object();
+
+    @GuardedBy("lock")
+    private Loop run;
+
+    /** @param executor has a thread for the loop and some for bindings */
+    public SchedulerLoop(
+            SchedulerConfiguration configuration, ControlPlane controlPlane, Executor executor, Clock clock) {
+        this.configuration = configuration;
+        this.controlPlane = controlPlane;
+        this.executor = executor;
+        this.clock = clock;
+    }
+
+    public void start() {
+        synchronized (lock) {
+            if (run == null) {
+                run = new Loop();
+                executor.execute(run);
+            }
+        }
+    }
+
+    public void stop() {
+        Loop stopped;
+        synchronized (lock) {
+            stopped = run;
+            run = null;
+        }
+        if (stopped != null) {
+            stopped.stop();
+        }
+    }
+
+    /** Whether the loop has not been stopped. It may have failed; then it is started anew by the next {@link #start}. */
+    public boolean running() {
+        synchronized (lock) {
+            return run != null;
+        }
+    }
+
+    private void ended(Loop ended) {
+        synchronized (lock) {
+            if (run == ended) {
+                run = null;
+            }
+        }
+    }
+
+    private final class Loop implements Runnable {
+        private volatile boolean stopping;
+
+        @Override
+        public void run() {
+            try (KubernetesClient client = controlPlane.clientFor(USER);
+                    Informers informers = new Informers(client, executor)) {
+                new Run(configuration, client, informers, executor, clock).until(() -> stopping);
+            } catch (InterruptedException e) {
+                Thread.currentThread().interrupt();
+            } catch (RejectedExecutionException e) {
+                LOG.debug("The executor is closing", e);
+            } catch (ExecutionException | RuntimeException e) {
+                if (!stopping) {
+                    LOG.error("The scheduler has failed; the next heartbeat starts it again", e);
+                }
+            } finally {
+                ended(this);
+            }
+        }
+
+        void stop() {
+            stopping = true;
+        }
+    }
+}

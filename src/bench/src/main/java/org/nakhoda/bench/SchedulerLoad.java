@@ -29,6 +29,7 @@ public final class SchedulerLoad {
     private static final int IN_FLIGHT = 32;
     private static final int MOST_PAUSES = 50;
     private static final Duration PAUSE = Duration.ofMillis(200);
+    private static final Duration POLL = Duration.ofMillis(100);
     private static final Duration PATIENCE = Duration.ofMinutes(5);
 
     private final Cluster cluster;
@@ -122,13 +123,25 @@ public final class SchedulerLoad {
             watch.body().consume();
             long begin = System.nanoTime();
             create(batch, 0, nodes);
-            if (!bound.await(PATIENCE.toSeconds(), TimeUnit.SECONDS)) {
-                throw new IllegalStateException(bound.getCount() + " pods have found no node");
+            while (!bound.await(POLL.toMillis(), TimeUnit.MILLISECONDS)) {
+                // Kubernetes ends a watch that falls behind
+                if (watch.body().done().isDone() && noneWaits()) {
+                    break;
+                }
+                if (System.nanoTime() - begin > PATIENCE.toNanos()) {
+                    throw new IllegalStateException(bound.getCount() + " pods have found no node");
+                }
             }
             return Duration.ofNanos(System.nanoTime() - begin);
         } finally {
             watch.body().cancel();
         }
+    }
+
+    private boolean noneWaits() {
+        return Json.parse(send("GET", PODS + "?limit=1&fieldSelector=spec.nodeName%3D&labelSelector=!stays", null))
+                .path("items")
+                .isEmpty();
     }
 
     /** Waits, but not for long, until controllers have seen to what was made before. */

@@ -17,6 +17,12 @@ public interface Consensus extends AutoCloseable {
     /** Whose votes count, by name. */
     Set<String> voters();
 
+    /**
+     * Whether a member is one of the {@link #voters} and, as far as this one can tell, knows it. The vote of one that was just {@linkplain
+     * #promote promoted} is needed at once, but it gives none until the leader's log has told it: so long the leader cannot be replaced.
+     */
+    boolean votes(String name);
+
     /** Who takes part in the log without a vote. */
     Set<String> learners();
 

@@ -60,7 +60,7 @@ final class GroupMasters implements Masters {
             boolean leads = group.openLeader().filter(member::equals).isPresent();
             MasterStatus.Role role = leads
                     ? MasterStatus.Role.LEADER
-                    : consensus.voters().contains(name) ? MasterStatus.Role.FOLLOWER : MasterStatus.Role.LEARNER;
+                    : consensus.votes(name) ? MasterStatus.Role.FOLLOWER : MasterStatus.Role.LEARNER;
             Optional<MemberView> view = tenure.flatMap(t -> t.view(name));
             all.add(new MasterStatus(
                     member,

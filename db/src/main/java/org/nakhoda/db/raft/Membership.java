@@ -3,6 +3,8 @@ package org.nakhoda.db.raft;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
@@ -30,12 +32,17 @@ final class Membership {
     private final Requests requests;
     private final RaftServer server;
     private final RaftServer.Division division;
+    private final Contacts contacts;
     private final ReentrantLock changing = new ReentrantLock();
 
-    Membership(Requests requests, RaftServer server, RaftServer.Division division) {
+    /** Who was given a vote here, and has not been seen to hold the entry that says so. */
+    private final Set<String> promoted = ConcurrentHashMap.newKeySet();
+
+    Membership(Requests requests, RaftServer server, RaftServer.Division division, Contacts contacts) {
         this.requests = requests;
         this.server = server;
         this.division = division;
+        this.contacts = contacts;
     }
 
     static RaftPeer peer(Member member, RaftPeerRole role) {
@@ -51,10 +58,32 @@ final class Membership {
     }
 
     void voter(Member member, Duration limit) throws ConsensusException {
+        promoted.add(member.name());
         change(
                 "give a vote to " + reachable(member),
                 limit,
                 conf -> conf.withVoter(peer(member, RaftPeerRole.FOLLOWER)));
+    }
+
+    /**
+     * Ratis counts a new voter from the first of two entries on. That one refuses every candidate, also after a restart, until it has the
+     * second. Only the leader that promoted it can tell.
+     *
+     * @param name of a voter
+     */
+    boolean awaitsItsVote(String name) {
+        if (!promoted.contains(name) || !division.getInfo().isLeader()) {
+            return false;
+        }
+        var conf = division.getRaftConf();
+        boolean told = conf.getPreviousPeers().isEmpty()
+                && contacts.of(RaftPeerId.valueOf(name))
+                        .filter(follower -> follower.getMatchIndex() >= conf.getLogEntryIndex())
+                        .isPresent();
+        if (told) {
+            promoted.remove(name);
+        }
+        return !told;
     }
 
     private static String reachable(Member member) {

@@ -68,7 +68,7 @@ public final class RatisConsensus implements Consensus {
         this.self = opening.self;
         this.division = server.getDivision(opening.group);
         this.requests = new Requests(self, opening.group);
-        this.membership = new Membership(requests, server, division);
+        this.membership = new Membership(requests, server, division, contacts);
         this.vote = new VoteRecord(
                 division.getRaftStorage().getStorageDir().getRoot().toPath());
         vote.reserve();
@@ -232,6 +232,12 @@ public final class RatisConsensus implements Consensus {
     @Override
     public Set<String> voters() {
         return names(RaftPeerRole.FOLLOWER);
+    }
+
+    @Override
+    public boolean votes(String name) {
+        // in this order: a promotion may begin between the two
+        return voters().contains(name) && !membership.awaitsItsVote(name);
     }
 
     @Override

@@ -62,6 +62,11 @@ final class AgreeingConsensus implements Consensus {
     }
 
     @Override
+    public boolean votes(String name) {
+        throw new UnsupportedOperationException();
+    }
+
+    @Override
     public boolean caughtUp(String name) {
         throw new UnsupportedOperationException();
     }

@@ -62,6 +62,34 @@ class MembershipTest {
     }
 
     @Test
+    void a_new_voter_is_said_to_vote_only_when_the_leader_can_be_replaced_with_its_help() throws Exception {
+        // given one that is away while it is given its vote
+        RatisConsensus leader = voyage.found("a");
+        voyage.admit("b");
+        voyage.open("c");
+        leader.addLearner(voyage.member("c"), LIMIT);
+        until(() -> leader.caughtUp("c"));
+        voyage.stop("c");
+        leader.promote(voyage.member("c"), LIMIT);
+
+        assertThat(leader.voters()).contains("c");
+        assertThat(leader.votes("c")).isFalse();
+
+        // when it is said to vote, and all stop at once
+        voyage.open("c");
+        until(() -> leader.votes("c"));
+        voyage.stop("c");
+        assertThat(leader.votes("c")).as("being away takes no vote").isTrue();
+        voyage.stop("b");
+        voyage.stop("a");
+
+        // then the other two are enough
+        voyage.open("b");
+        voyage.open("c");
+        assertThat(voyage.leaderName()).isIn("b", "c");
+    }
+
+    @Test
     void two_join_and_vote() throws Exception {
         voyage.three();
 

@@ -3,6 +3,7 @@ package org.nakhoda.db;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.lang.reflect.Proxy;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
@@ -10,6 +11,8 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import javax.sql.PooledConnection;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -162,6 +165,32 @@ class UnfitDatabaseTest {
         } finally {
             one.close();
         }
+    }
+
+    @Test
+    void aConnectionThatBrokeSaysSoAndGoesBackAlsoWhereItsPoolHidesTheDriversFaults() throws Exception {
+        // given a pool whose connections are proxies that do not unwrap what they catch, as Payara's
+        Connection real = asGuest(new PGSimpleDataSource()).getConnection();
+        List<String> called = new ArrayList<>();
+        PGSimpleDataSource pool = new PGSimpleDataSource() {
+            @Override
+            public Connection getConnection() {
+                return (Connection) Proxy.newProxyInstance(
+                        getClass().getClassLoader(), new Class<?>[] {Connection.class}, (proxy, method, arguments) -> {
+                            called.add(method.getName());
+                            return method.invoke(real, arguments);
+                        });
+            }
+        };
+        Connection borrowed = new PooledPostgres("jdbc/state", pool, Duration.ofSeconds(30))
+                .dataSource()
+                .getConnection();
+
+        real.close();
+
+        assertThatThrownBy(borrowed::commit).isInstanceOf(SQLException.class);
+        borrowed.close();
+        assertThat(called).endsWith("close");
     }
 
     private <T extends BaseDataSource> T asGuest(T source) {

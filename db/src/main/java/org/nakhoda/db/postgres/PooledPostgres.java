@@ -21,7 +21,7 @@ public final class PooledPostgres implements DatabaseServer {
 
     public PooledPostgres(String name, DataSource pool, Duration socketTimeout) {
         this.name = name;
-        this.dataSource = new ConnectionSource(() -> Loan.of(pool.getConnection(), socketTimeout));
+        this.dataSource = new ConnectionSource(() -> Loan.of(PlainFaults.of(pool.getConnection()), socketTimeout));
     }
 
     /**

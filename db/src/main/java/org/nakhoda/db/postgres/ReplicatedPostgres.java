@@ -340,5 +340,6 @@ public final class ReplicatedPostgres implements DatabaseServer {
                 return Stop.IMMEDIATE;
             }
         });
+        replication.close();
     }
 }

@@ -41,6 +41,8 @@ final class Replication {
     /** Whether the checkpointer has still to note that there is anybody to wait for. */
     private volatile boolean unnoted;
 
+    private volatile boolean closed;
+
     Replication(DataSource connections) {
         this.connections = connections;
     }
@@ -82,7 +84,16 @@ final class Replication {
             } else {
                 close(connection);
             }
+            if (closed) {
+                forgetSessions();
+            }
         }
+    }
+
+    /** No session is kept from now on: the driver holds on to one that is open, and with it to all classes of the application. */
+    void close() {
+        closed = true;
+        forgetSessions();
     }
 
     private static void close(Connection connection) {
@@ -94,7 +105,7 @@ final class Replication {
     }
 
     /** The server is another one from now on, or none. */
-    void forgetSessions() {
+    private void forgetSessions() {
         for (Connection connection = idle.pollFirst(); connection != null; connection = idle.pollFirst()) {
             close(connection);
         }

@@ -13,7 +13,9 @@ import static org.nakhoda.db.postgres.Replicas.written;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.sql.Connection;
 import java.sql.SQLException;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -61,6 +63,26 @@ class ReplicaLifeTest {
         Eventually.holds(() -> waits(server));
         server.synchronous(0, List.of());
         creation.get();
+    }
+
+    @Test
+    void no_session_stays_open_after_the_end_not_even_that_of_a_late_question() throws Exception {
+        ReplicatedPostgres server = replicas.startWithData("a");
+        List<Connection> opened = new ArrayList<>();
+        Replication replication = new Replication(new ConnectionSource(() -> {
+            opened.add(server.dataSource().getConnection());
+            return opened.get(opened.size() - 1);
+        }));
+        replication.isHeard();
+        assertThat(opened.get(0).isClosed())
+                .as("it is kept for the next question")
+                .isFalse();
+
+        replication.close();
+        replication.isHeard();
+
+        assertThat(opened).hasSize(2).allSatisfy(session -> assertThat(session.isClosed())
+                .isTrue());
     }
 
     @Test

@@ -15,10 +15,16 @@ import org.nakhoda.it.cluster.Shell;
 /** What differs between application servers for who sets one up. Paths are below the folder that its archive is unpacked in. */
 public enum Brand {
     WILDFLY("wildfly-dist", "standalone/deployments", "standalone/log/server.log", 8080, "bin/standalone.sh") {
-        /** An idle thread of its EJB pool has the last timer that it ran on its stack, until it runs another. */
+        /** A thread of its EJB pool has its first task on its stack for life, and so the application whose timer that was: let idle ones end. */
         @Override
-        int loadersKept() {
-            return 1;
+        void setUp(Shell home) throws IOException {
+            Path file = home.directory().resolve("standalone/configuration/standalone.xml");
+            Files.writeString(
+                    file,
+                    Files.readString(file)
+                            .replace(
+                                    "<thread-pool name=\"default\">",
+                                    "<thread-pool name=\"default\"><core-threads count=\"0\"/>"));
         }
 
         @Override
@@ -127,11 +133,6 @@ public enum Brand {
     }
 
     void setUp(Shell home) throws IOException {}
-
-    /** How many ended deployments the server itself holds on to. */
-    int loadersKept() {
-        return 0;
-    }
 
     /**
      * To the running server; as GlassFish and its descendant have it, unless a server has another way.

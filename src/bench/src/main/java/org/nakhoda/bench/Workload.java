@@ -4,67 +4,81 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
-import java.util.function.BiFunction;
 import org.nakhoda.api.json.Json;
 import org.nakhoda.api.json.Yaml;
 import org.nakhoda.api.patch.MergePatch;
 import tools.jackson.databind.JsonNode;
 
-/**
- * One workload of Kubernetes' scheduler benchmark, as {@code workloads.yaml} has it: with its sizes for 5,000 nodes.
- *
- * @param objects other ones than nodes and pods, by the path of their collection
- */
-record Workload(String name, List<Batch> nodes, List<Batch> objects, List<Batch> before, Batch measured) {
+/** One workload of {@code workloads.yaml}, which says what its parts mean. */
+record Workload(
+        String name,
+        List<Batch> nodes,
+        List<Batch> objects,
+        List<Batch> before,
+        List<Batch> measured,
+        List<Batch> beside,
+        int perSecond,
+        List<Batch> after) {
+    /** What the sizes in the file are for. */
     static final int NODES = 5000;
 
-    /** @param template in which {@code $i} is the object's number, {@code $range} a network, {@code $node} a node's name and {@code $zone} one of three zones */
-    record Batch(String path, int count, String template) {
-        String object(int number, int nodeCount) {
-            return template.replace("$i", Integer.toString(number))
-                    .replace("$node", "bench-" + number % nodeCount)
-                    .replace("$range", "100." + (64 + number / 256) + "." + number % 256 + ".0/24")
-                    .replace("$zone", "zone-" + number % 3);
-        }
+    /** @param share of the sizes in the file */
+    static List<Workload> all(double share) throws IOException {
+        File file = File.read(share);
+        return file.root().path("workloads").valueStream().map(file::workload).toList();
     }
 
-    /** @param share of the sizes in the file */
-    static List<Workload> all(double share, String namespace) throws IOException {
-        JsonNode file;
-        try (InputStream in = Workload.class.getResourceAsStream("workloads.yaml")) {
-            file = Yaml.parse(new String(in.readAllBytes(), StandardCharsets.UTF_8).replace("$namespace", namespace));
+    static Workload churn() throws IOException {
+        File file = File.read(1);
+        return file.workload(file.root().path("churn"));
+    }
+
+    static int size(List<Batch> batches) {
+        return batches.stream().mapToInt(Batch::count).sum();
+    }
+
+    private record File(JsonNode root, double share) {
+        static File read(double share) throws IOException {
+            try (InputStream in = Workload.class.getResourceAsStream("workloads.yaml")) {
+                String text = new String(in.readAllBytes(), StandardCharsets.UTF_8);
+                return new File(Yaml.parse(text.replace("$namespace", Stagehand.NAMESPACE)), share);
+            }
         }
-        BiFunction<JsonNode, String, Batch> batch = (stated, kind) -> {
-            JsonNode base = file.path(kind);
-            JsonNode object = stated.path("with").isMissingNode()
-                    ? base.path("with")
-                    : new MergePatch(stated.path("with"))
-                            .apply(base.path("with").deepCopy());
+
+        Workload workload(JsonNode stated) {
+            return new Workload(
+                    stated.path("name").asString(""),
+                    batches(
+                            stated.has("nodes")
+                                    ? stated.path("nodes")
+                                    : Json.array().add(Json.object()),
+                            "node"),
+                    batches(stated.path("objects"), "object"),
+                    batches(stated.path("before"), "pod"),
+                    batches(stated.path("measured"), "pod"),
+                    batches(stated.path("beside"), "pod"),
+                    stated.path("perSecond").asInt(1),
+                    batches(stated.path("after"), "release"));
+        }
+
+        private List<Batch> batches(JsonNode stated, String usually) {
+            return (stated.isObject() ? Json.array().add(stated) : stated)
+                    .valueStream()
+                    .map(one -> batch(one, root.path(one.path("like").asString(usually))))
+                    .toList();
+        }
+
+        private Batch batch(JsonNode stated, JsonNode base) {
+            JsonNode body = stated.has("with")
+                    ? new MergePatch(stated.path("with"))
+                            .apply(base.path("with").deepCopy())
+                    : base.path("with");
             int count = stated.path("count").asInt(NODES);
             return new Batch(
+                    base.path("method").asString("POST"),
                     stated.path("path").asString(base.path("path").asString("")),
                     stated.path("fixed").asBoolean(false) ? count : (int) Math.ceil(count * share),
-                    object.toString());
-        };
-        return file.path("workloads")
-                .valueStream()
-                .map(one -> new Workload(
-                        one.path("name").asString(),
-                        one.has("nodes")
-                                ? one.path("nodes")
-                                        .valueStream()
-                                        .map(stated -> batch.apply(stated, "node"))
-                                        .toList()
-                                : List.of(batch.apply(Json.object(), "node")),
-                        one.path("objects")
-                                .valueStream()
-                                .map(stated -> batch.apply(stated, "object"))
-                                .toList(),
-                        one.path("before")
-                                .valueStream()
-                                .map(stated -> batch.apply(stated, "pod"))
-                                .toList(),
-                        batch.apply(one.path("measured"), "pod")))
-                .toList();
+                    body.toString());
+        }
     }
 }

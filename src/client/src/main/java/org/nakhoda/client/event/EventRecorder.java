@@ -43,7 +43,10 @@ public final class EventRecorder {
     }
 
     private static final Logger LOG = LoggerFactory.getLogger(EventRecorder.class);
-    private static final int MOST_WAITING = 1000;
+
+    /** The scheduler places a thousand pods a second, each of which is to get its event afterwards. */
+    private static final int MOST_WAITING = 20_000;
+
     private static final int MOST_REMEMBERED = 4096;
 
     private record Entry(ObjectReference regarding, Type type, String reason, String message, Instant at) {

@@ -2,12 +2,15 @@ package org.nakhoda.scheduler;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.fabric8.kubernetes.api.model.Condition;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.Node;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodBuilder;
 import io.fabric8.kubernetes.api.model.policy.v1.PodDisruptionBudget;
+import io.fabric8.kubernetes.api.model.resource.v1.AllocatedDeviceStatus;
+import io.fabric8.kubernetes.api.model.resource.v1.AllocatedDeviceStatusBuilder;
 import io.fabric8.kubernetes.api.model.resource.v1.AllocationResult;
 import io.fabric8.kubernetes.api.model.resource.v1.DeviceClass;
 import io.fabric8.kubernetes.api.model.resource.v1.ResourceClaim;
@@ -23,6 +26,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BiConsumer;
 import java.util.stream.Collectors;
 import org.nakhoda.api.json.Json;
@@ -36,6 +40,7 @@ import org.nakhoda.scheduler.cycle.Disruptions;
 import org.nakhoda.scheduler.cycle.Reporter;
 import org.nakhoda.scheduler.cycle.Scheduler;
 import org.nakhoda.scheduler.device.DeviceCache;
+import org.nakhoda.scheduler.device.ExtendedClaim;
 import org.nakhoda.scheduler.explain.Explanation;
 import org.nakhoda.scheduler.explain.Simulation;
 import org.nakhoda.scheduler.extender.HttpExtender;
@@ -44,6 +49,7 @@ import org.nakhoda.scheduler.framework.ClusterEvent;
 import org.nakhoda.scheduler.framework.Decision;
 import org.nakhoda.scheduler.framework.Extender;
 import org.nakhoda.scheduler.plugin.ClaimChoice;
+import org.nakhoda.scheduler.plugin.DynamicResources;
 import org.nakhoda.scheduler.profile.Profiles;
 import org.nakhoda.scheduler.profile.Surroundings;
 import org.nakhoda.scheduler.queue.Standing;
@@ -54,7 +60,7 @@ import tools.jackson.databind.JsonNode;
  * A whole scheduler on one thread, and what stands at its edge to the API. Objects are written in YAML's flow style. Time stands still
  * unless it is moved, so that a pod which waits is woken by events or not at all.
  */
-public final class Stage implements Reporter, Disruptions, BindingPlugin {
+public final class Stage implements Reporter, Disruptions, BindingPlugin, DynamicResources.Binder {
     public final SomeStorage storage = new SomeStorage();
     public final DeviceCache devices = new DeviceCache();
     public final List<PodDisruptionBudget> budgets = new ArrayList<>();
@@ -79,7 +85,7 @@ public final class Stage implements Reporter, Disruptions, BindingPlugin {
     public Instant now = Instant.parse("2026-01-01T00:00:00Z");
 
     private final Map<String, Decision> decisions = new HashMap<>();
-    private final Map<String, String> messages = new HashMap<>();
+    private final Map<String, String> messages = new ConcurrentHashMap<>();
     private final SchedulerConfiguration configuration;
     private final Surroundings around;
     private final Scheduler scheduler;
@@ -106,7 +112,7 @@ public final class Stage implements Reporter, Disruptions, BindingPlugin {
                     chosenVolumes.addAll(choices);
                     return volumes;
                 },
-                this::allocate,
+                this,
                 this);
         this.scheduler = new Scheduler(this.configuration, around, this, this, Runnable::run, () -> now);
     }
@@ -199,6 +205,25 @@ public final class Stage implements Reporter, Disruptions, BindingPlugin {
         return settle();
     }
 
+    /** As the driver does it. */
+    public Stage setCondition(String claim, String type) {
+        ResourceClaim before = devices.claim(new ObjectName("default", claim)).orElseThrow();
+        var device =
+                before.getStatus().getAllocation().getDevices().getResults().get(0);
+        AllocatedDeviceStatus status = new AllocatedDeviceStatusBuilder()
+                .withDriver(device.getDriver())
+                .withPool(device.getPool())
+                .withDevice(device.getDevice())
+                .withConditions(new Condition(null, "by the story", null, "Told", "True", type))
+                .build();
+        put(new ResourceClaimBuilder(before)
+                .editStatus()
+                .withDevices(status)
+                .endStatus()
+                .build());
+        return settle();
+    }
+
     private void put(HasMetadata object) {
         object.getMetadata().setResourceVersion(Integer.toString(++version));
         ClusterEvent event = new ClusterEvent.Other(ClusterEvent.Kind.DEVICES);
@@ -208,6 +233,7 @@ public final class Stage implements Reporter, Disruptions, BindingPlugin {
             devices.setSlice(slice, true);
         } else if (object instanceof DeviceClass deviceClass) {
             devices.setClass(deviceClass, true);
+            event = ClusterEvent.DEVICE_CLASS;
         } else {
             storage.put(object);
             event = object instanceof PersistentVolumeClaim
@@ -285,7 +311,16 @@ public final class Stage implements Reporter, Disruptions, BindingPlugin {
         return true;
     }
 
-    private void allocate(ObjectName name, AllocationResult allocation, PodInfo pod) {
+    @Override
+    public void make(ExtendedClaim extended, PodInfo pod) {
+        if (devices.claim(ObjectName.of(extended.claim())).isEmpty()) {
+            put(extended.claim());
+        }
+        pods.get(pod.name()).getStatus().setExtendedResourceClaimStatus(extended.status());
+    }
+
+    @Override
+    public void bind(ObjectName name, AllocationResult allocation, PodInfo pod) {
         put(new ResourceClaimBuilder(devices.claim(name).orElseThrow())
                 .editOrNewStatus()
                 .withAllocation(allocation)
@@ -312,6 +347,11 @@ public final class Stage implements Reporter, Disruptions, BindingPlugin {
     @Override
     public void scheduled(PodInfo pod, Decision.Placed decision) {
         decisions.put(pod.name(), decision);
+    }
+
+    @Override
+    public void preparing(PodInfo pod, String node) {
+        nominations.put(pod.name(), Optional.of(node));
     }
 
     @Override

@@ -117,6 +117,7 @@ final class ComponentRoles {
                 .allow("apps", "deployments", "get")
                 .allow("resource.k8s.io", "deviceclasses resourceslices", READ)
                 .allow("resource.k8s.io", "resourceclaims resourceclaims/status", "get list watch patch update")
+                .allow("resource.k8s.io", "resourceclaims", "create")
                 .allow("resource.k8s.io", "resourceclaims/binding", "patch update")
                 .allow("apps", "replicasets statefulsets", READ)
                 .allow("policy", "poddisruptionbudgets", READ)

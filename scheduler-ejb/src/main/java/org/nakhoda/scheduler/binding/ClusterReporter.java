@@ -71,6 +71,11 @@ public final class ClusterReporter implements Reporter {
     }
 
     @Override
+    public void preparing(PodInfo pod, String node) {
+        statuses.nominate(pod, node);
+    }
+
+    @Override
     public void unschedulable(
             PodInfo pod,
             Decision.Unschedulable decision,

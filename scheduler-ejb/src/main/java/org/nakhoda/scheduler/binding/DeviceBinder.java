@@ -15,8 +15,10 @@ import org.nakhoda.client.meta.Owners;
 import org.nakhoda.client.meta.Timestamps;
 import org.nakhoda.client.queue.ObjectName;
 import org.nakhoda.client.write.MergePatch;
+import org.nakhoda.client.write.RawObjects;
 import org.nakhoda.scheduler.device.DeviceCache;
-import org.nakhoda.scheduler.device.DeviceId;
+import org.nakhoda.scheduler.device.ExtendedClaim;
+import org.nakhoda.scheduler.device.Holding;
 import org.nakhoda.scheduler.plugin.DynamicResources;
 import org.nakhoda.scheduler.snapshot.PodInfo;
 import tools.jackson.databind.JsonNode;
@@ -35,6 +37,20 @@ public final class DeviceBinder implements DynamicResources.Binder {
         this.client = client;
         this.cache = cache;
         this.clock = clock;
+    }
+
+    @Override
+    public void make(ExtendedClaim extended, PodInfo pod) {
+        if (cache.claim(ObjectName.of(extended.claim())).isEmpty()) {
+            cache.setClaim(
+                    client.resource(extended.claim())
+                            .createOr(there -> client.resource(extended.claim()).get()),
+                    true);
+        }
+        ObjectNode patch = Json.object();
+        patch.putObject("metadata").put("uid", pod.uid());
+        patch.putObject("status").set("extendedResourceClaimStatus", json(extended.status()));
+        new RawObjects(client).strategicPatch(DefaultBinder.path(pod) + "/status", patch);
     }
 
     @Override
@@ -58,10 +74,7 @@ public final class DeviceBinder implements DynamicResources.Binder {
 
     private ResourceClaim write(ResourceClaim claim, AllocationResult devices, PodInfo pod) {
         AllocationResult has = DeviceCache.allocation(claim);
-        if (has != null
-                && !DeviceId.takenBy(has)
-                        .toList()
-                        .equals(DeviceId.takenBy(devices).toList())) {
+        if (has != null && !Holding.of(has).toList().equals(Holding.of(devices).toList())) {
             throw new IllegalStateException("the resource claim " + ObjectName.of(claim) + " has got other devices");
         }
         List<ResourceClaimConsumerReference> consumers = new ArrayList<>(DeviceCache.consumers(claim));

@@ -35,6 +35,7 @@ final class PendingStatuses {
     /** By uid; a pod is in here for as long as a task is writing to it. */
     private final Map<String, Told> latest = new ConcurrentHashMap<>();
 
+    /** @param reason null, as the message, if the condition stays as it is */
     private record Told(String reason, String message, Optional<String> nominated) {}
 
     PendingStatuses(KubernetesClient client, Lister<Pod> pods, Executor executor, InstantSource clock) {
@@ -55,6 +56,10 @@ final class PendingStatuses {
                 } while (!latest.remove(pod.uid(), told));
             });
         }
+    }
+
+    void nominate(PodInfo pod, String node) {
+        tell(pod, null, null, Optional.of(node));
     }
 
     private void write(PodInfo info, Told told) {
@@ -86,15 +91,21 @@ final class PendingStatuses {
                 .filter(one -> CONDITION.equals(one.getType()) && "False".equals(one.getStatus()))
                 .findFirst();
         Optional<String> nominated = Optional.ofNullable(pod.getStatus().getNominatedNodeName());
-        if (before.filter(one -> told.equals(new Told(one.getReason(), one.getMessage(), nominated)))
-                .isPresent()) {
+        boolean said = told.reason() == null
+                || before.filter(one -> told.reason().equals(one.getReason())
+                                && told.message().equals(one.getMessage()))
+                        .isPresent();
+        if (said && nominated.equals(told.nominated())) {
             return Optional.empty();
         }
         ObjectNode patch = Json.object();
         patch.putObject("metadata").put("resourceVersion", pod.getMetadata().getResourceVersion());
-        patch.putObject("status")
-                .put("nominatedNodeName", told.nominated().orElse(null))
-                .putArray("conditions")
+        ObjectNode status = patch.putObject("status")
+                .put("nominatedNodeName", told.nominated().orElse(null));
+        if (said) {
+            return Optional.of(patch);
+        }
+        status.putArray("conditions")
                 .addObject()
                 .put("type", CONDITION)
                 .put("status", "False")

@@ -58,12 +58,13 @@ final class Bindings {
         }
 
         void prepare() {
-            CompletableFuture<Void> ready = CompletableFuture.allOf(plugins.stream()
+            CompletableFuture<Void> ready = BindingPlugin.all(plugins.stream()
                     .map(plugin -> plugin.preBind(pod, placed.node()).toCompletableFuture())
-                    .toArray(CompletableFuture<?>[]::new));
+                    .toList());
             if (ready.isDone()) {
                 finish(ready);
             } else {
+                reporter.preparing(pod, placed.node());
                 ready.whenCompleteAsync((done, fault) -> survives(() -> finish(ready)), writes);
             }
         }

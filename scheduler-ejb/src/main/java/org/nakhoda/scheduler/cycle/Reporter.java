@@ -11,6 +11,9 @@ import org.nakhoda.scheduler.snapshot.PodInfo;
 public interface Reporter {
     void scheduled(PodInfo pod, Decision.Placed decision);
 
+    /** The pod is bound to the node when its volumes or devices are ready there; an autoscaler is not to take that node away. */
+    void preparing(PodInfo pod, String node);
+
     /** @param nominated the node on which room is being made for the pod */
     void unschedulable(
             PodInfo pod,

@@ -3,6 +3,7 @@ package org.nakhoda.scheduler.device;
 import io.fabric8.kubernetes.api.model.NodeSelector;
 import io.fabric8.kubernetes.api.model.NodeSelectorRequirement;
 import io.fabric8.kubernetes.api.model.NodeSelectorTerm;
+import io.fabric8.kubernetes.api.model.Quantity;
 import io.fabric8.kubernetes.api.model.resource.v1.AllocationResult;
 import io.fabric8.kubernetes.api.model.resource.v1.DeviceAllocationConfiguration;
 import io.fabric8.kubernetes.api.model.resource.v1.DeviceAllocationResult;
@@ -71,6 +72,11 @@ public final class Allocation {
         result.setDevice(pick.offer().id().device());
         result.setAdminAccess(pick.demand().administers() ? true : null);
         result.setTolerations(pick.demand().wanted().getTolerations());
+        result.setBindingConditions(pick.offer().device().getBindingConditions());
+        result.setBindingFailureConditions(pick.offer().device().getBindingFailureConditions());
+        result.setShareID(pick.holding().share());
+        pick.holding().consumed().asMap().forEach((name, amount) -> result.getConsumedCapacity()
+                .put(name, new Quantity(amount.toString())));
         return result;
     }
 

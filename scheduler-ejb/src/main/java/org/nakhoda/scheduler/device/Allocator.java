@@ -4,9 +4,10 @@ import io.fabric8.kubernetes.api.model.resource.v1.DeviceAttribute;
 import io.fabric8.kubernetes.api.model.resource.v1.DeviceConstraint;
 import io.fabric8.kubernetes.api.model.resource.v1.ResourceClaim;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import org.nakhoda.api.cel.ExpressionFault;
 import org.nakhoda.scheduler.snapshot.NodeInfo;
 
@@ -19,22 +20,24 @@ public final class Allocator {
     private static final int MOST_STEPS = 100_000;
 
     private final DeviceCache cache;
-    private final Set<DeviceId> promised;
+    private final Map<DeviceId, List<Holding>> promised;
     private final List<ResourceClaim> claims;
     private final List<Request> requests = new ArrayList<>();
 
     private record Request(ResourceClaim claim, List<Demand> alternatives) {}
 
-    private record Candidate(Pool pool, Offer offer) {}
+    private record Reached(Pool pool, Offer offer) {}
+
+    private record Candidate(Pool pool, Pick pick) {}
 
     /** A device that was chosen; {@code alternative} counts from 0. */
-    record Pick(ResourceClaim claim, Demand demand, int alternative, Offer offer) {}
+    record Pick(ResourceClaim claim, Demand demand, int alternative, Offer offer, Holding holding) {}
 
     /**
-     * @param promised devices that other claims are about to get
+     * @param promised what other claims are about to get
      * @throws NoSuchElementException naming a class that does not exist
      */
-    public Allocator(List<ResourceClaim> claims, DeviceCache cache, Set<DeviceId> promised) {
+    public Allocator(List<ResourceClaim> claims, DeviceCache cache, Map<DeviceId, List<Holding>> promised) {
         this.claims = claims;
         this.cache = cache;
         this.promised = promised;
@@ -56,7 +59,7 @@ public final class Allocator {
     }
 
     private final class Search {
-        private final List<Candidate> reached = new ArrayList<>();
+        private final List<Reached> reached = new ArrayList<>();
         private final List<Pick> picks = new ArrayList<>();
         private boolean allKnown = true;
         private int steps;
@@ -64,16 +67,17 @@ public final class Allocator {
         Search(NodeInfo node) {
             for (Pool pool : cache.pools(node.name())) {
                 for (Offer offer : pool.offers()) {
-                    // a device that has to be attached before its pod is bound is not waited for
-                    if (offer.isReachedBy(node)
-                            && offer.device().getBindingConditions().isEmpty()) {
+                    if (offer.isReachedBy(node)) {
                         allKnown &= pool.complete();
                         if (pool.complete()) {
-                            reached.add(new Candidate(pool, offer));
+                            reached.add(new Reached(pool, offer));
                         }
                     }
                 }
             }
+            // those last that the pod would have to wait for
+            reached.sort(Comparator.comparing(
+                    one -> !one.offer().device().getBindingConditions().isEmpty()));
         }
 
         /** Whether the requests from this one on can be satisfied beside the picks so far. */
@@ -81,37 +85,40 @@ public final class Allocator {
             if (index == requests.size()) {
                 return true;
             }
-            List<Demand> alternatives = requests.get(index).alternatives();
-            for (int alternative = 0; alternative < alternatives.size(); alternative++) {
-                Demand demand = alternatives.get(alternative);
-                List<Candidate> fit = new ArrayList<>();
-                for (Candidate one : reached) {
-                    if ((demand.wantsAll() || isFree(one.offer(), demand)) && demand.selects(one.offer())) {
-                        fit.add(one);
-                    }
-                }
+            Request request = requests.get(index);
+            for (int alternative = 0; alternative < request.alternatives().size(); alternative++) {
+                Demand demand = request.alternatives().get(alternative);
+                List<Candidate> fit = candidates(request.claim(), demand, alternative);
                 boolean possible = !demand.wantsAll() || allKnown && !fit.isEmpty();
-                if (possible && pick(index, alternative, fit, demand.wantsAll() ? fit.size() : demand.count())) {
+                if (possible && pick(index, fit, demand.wantsAll() ? fit.size() : demand.count())) {
                     return true;
                 }
             }
             return false;
         }
 
-        private boolean pick(int index, int alternative, List<Candidate> fit, long missing) throws ExpressionFault {
+        /** Who wants all has to take those that are not free, too, and fails by them. */
+        private List<Candidate> candidates(ResourceClaim claim, Demand demand, int alternative) throws ExpressionFault {
+            List<Candidate> fit = new ArrayList<>();
+            for (Reached one : reached) {
+                Optional<Pick> pick = demand.holding(claim, one.offer())
+                        .map(holding -> new Pick(claim, demand, alternative, one.offer(), holding))
+                        .filter(it -> demand.wantsAll() || isFree(it));
+                if (pick.isPresent() && demand.selects(one.offer())) {
+                    fit.add(new Candidate(one.pool(), pick.get()));
+                }
+            }
+            return fit;
+        }
+
+        private boolean pick(int index, List<Candidate> fit, long missing) throws ExpressionFault {
             if (missing == 0) {
                 return from(index + 1);
             }
-            Request request = requests.get(index);
             for (int i = 0; fit.size() - i >= missing && steps++ < MOST_STEPS; i++) {
-                Pick pick = new Pick(
-                        request.claim(),
-                        request.alternatives().get(alternative),
-                        alternative,
-                        fit.get(i).offer());
-                if (isAllowed(pick, fit.get(i).pool())) {
-                    picks.add(pick);
-                    if (pick(index, alternative, fit.subList(i + 1, fit.size()), missing - 1)) {
+                if (isAllowed(fit.get(i).pick(), fit.get(i).pool())) {
+                    picks.add(fit.get(i).pick());
+                    if (pick(index, fit.subList(i + 1, fit.size()), missing - 1)) {
                         return true;
                     }
                     picks.remove(picks.size() - 1);
@@ -120,16 +127,29 @@ public final class Allocator {
             return false;
         }
 
-        private boolean isFree(Offer offer, Demand demand) {
-            return demand.administers() || !isTaken(offer.id());
+        private boolean isFree(Pick pick) {
+            if (pick.demand().administers()) {
+                return true;
+            }
+            List<Holding> all = holdings(pick.offer().id());
+            all.add(pick.holding());
+            return pick.offer().bears(all);
         }
 
-        private boolean isTaken(DeviceId device) {
-            return promised.contains(device)
-                    || cache.isTaken(device)
-                    || picks.stream()
-                            .anyMatch(pick -> !pick.demand().administers()
-                                    && pick.offer().id().equals(device));
+        private List<Holding> holdings(DeviceId device) {
+            List<Holding> all = new ArrayList<>(cache.holdings(device));
+            for (Holding one : promised.getOrDefault(device, List.of())) {
+                // a promise lasts until its pod is bound, and the claim shows it before
+                if (!all.contains(one)) {
+                    all.add(one);
+                }
+            }
+            for (Pick pick : picks) {
+                if (!pick.demand().administers() && pick.offer().id().equals(device)) {
+                    all.add(pick.holding());
+                }
+            }
+            return all;
         }
 
         @SuppressWarnings("ReferenceEquality")
@@ -138,10 +158,11 @@ public final class Allocator {
                     .filter(other -> other.claim() == pick.claim())
                     .toList();
             return ofClaim.size() < MOST_DEVICES
-                    && ofClaim.stream().noneMatch(other -> other.offer() == pick.offer())
-                    && isFree(pick.offer(), pick.demand())
+                    && (pick.offer().isShared() || ofClaim.stream().noneMatch(other -> other.offer() == pick.offer()))
+                    && isFree(pick)
                     && pick.demand().tolerates(pick.offer())
-                    && (pick.demand().administers() || pool.affords(pick.offer(), this::isTaken))
+                    && (pick.demand().administers()
+                            || pool.affords(pick.offer(), id -> !holdings(id).isEmpty()))
                     && Allocation.wanted(pick.claim()).getConstraints().stream()
                             .allMatch(constraint -> keeps(constraint, pick, ofClaim));
         }

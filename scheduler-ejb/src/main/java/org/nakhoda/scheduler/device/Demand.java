@@ -6,10 +6,17 @@ import io.fabric8.kubernetes.api.model.resource.v1.DeviceClass;
 import io.fabric8.kubernetes.api.model.resource.v1.DeviceRequest;
 import io.fabric8.kubernetes.api.model.resource.v1.DeviceSelector;
 import io.fabric8.kubernetes.api.model.resource.v1.ExactDeviceRequest;
+import io.fabric8.kubernetes.api.model.resource.v1.ResourceClaim;
+import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.Map;
 import java.util.NoSuchElementException;
 import java.util.Objects;
+import java.util.Optional;
+import java.util.UUID;
 import org.nakhoda.api.cel.ExpressionFault;
+import org.nakhoda.api.quantity.Quantity;
+import org.nakhoda.api.quantity.ResourceList;
 import org.nakhoda.client.pod.Amounts;
 import org.nakhoda.client.pod.Tolerations;
 
@@ -76,9 +83,28 @@ record Demand(String name, ExactDeviceRequest wanted, DeviceClass deviceClass) {
                 }
             }
         }
+        return capacity().entrySet().stream().allMatch(least -> offer.hasCapacity(least.getKey(), least.getValue()));
+    }
+
+    private Map<String, Quantity> capacity() {
         return wanted.getCapacity() == null
-                || wanted.getCapacity().getRequests().entrySet().stream()
-                        .allMatch(least -> offer.hasCapacity(least.getKey(), Amounts.of(least.getValue())));
+                ? Map.of()
+                : Amounts.of(wanted.getCapacity().getRequests()).asMap();
+    }
+
+    /** What a claim would have of a device by this; empty if the device gives no such share. */
+    Optional<Holding> holding(ResourceClaim claim, Offer offer) {
+        if (!offer.isShared()) {
+            return Optional.of(new Holding(offer.id(), null, ResourceList.EMPTY));
+        }
+        String share = String.join(
+                "/", claim.getMetadata().getUid(), claim.getMetadata().getName(), name);
+        return offer.portions(capacity())
+                .map(portions -> new Holding(
+                        offer.id(),
+                        UUID.nameUUIDFromBytes(share.getBytes(StandardCharsets.UTF_8))
+                                .toString(),
+                        portions));
     }
 
     boolean tolerates(Offer offer) {

@@ -1,6 +1,7 @@
 package org.nakhoda.scheduler.device;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
+import io.fabric8.kubernetes.api.model.ObjectMeta;
 import io.fabric8.kubernetes.api.model.resource.v1.AllocationResult;
 import io.fabric8.kubernetes.api.model.resource.v1.DeviceClass;
 import io.fabric8.kubernetes.api.model.resource.v1.ResourceClaim;
@@ -8,23 +9,29 @@ import io.fabric8.kubernetes.api.model.resource.v1.ResourceClaimConsumerReferenc
 import io.fabric8.kubernetes.api.model.resource.v1.ResourceSlice;
 import io.fabric8.kubernetes.api.model.resource.v1.ResourceSliceSpec;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
 import org.nakhoda.client.queue.ObjectName;
 import org.nakhoda.scheduler.snapshot.NodeInfo;
 
 /** What the scheduler knows of devices, their classes and the claims to them. Safe for use by several threads. */
 public final class DeviceCache {
+    private static final String BY_CLASS = "deviceclass.resource.kubernetes.io/";
+
     private final Object lock = new Object();
     private final Map<String, DeviceClass> classes = new ConcurrentHashMap<>();
     private final Map<ObjectName, ResourceClaim> claims = new ConcurrentHashMap<>();
 
-    /** By how many claims: the watch may show a device's new claim before the old one has let go. */
-    private final Map<DeviceId, Integer> taken = new ConcurrentHashMap<>();
+    private final Preparations preparations = new Preparations(this::claim);
+
+    /** Several also of a device that is not shared: the watch may show its new claim before the old one has let go. */
+    private final Map<DeviceId, List<Holding>> held = new ConcurrentHashMap<>();
 
     /** By pool, then by name. */
     @GuardedBy("lock")
@@ -60,24 +67,38 @@ public final class DeviceCache {
     /** As the watch shows it. An older state than is known changes nothing. */
     public void setClaim(ResourceClaim claim, boolean exists) {
         synchronized (lock) {
-            ResourceClaim before = claims.get(ObjectName.of(claim));
-            if (exists && before != null && version(before) >= version(claim)) {
-                return;
-            }
-            claims.compute(ObjectName.of(claim), (name, known) -> exists ? claim : null);
-            DeviceId.takenBy(exists ? allocation(claim) : null).forEach(id -> taken.merge(id, 1, Integer::sum));
-            DeviceId.takenBy(before == null ? null : allocation(before))
-                    .forEach(id -> taken.computeIfPresent(id, (key, count) -> count == 1 ? null : count - 1));
+            setClaimLocked(claim, exists);
         }
+        preparations.changed(ObjectName.of(claim));
     }
 
     /** As the scheduler's own write has left it, which the watch shows later. */
     public void written(ResourceClaim claim) {
         synchronized (lock) {
             if (claims.containsKey(ObjectName.of(claim))) {
-                setClaim(claim, true);
+                setClaimLocked(claim, true);
             }
         }
+        preparations.changed(ObjectName.of(claim));
+    }
+
+    @GuardedBy("lock")
+    private void setClaimLocked(ResourceClaim claim, boolean exists) {
+        ResourceClaim before = claims.get(ObjectName.of(claim));
+        if (exists && before != null && version(before) >= version(claim)) {
+            return;
+        }
+        claims.compute(ObjectName.of(claim), (name, known) -> exists ? claim : null);
+        Holding.of(exists ? allocation(claim) : null).forEach(one -> change(one.device(), all -> all.add(one)));
+        Holding.of(before == null ? null : allocation(before))
+                .forEach(one -> change(one.device(), all -> all.remove(one)));
+    }
+
+    /** Readers take no lock, so a list is replaced. */
+    private void change(DeviceId device, Consumer<List<Holding>> change) {
+        List<Holding> all = new ArrayList<>(holdings(device));
+        change.accept(all);
+        held.compute(device, (id, before) -> all.isEmpty() ? null : all);
     }
 
     private static long version(ResourceClaim claim) {
@@ -105,8 +126,25 @@ public final class DeviceCache {
         return Optional.ofNullable(classes.get(name));
     }
 
-    boolean isTaken(DeviceId device) {
-        return taken.containsKey(device);
+    /** The class whose devices stand for an extended resource. Of several that name it the newest does, then the first by name. */
+    public Optional<String> classServing(String resource) {
+        if (resource.startsWith(BY_CLASS)) {
+            return Optional.of(resource.substring(BY_CLASS.length())).filter(classes::containsKey);
+        }
+        return classes.values().stream()
+                .filter(one -> resource.equals(one.getSpec().getExtendedResourceName()))
+                .map(DeviceClass::getMetadata)
+                .min(Comparator.comparing(ObjectMeta::getCreationTimestamp, Comparator.reverseOrder())
+                        .thenComparing(ObjectMeta::getName))
+                .map(ObjectMeta::getName);
+    }
+
+    public Preparations preparations() {
+        return preparations;
+    }
+
+    List<Holding> holdings(DeviceId device) {
+        return held.getOrDefault(device, List.of());
     }
 
     /** Those of which the node may reach a device; its own first. */

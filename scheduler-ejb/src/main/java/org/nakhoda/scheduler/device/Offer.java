@@ -5,13 +5,17 @@ import io.fabric8.kubernetes.api.model.resource.v1.Device;
 import io.fabric8.kubernetes.api.model.resource.v1.DeviceAttribute;
 import io.fabric8.kubernetes.api.model.resource.v1.DeviceCapacity;
 import io.fabric8.kubernetes.api.model.resource.v1.ResourceSliceSpec;
+import java.util.Collection;
+import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 import org.nakhoda.api.cel.DeviceLanguage;
 import org.nakhoda.api.cel.ExpressionFault;
 import org.nakhoda.api.quantity.Quantity;
+import org.nakhoda.api.quantity.ResourceList;
 import org.nakhoda.client.pod.Amounts;
 import org.nakhoda.client.pod.NodeChoice;
 import org.nakhoda.scheduler.snapshot.NodeInfo;
@@ -77,8 +81,7 @@ final class Offer {
     }
 
     private DeviceLanguage.Description description() throws ExpressionFault {
-        DeviceLanguage.Description description =
-                new DeviceLanguage.Description(id.driver(), Boolean.TRUE.equals(device.getAllowMultipleAllocations()));
+        DeviceLanguage.Description description = new DeviceLanguage.Description(id.driver(), isShared());
         for (Map.Entry<String, DeviceAttribute> one : device.getAttributes().entrySet()) {
             DeviceAttribute value = one.getValue();
             if (value.getVersion() != null) {
@@ -96,6 +99,31 @@ final class Offer {
     /** Null if it has none of this name. */
     DeviceAttribute attribute(String name) {
         return named(device.getAttributes(), name);
+    }
+
+    boolean isShared() {
+        return Boolean.TRUE.equals(device.getAllowMultipleAllocations());
+    }
+
+    /** What a share takes of each capacity; empty if a policy does not allow so much. */
+    Optional<ResourceList> portions(Map<String, Quantity> asked) {
+        Map<String, Quantity> all = new HashMap<>();
+        device.getCapacity().forEach((name, capacity) -> Portion.of(capacity, named(asked, name))
+                .ifPresent(one -> all.put(name, one)));
+        return all.size() == device.getCapacity().size() ? Optional.of(ResourceList.of(all)) : Optional.empty();
+    }
+
+    /** Whether it can be held so by all of them at once. */
+    boolean bears(Collection<Holding> holdings) {
+        if (holdings.stream().anyMatch(holding -> holding.share() == null)) {
+            return holdings.size() == 1;
+        }
+        return device.getCapacity().keySet().stream()
+                .allMatch(name -> hasCapacity(
+                        name,
+                        holdings.stream()
+                                .map(holding -> holding.consumed().get(name))
+                                .reduce(Quantity.ZERO, Quantity::add)));
     }
 
     boolean hasCapacity(String name, Quantity least) {

@@ -1,5 +1,6 @@
 package org.nakhoda.scheduler.framework;
 
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import org.nakhoda.scheduler.snapshot.NodeInfo;
@@ -28,5 +29,15 @@ public interface BindingPlugin extends Plugin {
     /** @return whether this plugin has bound the pod; the first that does ends the phase */
     default boolean bind(PodInfo pod, String node) {
         return false;
+    }
+
+    /** Completes when all have, or with the first that fails: the others may take minutes. */
+    static CompletableFuture<Void> all(List<CompletableFuture<Void>> preparations) {
+        CompletableFuture<Void> all = CompletableFuture.allOf(preparations.toArray(CompletableFuture<?>[]::new));
+        preparations.forEach(one -> one.exceptionally(fault -> {
+            all.completeExceptionally(fault);
+            return null;
+        }));
+        return all;
     }
 }

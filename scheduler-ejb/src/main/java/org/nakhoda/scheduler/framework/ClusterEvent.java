@@ -10,6 +10,9 @@ import org.nakhoda.scheduler.snapshot.PodInfo;
 
 /** A change in the cluster that may wake waiting pods. */
 public sealed interface ClusterEvent {
+    /** It may serve an extended resource, which is as if every node had more. */
+    ClusterEvent DEVICE_CLASS = new Other(Kind.NODE);
+
     Kind kind();
 
     /** What a plugin may wait for. */

@@ -6,10 +6,12 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.nakhoda.api.schedulerconfig.Arguments;
+import org.nakhoda.scheduler.device.DeviceCache;
 import org.nakhoda.scheduler.framework.ClusterEvent;
 import org.nakhoda.scheduler.framework.Feasibility;
 import org.nakhoda.scheduler.framework.FilterPlugin;
 import org.nakhoda.scheduler.framework.ScorePlugin;
+import org.nakhoda.scheduler.snapshot.ExtendedRequest;
 import org.nakhoda.scheduler.snapshot.NodeFacts;
 import org.nakhoda.scheduler.snapshot.NodeInfo;
 import org.nakhoda.scheduler.snapshot.PodInfo;
@@ -19,24 +21,38 @@ import org.nakhoda.scheduler.snapshot.Snapshot;
 /** The pod's requests fit beside those of the node's pods; nodes score by what is left over, or by what is used. */
 public final class NodeResourcesFit implements FilterPlugin, ScorePlugin {
     private final Arguments.Fit arguments;
+    private final DeviceCache devices;
 
-    public NodeResourcesFit(Arguments.Fit arguments) {
+    /** @param devices where a node lacks an extended resource that they serve, {@link DynamicResources} judges */
+    public NodeResourcesFit(Arguments.Fit arguments, DeviceCache devices) {
         this.arguments = arguments;
+        this.devices = devices;
     }
 
     @Override
     public NodeFilter preFilter(PodInfo pod, Snapshot snapshot) {
-        return new Wanted(pod.requests()
-                .amounts()
-                .filter(wanted -> !arguments.ignores(wanted.resource()))
-                .toArray(Resources.Amount[]::new));
+        return new Wanted(
+                pod.requests()
+                        .amounts()
+                        .filter(wanted -> !arguments.ignores(wanted.resource()))
+                        .toArray(Resources.Amount[]::new),
+                served(pod));
+    }
+
+    private List<String> served(PodInfo pod) {
+        return pod.wishes().extended().stream()
+                .map(ExtendedRequest::resource)
+                .filter(resource -> devices.classServing(resource).isPresent())
+                .toList();
     }
 
     private static final class Wanted implements NodeFilter {
         private final Resources.Amount[] amounts;
+        private final List<String> served;
 
-        Wanted(Resources.Amount[] amounts) {
+        Wanted(Resources.Amount[] amounts, List<String> served) {
             this.amounts = amounts;
+            this.served = served;
         }
 
         @Override
@@ -63,10 +79,11 @@ public final class NodeResourcesFit implements FilterPlugin, ScorePlugin {
             return node.pods().size() >= node.facts().allowedPods();
         }
 
-        private static long missing(Resources.Amount wanted, NodeInfo node) {
-            return wanted.units()
-                    - (node.allocatable().of(wanted.resource())
-                            - node.requested().of(wanted.resource()));
+        private long missing(Resources.Amount wanted, NodeInfo node) {
+            long there = node.allocatable().of(wanted.resource());
+            return there == 0 && served.contains(wanted.resource())
+                    ? 0
+                    : wanted.units() - (there - node.requested().of(wanted.resource()));
         }
 
         @Override

@@ -95,7 +95,7 @@ public record Profile(
                                 .map(added -> typed(added, io.fabric8.kubernetes.api.model.NodeAffinity.class))
                                 .orElse(null));
                     case NODE_PORTS -> new NodePorts();
-                    case NODE_RESOURCES_FIT -> new NodeResourcesFit(arguments.fit());
+                    case NODE_RESOURCES_FIT -> new NodeResourcesFit(arguments.fit(), around.devices());
                     case VOLUME_RESTRICTIONS -> new VolumeRestrictions(around.storage());
                     case NODE_VOLUME_LIMITS -> new NodeVolumeLimits(around.storage());
                     case VOLUME_BINDING ->
@@ -108,7 +108,8 @@ public record Profile(
                                         .map(all -> List.of(typed(all, TopologySpreadConstraint[].class))),
                                 around.siblings());
                     case INTER_POD_AFFINITY -> new InterPodAffinity(arguments.podAffinity());
-                    case DYNAMIC_RESOURCES -> new DynamicResources(around.devices(), around.deviceBinder());
+                    case DYNAMIC_RESOURCES ->
+                        new DynamicResources(around.devices(), around.deviceBinder(), arguments.deviceTimeout());
                     case DEFAULT_PREEMPTION ->
                         new DefaultPreemption(arguments.preemption(), around.budgets(), around.extenders());
                     case NODE_RESOURCES_BALANCED_ALLOCATION ->

@@ -65,7 +65,10 @@ final class Watches {
                 VolumeAttachment.class)) {
             informers.of(kind).onChange(change -> to.changed(new ClusterEvent.Other(Kind.STORAGE)));
         }
-        ofDevices(informers.of(DeviceClass.class), devices::setClass, to);
+        informers.of(DeviceClass.class).onChange(change -> {
+            devices.setClass(change.latest(), !change.isDeletion());
+            to.changed(ClusterEvent.DEVICE_CLASS);
+        });
         ofDevices(informers.of(ResourceSlice.class), devices::setSlice, to);
         ofDevices(informers.of(ResourceClaim.class), devices::setClaim, to);
     }

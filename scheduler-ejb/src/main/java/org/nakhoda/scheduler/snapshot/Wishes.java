@@ -19,8 +19,9 @@ import java.util.stream.Stream;
  * @param pod its name and those parts that say where it may go; without containers and volumes, for thousands may wait
  * @param images of its containers and volumes, one for each
  * @param features what its node has to declare
+ * @param extended what a node may have itself, or a class of devices
  */
-public record Wishes(Pod pod, List<String> images, Set<String> features) {
+public record Wishes(Pod pod, List<String> images, Set<String> features, List<ExtendedRequest> extended) {
     static Wishes of(Pod pod) {
         PodSpec spec = pod.getSpec();
         List<Container> containers = Stream.concat(spec.getInitContainers().stream(), spec.getContainers().stream())
@@ -33,7 +34,7 @@ public record Wishes(Pod pod, List<String> images, Set<String> features) {
                                 .map(ImageVolumeSource::getReference))
                 .filter(Objects::nonNull)
                 .toList();
-        return new Wishes(whatDecides(pod), images, features(spec, containers));
+        return new Wishes(whatDecides(pod), images, features(spec, containers), ExtendedRequest.of(spec, containers));
     }
 
     private static Set<String> features(PodSpec spec, List<Container> containers) {

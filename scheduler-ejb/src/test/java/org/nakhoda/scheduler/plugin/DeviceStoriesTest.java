@@ -1,23 +1,30 @@
 package org.nakhoda.scheduler.plugin;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.nakhoda.scheduler.Stage.requests;
 import static org.nakhoda.scheduler.Stage.spec;
 
+import io.fabric8.kubernetes.api.model.PodExtendedResourceClaimStatus;
 import io.fabric8.kubernetes.api.model.resource.v1.AllocationResult;
 import io.fabric8.kubernetes.api.model.resource.v1.DeviceClass;
 import io.fabric8.kubernetes.api.model.resource.v1.ResourceClaim;
 import io.fabric8.kubernetes.api.model.resource.v1.ResourceSlice;
+import java.time.Duration;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.nakhoda.client.queue.ObjectName;
 import org.nakhoda.scheduler.Stage;
 import org.nakhoda.scheduler.device.DeviceCache;
+import org.nakhoda.scheduler.device.Preparations;
 
 class DeviceStoriesTest {
     private static final String ANY = "{name: gpu, exactly: {deviceClassName: gpu, %s}}";
+    private static final String ATTACHED = "bindingConditions: [Attached], bindingFailureConditions: [Broken]";
 
     private final Stage stage = new Stage().node("n1").node("n2").put(DeviceClass.class, """
             metadata: {name: gpu}
@@ -253,5 +260,159 @@ class DeviceStoriesTest {
                 """.formatted(ANY.formatted("")));
 
         assertThat(stage.pod("p", using("c")).where("p")).isEqualTo("n2");
+    }
+
+    private Stream<String> consumed(String claim) {
+        return allocation(claim).getDevices().getResults().stream()
+                .map(one -> one.getConsumedCapacity().get("bandwidth").toString());
+    }
+
+    @Test
+    void a_device_that_allows_it_is_shared_until_its_capacity_is_used_up() {
+        slice("n1", "{name: nic, allowMultipleAllocations: true, capacity: {bandwidth: {value: 10G}}}");
+
+        claim("six", "capacity: {requests: {bandwidth: 6G}}");
+        claim("five", "capacity: {requests: {bandwidth: 5G}}");
+        claim("whole", "");
+        claim(
+                "twice",
+                ANY.formatted("capacity: {requests: {bandwidth: 1G}}")
+                        + ", {name: more, exactly: {deviceClassName: gpu, capacity: {requests: {bandwidth: 3G}}}}",
+                "");
+
+        assertThat(Stream.of("six", "five", "whole", "twice").map(stage::where))
+                .containsExactly("n1", null, null, "n1");
+        assertThat(consumed("twice")).containsExactly("1G", "3G");
+        assertThat(allocation("twice").getDevices().getResults())
+                .extracting("shareID")
+                .doesNotContainNull()
+                .doesNotHaveDuplicates();
+
+        stage.delete("six").put(ResourceClaim.class, "{metadata: {name: six, namespace: default}, spec: {}}");
+        assertThat(Stream.of("five", "whole").map(stage::where)).containsExactly("n1", null);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            default: 2G, validRange: {min: 2G, step: 3G, max: 8G} |    | 2G
+            default: 2G, validRange: {min: 2G, step: 3G, max: 8G} | 1G | 2G
+            default: 2G, validRange: {min: 2G, step: 3G, max: 8G} | 3G | 5G
+            default: 2G, validRange: {min: 2G, step: 3G, max: 8G} | 9G |
+            default: 2G, validRange: {min: 2G}                    | 3G | 3G
+            default: 1G, validValues: [1G, 4G]                    | 2G | 4G
+            default: 1G, validValues: [1G, 4G]                    | 5G |
+            """)
+    void a_share_is_the_next_amount_that_the_drivers_policy_allows(String policy, String asked, String taken) {
+        slice(
+                "n1",
+                "{name: nic, allowMultipleAllocations: true, capacity: {bandwidth: {value: 20G, requestPolicy: {"
+                        + policy + "}}}}");
+
+        claim("c", asked == null ? "" : "capacity: {requests: {bandwidth: " + asked + "}}");
+
+        assertThat(stage.where("c") == null ? null : consumed("c").findFirst().orElseThrow())
+                .isEqualTo(taken);
+    }
+
+    @Test
+    void a_pod_keeps_its_place_until_its_device_is_attached_and_one_that_is_there_comes_first() {
+        slice("n1", "{name: far, " + ATTACHED + "}, {name: near}");
+        claim("first", "");
+
+        claim("second", "");
+        claim("third", "");
+
+        assertThat(devices("first")).containsExactly("gpu=near");
+        assertThat(stage.where("second")).isNull();
+        assertThat(stage.nominations.get("second")).contains("n1");
+        assertThat(stage.why("third")).contains("2 cannot allocate all claims");
+        assertThat(stage.setCondition("second", "Other").where("second")).isNull();
+        assertThat(stage.setCondition("second", "Attached").where("second")).isEqualTo("n1");
+    }
+
+    @Test
+    void a_claim_whose_device_cannot_be_attached_gets_another() {
+        slice("n1", "{name: far, " + ATTACHED + "}");
+        claim("c", "");
+
+        assertThat(stage.setCondition("c", "Broken").why("c"))
+                .contains("device binding failed: claim=c, reason=Told, message=\"by the story\"");
+
+        slice("n1", "{name: far, " + ATTACHED + "}, {name: near}");
+        stage.now = stage.now.plusSeconds(10);
+        assertThat(stage.settle().where("c")).isEqualTo("n1");
+        assertThat(devices("c")).containsExactly("gpu=near");
+    }
+
+    @Test
+    void a_device_is_not_waited_for_for_ever() {
+        slice("n1", "{name: far, " + ATTACHED + "}");
+        claim("c", "");
+        ObjectName name = new ObjectName("default", "c");
+        Preparations preparations = stage.devices.preparations();
+
+        assertThatThrownBy(preparations.ready(name, Duration.ofMillis(1))::join)
+                .hasMessageContaining("device binding timeout");
+
+        assertThat(preparations.inVain(stage.devices.claim(name).orElseThrow())).isTrue();
+        stage.setCondition("c", "Attached");
+        assertThat(preparations.inVain(stage.devices.claim(name).orElseThrow())).isFalse();
+    }
+
+    private void serve(String resource) {
+        stage.put(
+                DeviceClass.class,
+                "{metadata: {name: cards, creationTimestamp: '2026-01-01T00:00:00Z'}, spec: {extendedResourceName: "
+                        + resource + "}}");
+    }
+
+    private PodExtendedResourceClaimStatus extended(String pod) {
+        return stage.pods.get(pod).getStatus().getExtendedResourceClaimStatus();
+    }
+
+    @Test
+    void an_extended_resource_is_the_nodes_own_where_it_has_it_and_a_class_of_devices_elsewhere() {
+        stage.node("n1", "status: {allocatable: {example.com/gpu: 1}}");
+        slice("n1", "{name: unused}");
+        slice("n2", "{name: d0}, {name: d1}");
+        stage.pod("plugged", requests("example.com/gpu: 1")).pod("served", requests("cpu: 1, example.com/gpu: 2"));
+        assertThat(stage.why("served")).contains("2 Insufficient example.com/gpu");
+
+        serve("example.com/gpu");
+        stage.pod("late", requests("example.com/gpu: 1"))
+                .pod("named", requests("deviceclass.resource.kubernetes.io/gpu: 1"));
+
+        assertThat(Stream.of("plugged", "served", "named").map(stage::where)).containsExactly("n1", "n2", "n1");
+        assertThat(extended("plugged")).isNull();
+        assertThat(devices(extended("served").getResourceClaimName()))
+                .containsExactly("container-0-request-1=d0", "container-0-request-1=d1");
+        assertThat(stage.why("late")).contains("1 Insufficient example.com/gpu, 1 cannot allocate all claims");
+    }
+
+    @Test
+    void init_containers_borrow_the_devices_of_those_that_start_later() {
+        serve("example.com/gpu");
+        slice("n1", "{name: d0}, {name: d1}, {name: d2}, {name: d3}");
+        String container = "{name: %s, image: app, resources: {requests: {example.com/gpu: %d}}, %s}";
+
+        stage.pod(
+                "p",
+                spec("initContainers: [%s, %s, %s], containers: [%s]"
+                        .formatted(
+                                container.formatted("small", 1, ""),
+                                container.formatted("sidecar", 1, "restartPolicy: Always"),
+                                container.formatted("large", 3, ""),
+                                container.formatted("main", 1, ""))));
+
+        assertThat(stage.where("p")).isEqualTo("n1");
+        assertThat(extended("p").getRequestMappings())
+                .map(use -> use.getContainerName() + "=" + use.getRequestName())
+                .containsExactly(
+                        "small=container-1-request-0",
+                        "sidecar=container-1-request-0",
+                        "large=container-3-request-0",
+                        "large=container-2-request-0",
+                        "main=container-3-request-0");
+        assertThat(devices(extended("p").getResourceClaimName())).hasSize(4);
     }
 }

@@ -209,7 +209,10 @@ class SchedulerIT {
     @Test
     void a_claim_gets_the_device_that_its_expression_selects() {
         kubectl.apply("""
-                {apiVersion: resource.k8s.io/v1, kind: DeviceClass, metadata: {name: scheduled}, spec: {}}
+                apiVersion: resource.k8s.io/v1
+                kind: DeviceClass
+                metadata: {name: scheduled}
+                spec: {selectors: [{cel: {expression: "device.driver == 'gpu.example.com'"}}]}
                 ---
                 apiVersion: resource.k8s.io/v1
                 kind: ResourceClaim
@@ -237,6 +240,46 @@ class SchedulerIT {
                 "delete-protection",
                 "\"device\":\"large\"",
                 "\"name\":\"trainer\"");
+    }
+
+    @Test
+    void an_extended_resource_gets_a_share_of_a_device_once_its_driver_has_attached_it() {
+        kubectl.apply("""
+                apiVersion: resource.k8s.io/v1
+                kind: DeviceClass
+                metadata: {name: links}
+                spec: {extendedResourceName: example.com/link, selectors: [{cel: {expression: "device.driver == 'link.example.com'"}}]}
+                ---
+                apiVersion: resource.k8s.io/v1
+                kind: ResourceSlice
+                metadata: {name: links}
+                spec:
+                  driver: link.example.com
+                  nodeName: east
+                  pool: {name: east, generation: 1, resourceSliceCount: 1}
+                  devices:
+                  - name: far
+                    allowMultipleAllocations: true
+                    capacity: {bandwidth: {value: 10G, requestPolicy: {default: 4G, validValues: [4G]}}}
+                    bindingConditions: [Attached]
+                    bindingFailureConditions: [Broken]
+                ---
+                """ + pod("linked", "0, example.com/link: 1}, limits: {example.com/link: 1", ""));
+        await("pod/linked", ".status.nominatedNodeName", "east");
+        String claim = kubectl.ok(
+                "-n %s get pod/linked -o jsonpath={.status.extendedResourceClaimStatus.resourceClaimName}", NAMESPACE);
+        await("resourceclaim/" + claim, ".status.allocation", "\"consumedCapacity\":{\"bandwidth\":\"4G\"}");
+        String share = kubectl.ok("-n %s get resourceclaim/%s -o jsonpath={..shareID}", NAMESPACE, claim);
+        assertThat(kubectl.ok("-n %s get pod/linked -o jsonpath={.spec.nodeName}", NAMESPACE))
+                .isEmpty();
+
+        kubectl.ok(
+                "-n %s patch resourceclaim/%s --subresource=status --type=merge -p %s",
+                NAMESPACE, claim, """
+                {"status":{"devices":[{"driver":"link.example.com","pool":"east","device":"far","shareID":"%s","conditions":[\
+                {"type":"Attached","status":"True","reason":"Told","message":"","lastTransitionTime":"2026-01-01T00:00:00Z"}]}]}}""".formatted(share));
+
+        await("pod/linked", ".spec.nodeName", "east");
     }
 
     @Test

@@ -24,6 +24,8 @@ import tools.jackson.databind.JsonNode;
  * @param balanced the resources that are to be used in like measure
  * @param addedAffinity a NodeAffinity
  * @param defaultConstraints a list of TopologySpreadConstraints; empty for Kubernetes' own
+ * @param bindTimeout for a pod's volumes to be made
+ * @param deviceTimeout for its devices to be attached
  */
 public record Arguments(
         Fit fit,
@@ -32,6 +34,7 @@ public record Arguments(
         Optional<JsonNode> defaultConstraints,
         PodAffinity podAffinity,
         Duration bindTimeout,
+        Duration deviceTimeout,
         Preemption preemption) {
 
     public enum Strategy {
@@ -84,7 +87,7 @@ public record Arguments(
                 of.take(DefaultPlugin.INTER_POD_AFFINITY, "hardPodAffinityWeight ignorePreferredTermsOfExistingPods");
         Field preemption =
                 of.take(DefaultPlugin.DEFAULT_PREEMPTION, "minCandidateNodesPercentage minCandidateNodesAbsolute");
-        of.take(DefaultPlugin.DYNAMIC_RESOURCES, "filterTimeout bindingTimeout");
+        Field devices = of.take(DefaultPlugin.DYNAMIC_RESOURCES, "filterTimeout bindingTimeout");
         Arguments read = new Arguments(
                 fit(
                         of.take(
@@ -102,6 +105,7 @@ public record Arguments(
                 Duration.ofSeconds(of.take(DefaultPlugin.VOLUME_BINDING, "bindTimeoutSeconds")
                         .at("bindTimeoutSeconds")
                         .number(0, Integer.MAX_VALUE, 600)),
+                devices.at("bindingTimeout").duration(Duration.ofMinutes(10)),
                 new Preemption(
                         preemption.at("minCandidateNodesPercentage").number(0, 100, 10),
                         preemption.at("minCandidateNodesAbsolute").number(0, Integer.MAX_VALUE, 100)));

@@ -1,0 +1,26 @@
+package org.nakhoda.scheduler.device;
+
+import io.fabric8.kubernetes.api.model.resource.v1.AllocationResult;
+import java.util.stream.Stream;
+import org.nakhoda.api.quantity.ResourceList;
+import org.nakhoda.client.pod.Amounts;
+
+/**
+ * What one claim has of one device.
+ *
+ * @param share null if it has the device for itself
+ * @param consumed of the device's capacities, by a share
+ */
+public record Holding(DeviceId device, String share, ResourceList consumed) {
+    /** What an allocation keeps from others: an administrator's access does not. */
+    public static Stream<Holding> of(AllocationResult allocation) {
+        return allocation == null || allocation.getDevices() == null
+                ? Stream.empty()
+                : allocation.getDevices().getResults().stream()
+                        .filter(result -> !Boolean.TRUE.equals(result.getAdminAccess()))
+                        .map(result -> new Holding(
+                                new DeviceId(result.getDriver(), result.getPool(), result.getDevice()),
+                                result.getShareID(),
+                                Amounts.of(result.getConsumedCapacity())));
+    }
+}

@@ -10,7 +10,6 @@ import io.fabric8.kubernetes.api.model.storage.StorageClass;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import java.net.HttpURLConnection;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -34,6 +33,8 @@ import org.nakhoda.controllers.pod.PodFacts;
 public final class ClaimController implements Reconciler<ObjectName> {
     private static final String BY_VOLUME = "volume";
     private static final String UNBOUND_BY_CLASS = "unboundOfClass";
+    private static final String BY_OWNER = "owner";
+    private static final String FREE = "";
 
     private final Lister<PersistentVolumeClaim> claims;
     private final Lister<PersistentVolume> volumes;
@@ -66,6 +67,9 @@ public final class ClaimController implements Reconciler<ObjectName> {
                 claim -> VolumeMarks.has(claim, VolumeMarks.BIND_COMPLETED)
                         ? List.of()
                         : List.of(StorageClasses.of(claim)));
+        volumes.index(
+                BY_OWNER,
+                volume -> List.of(owner(volume).map(ObjectName::toString).orElse(FREE)));
         context.informers().of(Pod.class).index(PodClaims.INDEX, PodClaims::indexValues);
         // one worker, so that two claims do not reach for the same volume
         return context.runner(
@@ -86,17 +90,21 @@ public final class ClaimController implements Reconciler<ObjectName> {
     }
 
     private static Stream<ObjectName> concerned(PersistentVolume volume, Informer<PersistentVolumeClaim> claims) {
-        var owner = volume.getSpec().getClaimRef();
         Stream<ObjectName> naming = claims
                 .indexed(BY_VOLUME, volume.getMetadata().getName())
                 .stream()
                 .map(ObjectName::of);
         return Stream.concat(
                 naming,
-                owner == null
-                        ? claims.indexed(UNBOUND_BY_CLASS, StorageClasses.of(volume)).stream()
-                                .map(ObjectName::of)
-                        : Stream.of(new ObjectName(String.valueOf(owner.getNamespace()), owner.getName())));
+                owner(volume)
+                        .map(Stream::of)
+                        .orElseGet(() -> claims.indexed(UNBOUND_BY_CLASS, StorageClasses.of(volume)).stream()
+                                .map(ObjectName::of)));
+    }
+
+    private static Optional<ObjectName> owner(PersistentVolume volume) {
+        return Optional.ofNullable(volume.getSpec().getClaimRef())
+                .map(claim -> new ObjectName(String.valueOf(claim.getNamespace()), claim.getName()));
     }
 
     @Override
@@ -106,7 +114,7 @@ public final class ClaimController implements Reconciler<ObjectName> {
             return Result.done();
         }
         PersistentVolumeClaim claim = found.get();
-        ClaimStep step = new ClaimPlan(known(claim), classes.all(), selected(claim), unplaced(key)).next(claim);
+        ClaimStep step = new ClaimPlan(candidates(claim), classes.all(), selected(claim), unplaced(key)).next(claim);
         if (step instanceof ClaimStep.Bind bind) {
             binding.complete(claim, bind.volume());
         } else if (step instanceof ClaimStep.Lose lose) {
@@ -141,18 +149,21 @@ public final class ClaimController implements Reconciler<ObjectName> {
         }
     }
 
-    /** The cached volumes, and the claim's own from the API should the cache not have it: it must not be lost by mistake. */
-    private List<PersistentVolume> known(PersistentVolumeClaim claim) {
-        List<PersistentVolume> all = volumes.all();
+    /** Those that it may have. Its own is asked of the API should the cache not have it: it must not be lost by mistake. */
+    private List<PersistentVolume> candidates(PersistentVolumeClaim claim) {
         String name = claim.getSpec().getVolumeName();
-        if (name == null
-                || name.isEmpty()
-                || volumes.get(ObjectName.clusterScoped(name)).isPresent()) {
-            return all;
+        if (name == null || name.isEmpty()) {
+            // in this order: one that is reserved between the two is then seen twice, and not missed
+            return Stream.of(FREE, ObjectName.of(claim).toString())
+                    .flatMap(owner -> volumes.indexed(BY_OWNER, owner).stream())
+                    .toList();
         }
-        List<PersistentVolume> complete = new ArrayList<>(all);
-        Optional.ofNullable(client.persistentVolumes().withName(name).get()).ifPresent(complete::add);
-        return complete;
+        return volumes
+                .get(ObjectName.clusterScoped(name))
+                .or(() -> Optional.ofNullable(
+                        client.persistentVolumes().withName(name).get()))
+                .stream()
+                .toList();
     }
 
     private Optional<Node> selected(PersistentVolumeClaim claim) {

@@ -15,7 +15,7 @@ import org.nakhoda.controllers.volume.ClaimStep.Wait;
 /**
  * Decides what a claim needs next.
  *
- * @param volumes all there are
+ * @param volumes the one that the claim names; or else those that are free or reserved for it
  * @param classes all there are
  * @param selected the node of {@link VolumeMarks#SELECTED_NODE}, if it exists
  * @param unplaced names of the pods that use the claim and have no node yet

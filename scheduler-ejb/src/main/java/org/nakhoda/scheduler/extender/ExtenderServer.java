@@ -9,7 +9,10 @@ import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
 import java.security.GeneralSecurityException;
+import java.util.Base64;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
@@ -18,6 +21,7 @@ import org.nakhoda.api.catalogue.Tree;
 import org.nakhoda.api.json.Json;
 import org.nakhoda.api.schedulerconfig.ExtenderConfiguration;
 import org.nakhoda.client.connect.HttpClients;
+import org.nakhoda.client.connect.KeyAlgorithm;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.MissingNode;
@@ -38,6 +42,13 @@ final class ExtenderServer {
                 .withClientCertData(tls.path("certData").asString(null))
                 .withClientKeyFile(tls.path("keyFile").asString(null))
                 .withClientKeyData(tls.path("keyData").asString(null))
+                .withClientKeyAlgo(
+                        tls.has("keyFile")
+                                ? KeyAlgorithm.of(Path.of(tls.path("keyFile").asString()))
+                                : KeyAlgorithm.ofPem(new String(
+                                        Base64.getMimeDecoder()
+                                                .decode(tls.path("keyData").asString("")),
+                                        StandardCharsets.US_ASCII)))
                 .build();
         try {
             this.client = HttpClients.build(

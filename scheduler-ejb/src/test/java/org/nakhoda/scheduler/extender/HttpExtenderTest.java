@@ -9,13 +9,18 @@ import com.sun.net.httpserver.HttpServer;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.nio.file.Path;
+import java.time.Clock;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.nakhoda.api.json.Json;
 import org.nakhoda.api.json.Yaml;
+import org.nakhoda.api.settings.Settings;
+import org.nakhoda.client.pki.ClusterPki;
 import org.nakhoda.scheduler.Stage;
 import tools.jackson.databind.JsonNode;
 
@@ -83,6 +88,19 @@ class HttpExtenderTest {
 
         assertThat(stage.pod("other", on("a")).where("p")).isEqualTo("b");
         assertThat(questions.get("filter").path("NodeNames")).hasSize(3);
+    }
+
+    @Test
+    void the_key_that_the_scheduler_shows_it_may_be_of_an_elliptic_curve(@TempDir Path pki) throws Exception {
+        new ClusterPki(pki, Clock.systemUTC())
+                .prepare(
+                        Settings.of(Map.of("data-dir", pki.toString(), "node-name", "m", "node-address", "127.0.0.1")));
+        answers.put("filter", "{NodeNames: [b]}");
+
+        Stage stage = stage("filterVerb: filter, nodeCacheCapable: true, tlsConfig: {certFile: %s, keyFile: %s}"
+                .formatted(pki.resolve("scheduler.crt"), pki.resolve("scheduler.key")));
+
+        assertThat(stage.pod("p").where("p")).isEqualTo("b");
     }
 
     @Test

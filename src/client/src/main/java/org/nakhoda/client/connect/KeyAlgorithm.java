@@ -10,14 +10,14 @@ import java.security.spec.PKCS8EncodedKeySpec;
 import java.util.Base64;
 
 /** Of which kind a private key is: the client library has to be told, and takes every key for RSA's otherwise. */
-final class KeyAlgorithm {
+public final class KeyAlgorithm {
     private static final String EC = "EC";
     private static final String RSA = "RSA";
 
     private KeyAlgorithm() {}
 
     /** @param file a private key in PEM, not encrypted */
-    static String of(Path file) {
+    public static String of(Path file) {
         try {
             return ofPem(Files.readString(file));
         } catch (IOException e) {
@@ -25,7 +25,7 @@ final class KeyAlgorithm {
         }
     }
 
-    static String ofPem(String pem) {
+    public static String ofPem(String pem) {
         if (pem.contains("BEGIN EC PRIVATE KEY")) {
             return EC;
         }

@@ -75,9 +75,10 @@ public final class SomeStorage implements Storage {
     }
 
     @Override
-    public List<VolumeAttachment> attachments(String node) {
+    public List<String> attached(String node) {
         return all(VolumeAttachment.class)
                 .filter(one -> one.getSpec().getNodeName().equals(node))
+                .map(one -> one.getSpec().getSource().getPersistentVolumeName())
                 .toList();
     }
 }

@@ -14,26 +14,34 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.concurrent.ConcurrentHashMap;
+import org.nakhoda.client.informer.Change;
 import org.nakhoda.client.informer.Informer;
 import org.nakhoda.client.informer.Informers;
 import org.nakhoda.client.informer.Lister;
 import org.nakhoda.client.queue.ObjectName;
+import org.nakhoda.scheduler.plugin.CsiVolume;
 import org.nakhoda.scheduler.plugin.Storage;
 
 /** Persistent storage as the informers' caches show it. */
 public final class ClusterStorage implements Storage {
     private static final String BY_CLASS = "class";
-    private static final String BY_NODE = "node";
 
     private final Lister<PersistentVolumeClaim> claims;
     private final Lister<PersistentVolume> volumes;
     private final Lister<StorageClass> classes;
     private final Lister<CSIDriver> drivers;
     private final Informer<CSIStorageCapacity> capacities;
-    private final Informer<VolumeAttachment> attachments;
 
-    /** Asked for every node, so kept apart from the informer's packed objects: by node, then by driver. */
+    // What is asked for every node is kept apart from the informers' packed objects.
+
+    /** By node, then by driver. */
     private final Map<String, Map<String, Integer>> limits = new ConcurrentHashMap<>();
+
+    /** By node: the names of volumes by those of their attachments. */
+    private final Map<String, Map<String, String>> attached = new ConcurrentHashMap<>();
+
+    private final Map<ObjectName, String> volumeNames = new ConcurrentHashMap<>();
+    private final Map<String, Optional<CsiVolume>> csiVolumes = new ConcurrentHashMap<>();
 
     /** Before the informers start. */
     public ClusterStorage(Informers informers) {
@@ -42,15 +50,35 @@ public final class ClusterStorage implements Storage {
         this.classes = informers.of(StorageClass.class);
         this.drivers = informers.of(CSIDriver.class);
         this.capacities = informers.of(CSIStorageCapacity.class);
-        this.attachments = informers.of(VolumeAttachment.class);
         capacities.index(BY_CLASS, capacity -> List.of(capacity.getStorageClassName()));
-        attachments.index(BY_NODE, attachment -> List.of(attachment.getSpec().getNodeName()));
+        informers.of(VolumeAttachment.class).onChange(this::attachmentChanged);
+        informers
+                .of(PersistentVolumeClaim.class)
+                .onChange(change -> volumeNames.compute(ObjectName.of(change.latest()), (name, before) -> change.after()
+                        .map(claim -> claim.getSpec().getVolumeName())
+                        .orElse(null)));
+        informers
+                .of(PersistentVolume.class)
+                .onChange(change -> csiVolumes.compute(
+                        change.latest().getMetadata().getName(),
+                        (name, before) -> change.after().map(CsiVolume::of).orElse(null)));
         informers
                 .of(CSINode.class)
                 .onChange(change ->
                         limits.compute(change.latest().getMetadata().getName(), (name, before) -> change.after()
                                 .map(ClusterStorage::limits)
                                 .orElse(null)));
+    }
+
+    private void attachmentChanged(Change<VolumeAttachment> change) {
+        VolumeAttachment attachment = change.latest();
+        String volume =
+                change.isDeletion() ? null : attachment.getSpec().getSource().getPersistentVolumeName();
+        attached.compute(attachment.getSpec().getNodeName(), (node, before) -> {
+            Map<String, String> all = new HashMap<>(before == null ? Map.of() : before);
+            all.compute(attachment.getMetadata().getName(), (name, known) -> volume);
+            return all.isEmpty() ? null : all;
+        });
     }
 
     private static Map<String, Integer> limits(CSINode node) {
@@ -102,7 +130,19 @@ public final class ClusterStorage implements Storage {
     }
 
     @Override
-    public List<VolumeAttachment> attachments(String node) {
-        return attachments.indexed(BY_NODE, node);
+    public Collection<String> attached(String node) {
+        return attached.getOrDefault(node, Map.of()).values();
+    }
+
+    @Override
+    public Optional<CsiVolume> csiVolume(String name) {
+        return csiVolumes.getOrDefault(name, Optional.empty());
+    }
+
+    @Override
+    public Optional<CsiVolume> csiVolume(ObjectName claim) {
+        return Optional.ofNullable(volumeNames.get(claim))
+                .map(csiVolumes::get)
+                .orElseGet(() -> Storage.super.csiVolume(claim));
     }
 }

@@ -1,18 +1,13 @@
 package org.nakhoda.scheduler.plugin;
 
-import io.fabric8.kubernetes.api.model.PersistentVolume;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
-import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.nakhoda.client.queue.ObjectName;
-import org.nakhoda.client.volume.StorageClasses;
 import org.nakhoda.scheduler.framework.ClusterEvent;
 import org.nakhoda.scheduler.framework.Feasibility;
 import org.nakhoda.scheduler.framework.FilterPlugin;
@@ -26,17 +21,14 @@ public final class NodeVolumeLimits implements FilterPlugin {
 
     private final Storage storage;
 
-    /** @param handle the claim's name while the volume is still to be made */
-    private record Attached(String driver, String handle) {}
-
     public NodeVolumeLimits(Storage storage) {
         this.storage = storage;
     }
 
     @Override
     public NodeFilter preFilter(PodInfo pod, Snapshot snapshot) {
-        Map<String, List<Attached>> wanted =
-                pod.claims().isEmpty() ? Map.of() : volumes(pod).collect(Collectors.groupingBy(Attached::driver));
+        Map<String, List<CsiVolume>> wanted =
+                pod.claims().isEmpty() ? Map.of() : volumes(pod).collect(Collectors.groupingBy(CsiVolume::driver));
         if (wanted.isEmpty()) {
             return NodeFilter.SKIP;
         }
@@ -46,38 +38,21 @@ public final class NodeVolumeLimits implements FilterPlugin {
                 .collect(Collectors.joining(" and ", "it has to have fewer volumes of ", "")));
     }
 
-    private boolean exceeds(NodeInfo node, String driver, List<Attached> wanted) {
+    private boolean exceeds(NodeInfo node, String driver, List<CsiVolume> wanted) {
         OptionalInt limit = storage.limit(node.name(), driver);
         if (limit.isEmpty()) {
             return false;
         }
-        Set<Attached> there = Stream.concat(
+        Set<CsiVolume> there = Stream.concat(
                         node.pods().stream().flatMap(this::volumes),
-                        storage.attachments(node.name()).stream()
-                                .map(attachment ->
-                                        attachment.getSpec().getSource().getPersistentVolumeName())
-                                .filter(Objects::nonNull)
-                                .flatMap(name -> storage.volume(name).flatMap(NodeVolumeLimits::attached).stream()))
+                        storage.attached(node.name()).stream().flatMap(name -> storage.csiVolume(name).stream()))
                 .filter(volume -> volume.driver().equals(driver))
                 .collect(Collectors.toCollection(HashSet::new));
         return there.addAll(wanted) && there.size() > limit.getAsInt();
     }
 
-    private Stream<Attached> volumes(PodInfo pod) {
-        return storage.claims(pod).stream()
-                .flatMap(claim -> storage
-                        .volumeOf(claim)
-                        .map(NodeVolumeLimits::attached)
-                        .orElseGet(() -> storage.storageClass(StorageClasses.of(claim))
-                                .map(made -> new Attached(
-                                        made.getProvisioner(),
-                                        ObjectName.of(claim).toString())))
-                        .stream());
-    }
-
-    private static Optional<Attached> attached(PersistentVolume volume) {
-        return Optional.ofNullable(volume.getSpec().getCsi())
-                .map(csi -> new Attached(csi.getDriver(), csi.getVolumeHandle()));
+    private Stream<CsiVolume> volumes(PodInfo pod) {
+        return pod.claims().stream().flatMap(use -> storage.csiVolume(use.claim()).stream());
     }
 
     @Override

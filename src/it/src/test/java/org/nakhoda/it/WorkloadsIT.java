@@ -82,6 +82,31 @@ class WorkloadsIT {
     }
 
     @Test
+    void an_important_pod_takes_the_port_of_one_that_runs_once_that_has_ended() {
+        String pod = """
+                apiVersion: v1
+                kind: Pod
+                metadata: {name: %s, namespace: %s}
+                spec:
+                  priorityClassName: '%s'
+                  containers:
+                  - {name: web, image: '%s', command: [sh, -c, 'trap exit TERM; sleep 600 & wait'], ports: [{containerPort: 80, hostPort: 18080}]}
+                """;
+        kubectl.apply(pod.formatted("humble", namespace, "", Manifests.IMAGE));
+        kubectl.ok("-n %s wait pod/humble --for=condition=Ready --timeout=120s", namespace);
+
+        kubectl.apply("{apiVersion: scheduling.k8s.io/v1, kind: PriorityClass, metadata: {name: %s}, value: 10}\n---\n"
+                        .formatted(namespace)
+                + pod.formatted("important", namespace, namespace, Manifests.IMAGE));
+
+        kubectl.ok("-n %s wait pod/important --for=condition=Ready --timeout=120s", namespace);
+        eventually(() -> assertThat(kubectl.ok("-n %s get pods,events -o wide", namespace))
+                .doesNotContainPattern("(?m)^pod/humble")
+                .contains("Preempted"));
+        kubectl.ok("-n %s delete pod/important priorityclass/%s", namespace, namespace);
+    }
+
+    @Test
     void deleting_a_deployment_takes_its_replica_sets_and_pods_along() {
         kubectl.apply(Manifests.webApplication(namespace, "web", 2));
         kubectl.ok("-n %s rollout status deployment/web --timeout=120s", namespace);

@@ -187,14 +187,17 @@ final class Stagehand implements AutoCloseable {
         }
     }
 
-    /** Pods, nodes, and the objects of these batches. */
-    void clear(List<Batch> objects) {
+    /** Events, pods, nodes, and the objects of these batches. */
+    void clear(List<Batch> objects) throws InterruptedException {
+        clearEvents();
         namespaces.forEach(namespace -> send("DELETE", in(namespace) + "/pods?gracePeriodSeconds=0", null));
         objects.forEach(batch -> send("DELETE", batch.path() + "?labelSelector=bench", null));
         send("DELETE", "/api/v1/nodes?labelSelector=bench", null);
     }
 
-    void clearEvents() {
+    /** Those too that are still to be written. */
+    void clearEvents() throws InterruptedException {
+        calm();
         send("DELETE", in(NAMESPACE) + "/events", null);
     }
 

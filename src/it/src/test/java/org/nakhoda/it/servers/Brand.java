@@ -15,16 +15,10 @@ import org.nakhoda.it.cluster.Shell;
 /** What differs between application servers for who sets one up. Paths are below the folder that its archive is unpacked in. */
 public enum Brand {
     WILDFLY("wildfly-dist", "standalone/deployments", "standalone/log/server.log", 8080, "bin/standalone.sh") {
-        /** A thread of its EJB pool has its first task on its stack for life, and so the application whose timer that was: let idle ones end. */
+        /** Each thread of its EJB pool has its first task on its stack for life, and so the deployment whose timer that was. */
         @Override
-        void setUp(Shell home) throws IOException {
-            Path file = home.directory().resolve("standalone/configuration/standalone.xml");
-            Files.writeString(
-                    file,
-                    Files.readString(file)
-                            .replace(
-                                    "<thread-pool name=\"default\">",
-                                    "<thread-pool name=\"default\"><core-threads count=\"0\"/>"));
+        boolean keepsLoader(String thread) {
+            return thread.startsWith("\"EJB default - ");
         }
 
         @Override
@@ -133,6 +127,11 @@ public enum Brand {
     }
 
     void setUp(Shell home) throws IOException {}
+
+    /** @param thread its first line in a dump */
+    boolean keepsLoader(String thread) {
+        return false;
+    }
 
     /**
      * To the running server; as GlassFish and its descendant have it, unless a server has another way.

@@ -83,6 +83,10 @@ final class Server implements AutoCloseable {
         return text;
     }
 
+    Brand brand() {
+        return brand;
+    }
+
     Machine machine() {
         return machine;
     }

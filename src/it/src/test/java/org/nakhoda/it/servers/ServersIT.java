@@ -165,12 +165,19 @@ class ServersIT {
         // a server may remember the application that it has deployed last, whichever that is
         server.replaceNeighbour();
         eventually(() -> {
-            assertThat(server.jcmd("Thread.print").lines().filter(line -> line.startsWith("\"")))
+            List<String> threads = server.jcmd("Thread.print")
+                    .lines()
+                    .filter(line -> line.startsWith("\""))
+                    .toList();
+            assertThat(threads)
                     .noneMatch(Pattern.compile(
                                     "door-|\"master-|store-|kube-|HttpClient-|grpc|nkm-|\"timer|delays|certificates|CachedSingleThread")
                             .asPredicate());
             assertThat(server.machine().shell().run("ss", "-Hltnp").orFail()).doesNotContain(":644", "postgres");
-            assertThat(server.loaders()).as("class loaders in %s", server).isZero();
+            assertThat(server.loaders())
+                    .as("class loaders in %s", server)
+                    .isLessThanOrEqualTo(
+                            threads.stream().filter(server.brand()::keepsLoader).count());
         });
     }
 

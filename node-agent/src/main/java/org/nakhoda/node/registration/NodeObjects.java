@@ -221,6 +221,10 @@ final class NodeObjects {
         return CONDITIONS.is(status.getConditions(), "Ready", ConditionKind.TRUE);
     }
 
+    static boolean isUnknown(NodeStatus status) {
+        return CONDITIONS.is(status.getConditions(), "Ready", "Unknown");
+    }
+
     /** Whether two statuses differ in more than the time at which they were measured. */
     static boolean differ(NodeStatus a, NodeStatus b) {
         return !timeless(a).equals(timeless(b));

@@ -153,6 +153,9 @@ public final class NodeRegistration implements AutoCloseable {
     /** @return whether there is nothing to wait for: the node is ready, or was taken out of the cluster */
     boolean update() {
         Instant now = clock.instant();
+        if (written != null && isGivenUp()) {
+            written = null;
+        }
         if (written == null) {
             Node node = client.nodes().withName(name).get();
             if (node == null && !lasting) {
@@ -183,6 +186,12 @@ public final class NodeRegistration implements AutoCloseable {
         }
         saidReady = ready;
         return ready;
+    }
+
+    /** The masters overwrite the conditions of a node that they have not heard of for a while, and it has to contradict them. */
+    private boolean isGivenUp() {
+        Node node = client.nodes().withName(name).get();
+        return node != null && node.getStatus() != null && NodeObjects.isUnknown(node.getStatus());
     }
 
     private void write(NodeStatus status) {

@@ -33,6 +33,7 @@ class NodeRegistrationTest {
     private final List<String> asked = new CopyOnWriteArrayList<>();
     private final List<String> patches = new CopyOnWriteArrayList<>();
     private volatile boolean there;
+    private volatile String status = "null";
     private HttpServer api;
     private KubernetesClient client;
     private Cri cri;
@@ -48,7 +49,8 @@ class NodeRegistrationTest {
                 patches.add(new String(sent, StandardCharsets.UTF_8));
             }
             String known = there
-                    ? "{\"apiVersion\":\"v1\",\"kind\":\"Node\",\"metadata\":{\"name\":\"w1\"}}"
+                    ? "{\"apiVersion\":\"v1\",\"kind\":\"Node\",\"metadata\":{\"name\":\"w1\"},\"status\":" + status
+                            + "}"
                     : "{\"kind\":\"Status\",\"code\":404}";
             byte[] body = creation ? sent : known.getBytes(StandardCharsets.UTF_8);
             exchange.getResponseHeaders().set("Content-Type", "application/json");
@@ -83,6 +85,20 @@ class NodeRegistrationTest {
                 folder,
                 new EventRecorder(client, "kubelet", "w1", executor, clock),
                 clock);
+    }
+
+    @Test
+    void aNodeThatTheMastersHaveGivenUpSaysHowItIsThoughNothingHasChangedOnIt() {
+        there = true;
+        NodeRegistration registration = registration(false);
+        registration.update();
+        registration.update();
+        assertThat(patches).hasSize(1);
+
+        status = "{\"conditions\":[{\"type\":\"Ready\",\"status\":\"Unknown\"}]}";
+        registration.update();
+
+        assertThat(patches).hasSize(2);
     }
 
     @Test

@@ -28,13 +28,13 @@ final class PodState {
     private volatile Pod pod;
     private volatile boolean removed;
 
-    boolean admitted;
-    boolean over;
+    volatile boolean admitted;
+    volatile boolean over;
     Optional<Failure> failure = Optional.empty();
     Optional<Instant> stopDeadline = Optional.empty();
     int sandboxFailures;
     Instant sandboxRetryAt = Instant.MIN;
-    boolean tornDown;
+    volatile boolean tornDown;
 
     PodState(Pod pod) {
         this.pod = pod;

@@ -155,10 +155,12 @@ public final class PodWorkers implements AutoCloseable {
         return pods.values().stream().map(PodState::pod).toList();
     }
 
-    /** Those that use the node's resources. */
+    /** Those that use the node's resources. One that is torn down does not: its successor may come before the news that it is deleted. */
     public List<Pod> active() {
         List<Pod> active = new ArrayList<>();
-        pods.values().stream().filter(state -> state.admitted && !state.over).forEach(state -> active.add(state.pod()));
+        pods.values().stream()
+                .filter(state -> state.admitted && !state.over && !state.tornDown)
+                .forEach(state -> active.add(state.pod()));
         return active;
     }
 

@@ -66,6 +66,10 @@ public class ControllerManagerBean {
         component.beat();
     }
 
+    Component component() {
+        return component;
+    }
+
     @PreDestroy
     void stop() {
         component.close();

@@ -45,6 +45,10 @@ public class SchedulerBean {
         component.beat();
     }
 
+    Component component() {
+        return component;
+    }
+
     @PreDestroy
     void stop() {
         component.close();

@@ -24,7 +24,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * One part's life, driven by the beats of an EJB timer.
+ * One part's life, driven by the beats of an EJB timer, or by its own where the server's timers would outlive it.
  *
  * <pre>
  * WAITING --a beat finds settings--> WORKING, or IDLE if they have no work for it --close--> CLOSED
@@ -36,6 +36,7 @@ import org.slf4j.LoggerFactory;
 public final class Component implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(Component.class);
     private static final int MOST_THREADS = 200;
+    private static final Duration BETWEEN_BEATS = Duration.ofSeconds(1);
     private static final Duration LINGER = Duration.ofSeconds(30);
 
     private final ReentrantLock lifeLock = new ReentrantLock();
@@ -94,6 +95,19 @@ public final class Component implements AutoCloseable {
         } catch (RejectedExecutionException e) {
             LOG.debug("{} is closed or busy, and misses a beat", part.component());
         }
+    }
+
+    /** Beats until it is closed, without a timer. Returns at once. */
+    public void keepBeating() {
+        executor.execute(() -> {
+            try {
+                while (!executor.awaitTermination(BETWEEN_BEATS.toMillis(), TimeUnit.MILLISECONDS)) {
+                    beatHere();
+                }
+            } catch (InterruptedException closed) {
+                Thread.currentThread().interrupt();
+            }
+        });
     }
 
     private void beatHere() {

@@ -15,12 +15,6 @@ import org.nakhoda.it.cluster.Shell;
 /** What differs between application servers for who sets one up. Paths are below the folder that its archive is unpacked in. */
 public enum Brand {
     WILDFLY("wildfly-dist", "standalone/deployments", "standalone/log/server.log", 8080, "bin/standalone.sh") {
-        /** Each thread of its EJB pool has its first task on its stack for life, and so the deployment whose timer that was. */
-        @Override
-        boolean keepsLoader(String thread) {
-            return thread.startsWith("\"EJB default - ");
-        }
-
         @Override
         String addDataSource(Shell home, Pool pool) throws IOException {
             String name = "java:/jdbc/" + pool.name();
@@ -127,11 +121,6 @@ public enum Brand {
     }
 
     void setUp(Shell home) throws IOException {}
-
-    /** @param thread its first line in a dump */
-    boolean keepsLoader(String thread) {
-        return false;
-    }
 
     /**
      * To the running server; as GlassFish and its descendant have it, unless a server has another way.

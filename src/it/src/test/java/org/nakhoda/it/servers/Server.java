@@ -83,10 +83,6 @@ final class Server implements AutoCloseable {
         return text;
     }
 
-    Brand brand() {
-        return brand;
-    }
-
     Machine machine() {
         return machine;
     }

@@ -174,10 +174,7 @@ class ServersIT {
                                     "door-|\"master-|store-|kube-|HttpClient-|grpc|nkm-|\"timer|delays|certificates|CachedSingleThread")
                             .asPredicate());
             assertThat(server.machine().shell().run("ss", "-Hltnp").orFail()).doesNotContain(":644", "postgres");
-            assertThat(server.loaders())
-                    .as("class loaders in %s", server)
-                    .isLessThanOrEqualTo(
-                            threads.stream().filter(server.brand()::keepsLoader).count());
+            assertThat(server.loaders()).as("class loaders in %s", server).isZero();
         });
     }
 

@@ -44,6 +44,10 @@ final class ComponentRoles {
                 clusterRole("nakhoda:scheduling-reader")
                         .allow("core", "pods/scheduling", "get")
                         .build(),
+                // both show of each object only what its reader may see
+                clusterRole("nakhoda:console-user")
+                        .allowPaths("/nakhoda/history/* /nakhoda/views/*", "get")
+                        .build(),
                 // whoever may do this gets the cluster's keys
                 clusterRole("nakhoda:master-joiner")
                         .allow("nakhoda.org", "masters/join", "create")
@@ -153,6 +157,7 @@ final class ComponentRoles {
         String controllerManager = "User:system:kube-controller-manager";
         String nodes = "Group:system:nodes";
         return List.of(
+                clusterBinding("nakhoda:console-user", "nakhoda:console-user", "Group:system:authenticated"),
                 clusterBinding("nakhoda:node-names", "nakhoda:node-names", nodes),
                 clusterBinding("nakhoda:node-policies", "nakhoda:node-policies", nodes),
                 // the agent is the node's service proxy, too

@@ -57,6 +57,7 @@ import org.nakhoda.apiserver.forwarding.ForwardedWork;
 import org.nakhoda.apiserver.forwarding.ForwardedWrites;
 import org.nakhoda.apiserver.health.HealthCheck;
 import org.nakhoda.apiserver.health.HealthRoutes;
+import org.nakhoda.apiserver.history.HistoryRoute;
 import org.nakhoda.apiserver.http.Api;
 import org.nakhoda.apiserver.masters.MasterEvents;
 import org.nakhoda.apiserver.masters.MasterJoins;
@@ -85,6 +86,7 @@ import org.nakhoda.apiserver.serviceaccount.IssuerDiscovery;
 import org.nakhoda.apiserver.serviceaccount.SecretTokens;
 import org.nakhoda.apiserver.serviceaccount.TokenRequests;
 import org.nakhoda.apiserver.serviceaccount.TokenSigner;
+import org.nakhoda.apiserver.view.Views;
 import org.nakhoda.apiserver.watch.Watches;
 import org.nakhoda.apiserver.websocket.WebSocketAnswers;
 import org.nakhoda.db.ClusterStores;
@@ -205,7 +207,14 @@ public final class ApiServer implements Api, AutoCloseable {
                         store, masterCertificates, requests::remote, Representation::refusal, masterMetrics::forwarded),
                 flowControl,
                 new MeasuredRequests(new RequestMetrics(metrics.registry()), catalogue),
-                routes(settings, catalogue, requests, issuer, keys),
+                routes(
+                        settings,
+                        catalogue,
+                        requests,
+                        List.of(
+                                new IssuerDiscovery(issuer, keys),
+                                new HistoryRoute(store, catalogue, authorizer),
+                                new Views(store, catalogue, authorizer, this::handle, clock, timer, executor))),
                 requests,
                 Representation::refusal);
         this.policyStatuses = new PolicyStatuses(store, catalogue, self, executor);
@@ -285,13 +294,12 @@ public final class ApiServer implements Api, AutoCloseable {
                 .toList();
     }
 
-    private List<Route> routes(
-            Settings settings, Catalogue catalogue, Route remote, String issuer, VerificationKeys keys) {
+    private List<Route> routes(Settings settings, Catalogue catalogue, Route remote, List<Route> further) {
         VersionInfo version = VersionInfo.ofThisBuild();
         DiscoveryRoutes discovery = new DiscoveryRoutes(
                 catalogue, aggregation.versions(), settings.nodeAddress() + ":" + settings.apiPort());
         HealthRoutes health = new HealthRoutes(List.of(HealthCheck.ping()), readiness.checks());
-        return List.of(
+        List<Route> routes = new ArrayList<>(List.of(
                 remote,
                 discovery,
                 new OpenApiRoutes(catalogue, aggregation::openApi, aggregation::swaggers, version),
@@ -300,8 +308,9 @@ public final class ApiServer implements Api, AutoCloseable {
                 metrics,
                 flowControl.dumps(),
                 new BackupRoute(store, version.gitVersion()),
-                new IssuerDiscovery(issuer, keys),
-                new PathsRoute(paths(health), discovery::paths));
+                new PathsRoute(paths(health), discovery::paths)));
+        routes.addAll(further);
+        return routes;
     }
 
     private static List<String> paths(HealthRoutes health) {

@@ -44,7 +44,7 @@ public record AuditSettings(Optional<Path> policyFile, Log log, Webhook webhook)
     public record Webhook(
             Optional<Path> configFile, int bufferSize, int batchSize, Duration batchWait, Duration initialBackoff) {}
 
-    static AuditSettings read(Settings.Reader reader, List<String> faults) {
+    static AuditSettings read(SettingsReader reader, List<String> faults) {
         Optional<Path> policy = reader.file(Setting.AUDIT_POLICY_FILE);
         Log log = new Log(
                 reader.text(Setting.AUDIT_LOG_PATH).equals(STANDARD_OUTPUT.toString())
@@ -71,7 +71,7 @@ public record AuditSettings(Optional<Path> policyFile, Log log, Webhook webhook)
         return new AuditSettings(policy, log, webhook);
     }
 
-    private static Mode mode(Settings.Reader reader) {
+    private static Mode mode(SettingsReader reader) {
         return switch (reader.oneOf(Setting.AUDIT_LOG_MODE, Set.of("batch", "blocking", "blocking-strict"))) {
             case "batch" -> Mode.BATCH;
             case "blocking-strict" -> Mode.BLOCKING_STRICT;

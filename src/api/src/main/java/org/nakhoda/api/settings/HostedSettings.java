@@ -15,7 +15,7 @@ public record HostedSettings(
         Optional<Path> schedulerKubeconfig,
         Optional<Path> controllersKubeconfig) {
 
-    static HostedSettings read(Settings.Reader reader, List<String> faults) {
+    static HostedSettings read(SettingsReader reader, List<String> faults) {
         HostedSettings read = new HostedSettings(
                 text(reader, Setting.DATA_SOURCE),
                 text(reader, Setting.JOIN),
@@ -34,7 +34,7 @@ public record HostedSettings(
         return read;
     }
 
-    private static Optional<String> text(Settings.Reader reader, Setting setting) {
+    private static Optional<String> text(SettingsReader reader, Setting setting) {
         return Optional.of(reader.text(setting)).filter(value -> !value.isEmpty());
     }
 

@@ -70,6 +70,14 @@ class SettingsTest {
                 "audit-log-mode | strict | audit-log-mode: \"strict\" is none of",
                 "audit-webhook-batch-max-wait | 30 | \"30\" is not a duration",
                 "audit-webhook-initial-backoff | -1s | \"-1s\" is not a duration",
+                "history-age | 7 | history-age: \"7\" is not a duration",
+                "history-size | lots | history-size: \"lots\" is not a size",
+                "history-size | 2 | history-size: \"2\" is not a size of 1Mi or more",
+                "oidc-issuer-url | https://login.example.com | oidc-client-id: is missing",
+                "oidc-client-id | console | oidc-issuer-url: is missing",
+                "oidc-required-claim | hd | \"hd\" is not NAME=VALUE",
+                "oidc-signing-algs | RS256,HS256 | oidc-signing-algs: \"RS256,HS256\" are not some of",
+                "oidc-scopes | email | without openid",
                 "node-address | 10.0.0.1,10.0.0.2 | node-address: beside an IPv4 address",
                 "node-address | fd00::1,10.0.0.1 | node-address: beside an IPv4 address"
             })

@@ -13,7 +13,9 @@ import java.util.Optional;
 import java.util.Properties;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import org.nakhoda.api.quantity.Quantity;
 import org.nakhoda.api.settings.AuditSettings;
+import org.nakhoda.api.settings.LoginSettings;
 import org.nakhoda.api.settings.Setting;
 import org.nakhoda.api.settings.Settings;
 import org.nakhoda.client.host.PrivateFiles;
@@ -106,6 +108,7 @@ public final class SettingsFile {
     public static String value(Setting setting, Settings s) {
         AuditSettings.Log log = s.audit().log();
         AuditSettings.Webhook webhook = s.audit().webhook();
+        LoginSettings.Oidc oidc = s.login().oidc();
         return switch (setting) {
             case DATA_DIR -> s.dataDir().toString();
             case NODE_NAME -> s.nodeName();
@@ -156,6 +159,24 @@ public final class SettingsFile {
             case AUDIT_WEBHOOK_BATCH_MAX_SIZE -> Integer.toString(webhook.batchSize());
             case AUDIT_WEBHOOK_BATCH_MAX_WAIT -> text(webhook.batchWait());
             case AUDIT_WEBHOOK_INITIAL_BACKOFF -> text(webhook.initialBackoff());
+            case HISTORY_AGE -> inHours(s.historyAge());
+            case HISTORY_SIZE -> Quantity.ofBytes(s.historySize()).toString();
+            case SESSION_IDLE -> inHours(s.login().sessionIdle());
+            case SESSION_LIFETIME -> inHours(s.login().sessionLifetime());
+            case OIDC_ISSUER_URL -> oidc.issuer();
+            case OIDC_CLIENT_ID -> oidc.clientId();
+            case OIDC_CLIENT_SECRET_FILE -> text(oidc.clientSecretFile());
+            case OIDC_CA_FILE -> text(oidc.caFile());
+            case OIDC_USERNAME_CLAIM -> oidc.usernameClaim();
+            case OIDC_USERNAME_PREFIX -> oidc.usernamePrefix();
+            case OIDC_GROUPS_CLAIM -> oidc.groupsClaim();
+            case OIDC_GROUPS_PREFIX -> oidc.groupsPrefix();
+            case OIDC_REQUIRED_CLAIM ->
+                oidc.requiredClaims().entrySet().stream()
+                        .map(claim -> claim.getKey() + "=" + claim.getValue())
+                        .collect(Collectors.joining(","));
+            case OIDC_SIGNING_ALGS -> String.join(",", oidc.algorithms());
+            case OIDC_SCOPES -> String.join(",", oidc.scopes());
             case LOG_LEVEL -> s.logLevel();
             case DATA_SOURCE -> s.hosted().dataSource().orElse("");
             case JOIN -> s.hosted().join().orElse("");
@@ -170,6 +191,11 @@ public final class SettingsFile {
 
     private static String text(Duration duration) {
         return duration.toMillisPart() == 0 ? duration.toSeconds() + "s" : duration.toMillis() + "ms";
+    }
+
+    /** Where they are whole. */
+    private static String inHours(Duration duration) {
+        return duration.equals(Duration.ofHours(duration.toHours())) ? duration.toHours() + "h" : text(duration);
     }
 
     private static String balancerAddresses(Settings settings) {

@@ -39,7 +39,9 @@ public final class ClusterStores {
      * @throws org.nakhoda.api.encryption.EncryptionException if the encryption configuration is wrong or lacks a key
      */
     public static ClusterStore open(Settings settings, Optional<PooledPostgres> pool, ObjectIndexer indexer) {
-        StoreOptions options = StoreOptions.defaults().withEncryption(EncryptionConfiguration.of(settings));
+        StoreOptions options = StoreOptions.defaults()
+                .withHistoryUpTo(settings.historyAge(), settings.historySize())
+                .withEncryption(EncryptionConfiguration.of(settings));
         Optional<DatabaseServer> external = settings.externalDatabase()
                 .<DatabaseServer>map(database -> new ExternalPostgres(database, options.socketTimeout()))
                 .or(() -> pool);

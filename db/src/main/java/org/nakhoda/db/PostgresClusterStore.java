@@ -21,6 +21,7 @@ import org.nakhoda.db.encryption.MasterKeys;
 import org.nakhoda.db.history.EventPartitions;
 import org.nakhoda.db.history.EventReader;
 import org.nakhoda.db.history.ObjectRange;
+import org.nakhoda.db.history.PastReaders;
 import org.nakhoda.db.history.RangeHash;
 import org.nakhoda.db.history.ReplayedHistory;
 import org.nakhoda.db.history.StateLoader;
@@ -39,6 +40,7 @@ import org.nakhoda.db.store.Listing;
 import org.nakhoda.db.store.LogFsyncs;
 import org.nakhoda.db.store.ObjectIndexer;
 import org.nakhoda.db.store.Outcome;
+import org.nakhoda.db.store.Past;
 import org.nakhoda.db.store.StoreFigures;
 import org.nakhoda.db.store.StoredObject;
 import org.nakhoda.db.store.WatchStream;
@@ -73,6 +75,7 @@ final class PostgresClusterStore implements ClusterStore, SwitchedStore {
     private final DatabaseProbe probe;
     private final MasterKeys keys;
     private final RecentLists recentLists;
+    private final PastReaders pastReaders;
     private final AtomicBoolean closed = new AtomicBoolean();
 
     /** With which this store would begin to lead: a session costs more than what it is for. */
@@ -110,6 +113,7 @@ final class PostgresClusterStore implements ClusterStore, SwitchedStore {
                 options.ringBytes(),
                 options.watchBuffer());
         this.recentLists = new RecentLists(feed);
+        this.pastReaders = new PastReaders(server.dataSource(), indexer, options.encryption());
     }
 
     void with(MasterAccess access) {
@@ -165,7 +169,8 @@ final class PostgresClusterStore implements ClusterStore, SwitchedStore {
                 server.dataSource(),
                 database,
                 reader,
-                new EventPartitions(options.partitionWidth(), options.retention(), options.minEvents()),
+                new EventPartitions(options.partitionWidth()),
+                options.retention(),
                 options.encryption(),
                 keys);
     }
@@ -324,6 +329,11 @@ final class PostgresClusterStore implements ClusterStore, SwitchedStore {
     @Override
     public WatchStream watch(GroupResource resource, String namespace, Revision after) throws CompactedException {
         return feed.subscribe(resource, namespace, after);
+    }
+
+    @Override
+    public Past past() {
+        return pastReaders.open(feed.state());
     }
 
     @Override

@@ -3,6 +3,7 @@ package org.nakhoda.db;
 import java.time.Duration;
 import org.nakhoda.api.encryption.EncryptionConfiguration;
 import org.nakhoda.db.encryption.Encryption;
+import org.nakhoda.db.history.Retention;
 
 /**
  * How a store is dimensioned. The defaults serve a cluster of some hundred nodes; tests make things small.
@@ -12,8 +13,7 @@ import org.nakhoda.db.encryption.Encryption;
  * @param ringEvents how many of the newest events stay in memory: watches that resume and lists that continue need them
  * @param ringBytes how many bytes of documents these may hold
  * @param watchBuffer how many events a watcher may be behind before it is closed
- * @param retention how old an event becomes at least before it is compacted
- * @param minEvents how many of the newest events are kept however old they are
+ * @param retention how much history is kept
  * @param partitionWidth how many revisions one partition of the event table holds
  * @param socketTimeout how long the database may take for an answer before its connection counts as dead
  * @param probeDeadline how long {@code probe()} waits
@@ -29,8 +29,7 @@ public record StoreOptions(
         int ringEvents,
         long ringBytes,
         int watchBuffer,
-        Duration retention,
-        long minEvents,
+        Retention retention,
         long partitionWidth,
         Duration socketTimeout,
         Duration probeDeadline,
@@ -45,8 +44,7 @@ public record StoreOptions(
                 100_000,
                 64L << 20,
                 10_000,
-                Duration.ofHours(1),
-                100_000,
+                new Retention(Duration.ofDays(7), 100_000, 2L << 30),
                 50_000,
                 Duration.ofSeconds(30),
                 Duration.ofSeconds(3),
@@ -63,7 +61,6 @@ public record StoreOptions(
                 bytes,
                 watchBuffer,
                 retention,
-                minEvents,
                 partitionWidth,
                 socketTimeout,
                 probeDeadline,
@@ -80,7 +77,6 @@ public record StoreOptions(
                 ringBytes,
                 events,
                 retention,
-                minEvents,
                 partitionWidth,
                 socketTimeout,
                 probeDeadline,
@@ -89,7 +85,15 @@ public record StoreOptions(
                 encryption);
     }
 
-    public StoreOptions withHistory(Duration newRetention, long newMinEvents, long newPartitionWidth) {
+    public StoreOptions withHistory(Duration age, long events, long newPartitionWidth) {
+        return withHistory(new Retention(age, events, retention.bytes()), newPartitionWidth);
+    }
+
+    public StoreOptions withHistoryUpTo(Duration age, long bytes) {
+        return withHistory(new Retention(age, retention.events(), bytes), partitionWidth);
+    }
+
+    private StoreOptions withHistory(Retention newRetention, long newPartitionWidth) {
         return new StoreOptions(
                 batchMax,
                 queueMax,
@@ -97,7 +101,6 @@ public record StoreOptions(
                 ringBytes,
                 watchBuffer,
                 newRetention,
-                newMinEvents,
                 newPartitionWidth,
                 socketTimeout,
                 probeDeadline,
@@ -115,7 +118,6 @@ public record StoreOptions(
                 ringBytes,
                 watchBuffer,
                 retention,
-                minEvents,
                 partitionWidth,
                 socketTimeout,
                 newPatience,
@@ -132,7 +134,6 @@ public record StoreOptions(
                 ringBytes,
                 watchBuffer,
                 retention,
-                minEvents,
                 partitionWidth,
                 socketTimeout,
                 probeDeadline,

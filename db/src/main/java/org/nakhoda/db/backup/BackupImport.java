@@ -7,7 +7,6 @@ import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
-import java.time.Duration;
 import java.util.Optional;
 import org.nakhoda.api.backup.AsOf;
 import org.nakhoda.api.backup.BackupReader;
@@ -140,7 +139,7 @@ final class BackupImport {
             execute(REMOVE);
             execute(PUT_BACK);
         }
-        Revision first = new EventPartitions(partitionWidth, Duration.ZERO, 0).leapFrom(connection, newest);
+        Revision first = new EventPartitions(partitionWidth).leapFrom(connection, newest);
         remember(reader.sha256(), newest, asOf);
         EncryptionRow.following(encryption.configuration()).write(connection);
         return new Imported(newest, asOf, new Revision(first.value() - 1), count());

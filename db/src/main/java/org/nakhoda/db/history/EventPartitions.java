@@ -7,7 +7,10 @@ import java.sql.SQLException;
 import java.sql.Statement;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -15,8 +18,11 @@ import org.nakhoda.api.meta.Revision;
 import org.nakhoda.db.schema.SchemaMigration;
 
 /**
- * The event table's partitions: made before the writer reaches them, dropped when the history that they hold is old
- * enough. Used by one thread, the writer's, between two batches, because both lock the whole table for a moment.
+ * The event table's partitions: made before the writer reaches them, dropped when the history that they hold is too old or too
+ * large. Used by one thread, the writer's, between two batches, because both lock the whole table for a moment.
+ *
+ * <p>Partitions follow each other without a gap, but where a backup was restored: its history lies before the gap. People may
+ * read that; watches may not, for they could have seen revisions within the gap.
  */
 public final class EventPartitions {
     /**
@@ -25,32 +31,40 @@ public final class EventPartitions {
      */
     public static final long LEAP = 1_000_000;
 
+    /**
+     * An event whose predecessor lies this many revisions back keeps the state before with it, for the history would forget
+     * the predecessor's own event before this one. Far less than how many events are kept, so that few events carry two
+     * documents and all but the oldest of the kept ones can be undone.
+     */
+    public static final int FAR = 10_000;
+
     private static final String SCHEMA = SchemaMigration.SCHEMA;
     private static final Pattern BOUNDS = Pattern.compile("FROM \\('?(\\d+)'?\\) TO \\('?(\\d+)'?\\)");
 
+    /** Of each partition by itself, so that no migration has to wait for them. A heartbeat enters the first alone. */
+    private static final String INDEXES = """
+            create index if not exists TABLE_by_object on SCHEMA.TABLE
+                (api_group, resource, namespace, name, revision, previous_revision, routine);
+            create index if not exists TABLE_notable on SCHEMA.TABLE (revision, namespace, resource) where not routine;
+            create index if not exists TABLE_by_parent on SCHEMA.TABLE (parent) where parent is not null
+            """.replace("SCHEMA", SCHEMA);
+
     private final long width;
-    private final Duration retention;
-    private final long minEvents;
 
     /** In order; known after {@link #read}. */
     private final List<Partition> partitions = new ArrayList<>();
 
-    /**
-     * @param width revisions per partition
-     * @param retention how old an event becomes at least
-     * @param minEvents how many of the newest revisions are kept, however old
-     */
-    public EventPartitions(long width, Duration retention, long minEvents) {
+    /** @param width revisions per partition */
+    public EventPartitions(long width) {
         this.width = width;
-        this.retention = retention;
-        this.minEvents = minEvents;
     }
+
+    /** From inclusive, to exclusive. */
+    record Partition(String table, long from, long to, boolean indexed) {}
 
     /** As the database has it now: see {@link #compactedTo()}. */
     public static Revision compactedTo(Connection connection) throws SQLException {
-        EventPartitions now = new EventPartitions(1, Duration.ZERO, 0);
-        now.read(connection);
-        return now.compactedTo();
+        return compactedTo(in(connection));
     }
 
     /**
@@ -60,51 +74,100 @@ public final class EventPartitions {
      * @return the first revision of the history that begins
      */
     public Revision leapFrom(Connection connection, Revision newest) throws SQLException {
-        Revision first = new Revision(((newest.value() + LEAP) / width + 1) * width);
         read(connection);
         dropTo(connection, new Revision(Long.MAX_VALUE));
+        return goOnBeyond(connection, newest);
+    }
+
+    /** As {@link #leapFrom}, but that the history stays before the gap. */
+    public Revision goOnBeyond(Connection connection, Revision newest) throws SQLException {
+        Revision first = new Revision(((newest.value() + LEAP) / width + 1) * width);
         prepareFor(connection, first);
         return first;
     }
 
-    /** From inclusive, to exclusive. */
-    private record Partition(String table, long from, long to) {}
-
     public void read(Connection connection) throws SQLException {
+        List<Partition> found = in(connection);
         partitions.clear();
-        try (PreparedStatement statement = connection.prepareStatement(
-                        "select c.relname, pg_get_expr(c.relpartbound, c.oid) from pg_inherits i"
-                                + " join pg_class c on c.oid = i.inhrelid"
+        partitions.addAll(found);
+    }
+
+    /** In order. */
+    static List<Partition> in(Connection connection) throws SQLException {
+        List<Partition> found = new ArrayList<>();
+        try (PreparedStatement statement =
+                        connection.prepareStatement("select c.relname, pg_get_expr(c.relpartbound, c.oid),"
+                                + " to_regclass('" + SCHEMA + ".' || c.relname || '_by_parent') is not null"
+                                + " from pg_inherits i join pg_class c on c.oid = i.inhrelid"
                                 + " where i.inhparent = '" + SCHEMA + ".event'::regclass");
                 ResultSet rows = statement.executeQuery()) {
             while (rows.next()) {
-                Matcher bounds = BOUNDS.matcher(rows.getString(2));
+                // null of one that is being dropped
+                Matcher bounds = BOUNDS.matcher(String.valueOf(rows.getString(2)));
                 if (bounds.find()) {
-                    partitions.add(new Partition(
-                            rows.getString(1), Long.parseLong(bounds.group(1)), Long.parseLong(bounds.group(2))));
+                    found.add(new Partition(
+                            rows.getString(1),
+                            Long.parseLong(bounds.group(1)),
+                            Long.parseLong(bounds.group(2)),
+                            rows.getBoolean(3)));
                 }
             }
         }
-        partitions.sort((a, b) -> Long.compare(a.from(), b.from()));
+        found.sort(Comparator.comparingLong(Partition::from));
+        return found;
     }
 
-    /** The revision up to which the history is gone. */
+    /** The revision up to which the history is gone, or is that of a restored backup. */
     public Revision compactedTo() {
-        return partitions.isEmpty()
+        return compactedTo(partitions);
+    }
+
+    static Revision compactedTo(List<Partition> partitions) {
+        int first = partitions.size() - 1;
+        while (first > 0
+                && partitions.get(first - 1).to() == partitions.get(first).from()) {
+            first--;
+        }
+        return first < 0
                 ? Revision.NONE
-                : new Revision(Math.max(0, partitions.get(0).from() - 1));
+                : new Revision(Math.max(0, partitions.get(first).from() - 1));
     }
 
     /** Makes sure that revisions up to {@code next} and half a partition more have a place. */
     public void prepareFor(Connection connection, Revision next) throws SQLException {
         while (end() <= next.value() + width / 2) {
-            long from = Math.max(end(), next.value() - next.value() % width);
-            Partition partition = new Partition("event_" + from, from, from + width);
-            try (Statement statement = connection.createStatement()) {
-                statement.execute("create table if not exists " + SCHEMA + "." + partition.table() + " partition of "
-                        + SCHEMA + ".event for values from (" + partition.from() + ") to (" + partition.to() + ")");
+            partitions.add(create(connection, Math.max(end(), next.value() - next.value() % width)));
+        }
+    }
+
+    /** Makes sure that a revision has a place, of events that come with the newest first. */
+    public void prepareForEarlier(Connection connection, Revision revision) throws SQLException {
+        if (partitions.isEmpty() || revision.value() < partitions.get(0).from()) {
+            partitions.add(0, create(connection, revision.value() - revision.value() % width));
+        }
+    }
+
+    private Partition create(Connection connection, long from) throws SQLException {
+        Partition partition = new Partition("event_" + from, from, from + width, true);
+        try (Statement statement = connection.createStatement()) {
+            statement.execute("create table if not exists " + SCHEMA + "." + partition.table() + " partition of "
+                    + SCHEMA + ".event for values from (" + partition.from() + ") to (" + partition.to() + ");"
+                    + INDEXES.replace("TABLE", partition.table()));
+        }
+        return partition;
+    }
+
+    /** Makes the indexes of the newest partition that an earlier release has made without them, if there is one. */
+    public void indexOne(Connection connection) throws SQLException {
+        for (int i = partitions.size() - 1; i >= 0; i--) {
+            Partition partition = partitions.get(i);
+            if (!partition.indexed()) {
+                try (Statement statement = connection.createStatement()) {
+                    statement.execute(INDEXES.replace("TABLE", partition.table()));
+                }
+                partitions.set(i, new Partition(partition.table(), partition.from(), partition.to(), true));
+                return;
             }
-            partitions.add(partition);
         }
     }
 
@@ -113,24 +176,46 @@ public final class EventPartitions {
     }
 
     /** The revision up to which {@link #dropTo} may compact now. */
-    public Optional<Revision> due(Connection connection, Revision newest) throws SQLException {
+    public Optional<Revision> due(Connection connection, Revision newest, Retention retention) throws SQLException {
+        if (partitions.isEmpty() || partitions.get(0).to() > newest.value() - Math.min(width, retention.events())) {
+            return Optional.empty();
+        }
+        Map<String, Long> sizes = sizes(connection);
+        long bytes = sizes.values().stream().mapToLong(Long::longValue).sum();
         long upTo = 0;
         for (Partition partition : partitions) {
-            if (partition.to() > newest.value() - minEvents || !outlived(connection, partition)) {
+            long newer = newest.value() - partition.to();
+            boolean tooLarge = bytes > retention.bytes() && newer >= width;
+            if (!tooLarge && (newer < retention.events() || !outlived(connection, partition, retention.age()))) {
                 break;
             }
+            bytes -= sizes.getOrDefault(partition.table(), 0L);
             upTo = partition.to() - 1;
         }
         return upTo == 0 ? Optional.empty() : Optional.of(new Revision(upTo));
     }
 
-    private boolean outlived(Connection connection, Partition partition) throws SQLException {
-        try (PreparedStatement statement = connection.prepareStatement("select at < clock_timestamp() - ? * interval"
-                + " '1 millisecond' from " + SCHEMA + "." + partition.table() + " order by revision desc limit 1")) {
-            statement.setLong(1, retention.toMillis());
-            try (ResultSet newest = statement.executeQuery()) {
-                return !newest.next() || newest.getBoolean(1);
+    /** On the disk, with indexes. */
+    private static Map<String, Long> sizes(Connection connection) throws SQLException {
+        Map<String, Long> sizes = new HashMap<>();
+        try (Statement statement = connection.createStatement();
+                ResultSet rows = statement.executeQuery("select c.relname, pg_total_relation_size(c.oid)"
+                        + " from pg_inherits i join pg_class c on c.oid = i.inhrelid"
+                        + " where i.inhparent = '" + SCHEMA + ".event'::regclass")) {
+            while (rows.next()) {
+                sizes.put(rows.getString(1), rows.getLong(2));
             }
+        }
+        return sizes;
+    }
+
+    /** The {@link #FAR} events after a partition may need it to be undone, so that they have to be old too. */
+    private static boolean outlived(Connection connection, Partition partition, Duration age) throws SQLException {
+        try (Statement statement = connection.createStatement();
+                ResultSet newest = statement.executeQuery("select extract(epoch from clock_timestamp() - at) from "
+                        + SCHEMA + ".event where revision < " + (partition.to() + FAR)
+                        + " order by revision desc limit 1")) {
+            return !newest.next() || newest.getDouble(1) > age.toMillis() / 1000.0;
         }
     }
 

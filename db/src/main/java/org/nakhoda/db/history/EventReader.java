@@ -23,6 +23,9 @@ public final class EventReader implements EventHistory {
     private static final String WITH_PREDECESSOR =
             "select e, p from Event e left join Event p on p.revision = e.previousRevision ";
 
+    /** How many revisions one statement looks through: the writer waits for it when it makes or drops a partition. */
+    private static final long SCANNED = 50_000;
+
     private final Database database;
     private final ObjectIndexer indexer;
     private final Encryption encryption;
@@ -34,7 +37,8 @@ public final class EventReader implements EventHistory {
     }
 
     @Override
-    public Page read(GroupResource resource, String namespace, Revision after, Revision upTo, int max) {
+    public Page read(GroupResource resource, String namespace, Revision after, Revision last, int max) {
+        Revision upTo = new Revision(Math.min(last.value(), after.value() + SCANNED));
         try (StatelessSession session = database.open()) {
             String inNamespace = namespace.isEmpty() ? "" : "and e.namespace = :namespace ";
             SelectionQuery<Object[]> query = session.createSelectionQuery(

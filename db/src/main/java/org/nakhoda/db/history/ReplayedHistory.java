@@ -41,17 +41,25 @@ public final class ReplayedHistory implements EventHistory {
      * @throws IllegalStateException if the database does not get there in time
      */
     public void awaitReplayed(Revision upTo) {
+        try (Connection connection = dataSource.getConnection()) {
+            awaitReplayed(connection, upTo);
+        } catch (SQLException e) {
+            throw new IllegalStateException("the database here cannot be read: " + e.getMessage(), e);
+        }
+    }
+
+    /**
+     * @throws IllegalStateException if the database does not get there in time
+     */
+    static void awaitReplayed(Connection connection, Revision upTo) throws SQLException {
         long deadline = System.nanoTime() + PATIENCE.toNanos();
-        try (Connection connection = dataSource.getConnection();
-                Statement statement = connection.createStatement()) {
-            while (!replayed(statement, upTo)) {
+        try (Statement statement = connection.createStatement()) {
+            while (!replayed(statement, upTo) && upTo.isAfter(EventPartitions.compactedTo(connection))) {
                 if (System.nanoTime() > deadline) {
                     throw new IllegalStateException("the database here has not received revision " + upTo + " yet");
                 }
                 Thread.sleep(10);
             }
-        } catch (SQLException e) {
-            throw new IllegalStateException("the database here cannot be read: " + e.getMessage(), e);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new IllegalStateException("interrupted while waiting for revision " + upTo, e);
@@ -74,12 +82,10 @@ public final class ReplayedHistory implements EventHistory {
         }
     }
 
-    /** A database without events has nothing to wait for: they were compacted. */
     private static boolean replayed(Statement statement, Revision upTo) throws SQLException {
         try (ResultSet found = statement.executeQuery(NEWEST)) {
             found.next();
-            long newest = found.getLong(1);
-            return found.wasNull() || newest >= upTo.value();
+            return found.getLong(1) >= upTo.value();
         }
     }
 }

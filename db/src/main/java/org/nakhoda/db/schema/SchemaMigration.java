@@ -17,7 +17,7 @@ public final class SchemaMigration {
     public static final String SCHEMA = "nakhoda";
 
     private static final Logger LOG = LoggerFactory.getLogger(SchemaMigration.class);
-    private static final String NEWEST_VERSION = "3";
+    private static final String NEWEST_VERSION = "4";
     private static final String HISTORY_TABLE = "schema_history";
 
     /** Has an empty file {@code flyway.location}, by which Flyway finds it in Open Liberty. */

@@ -72,6 +72,12 @@ public final class Trial {
                     PARTITION,
                     "select pg_get_expr(c.relpartbound, c.oid) from pg_inherits i join pg_class c on c.oid = i.inhrelid"
                             + " where i.inhparent = 'SCHEMA.trial_event'::regclass"),
+            new Feature(
+                    "partial indexes of a partition, and its size",
+                    EVENTS,
+                    PARTITION,
+                    "create index if not exists trial_index on SCHEMA.trial_event_0 (revision) where at is not null",
+                    "select pg_total_relation_size(to_regclass('SCHEMA.trial_event_0'))"),
             new Feature("advisory locks", "select pg_try_advisory_xact_lock(7012346)"),
             new Feature("lock_timeout", "set lock_timeout = '5s'"),
             new Feature("clock_timestamp() and intervals", "select clock_timestamp() - interval '1 millisecond'"),

@@ -73,6 +73,15 @@ public interface ClusterStore extends AutoCloseable {
         throw new UnsupportedOperationException("this store keeps nothing");
     }
 
+    /**
+     * Opens the history, up to {@link #revision}. Unlike other reads this asks the database; the caller closes it.
+     *
+     * @throws StoreException UNAVAILABLE, or OVERLOADED if too many do so at once
+     */
+    default Past past() {
+        throw new UnsupportedOperationException("this store keeps nothing");
+    }
+
     /** The masters, of whom this process is one; empty if the store knows of no others and never will. */
     default Optional<Masters> masters() {
         return Optional.empty();

@@ -1,5 +1,6 @@
 package org.nakhoda.db.store;
 
+import org.nakhoda.api.backup.Origin;
 import org.nakhoda.api.meta.ResourceKey;
 import org.nakhoda.api.meta.Revision;
 
@@ -7,12 +8,26 @@ import org.nakhoda.api.meta.Revision;
 public sealed interface Write {
     ResourceKey key();
 
+    Origin origin();
+
     /** Holds if no object has this key. */
-    record Create(ResourceKey key, Document document) implements Write {}
+    record Create(ResourceKey key, Document document, Origin origin) implements Write {
+        public Create(ResourceKey key, Document document) {
+            this(key, document, Origin.UNKNOWN);
+        }
+    }
 
     /** Holds if the object's revision is {@code expected}. */
-    record Update(ResourceKey key, Revision expected, Document document) implements Write {}
+    record Update(ResourceKey key, Revision expected, Document document, Origin origin) implements Write {
+        public Update(ResourceKey key, Revision expected, Document document) {
+            this(key, expected, document, Origin.UNKNOWN);
+        }
+    }
 
     /** Holds if the object's revision is {@code expected}; {@code lastState} is what watchers see as deleted. */
-    record Delete(ResourceKey key, Revision expected, Document lastState) implements Write {}
+    record Delete(ResourceKey key, Revision expected, Document lastState, Origin origin) implements Write {
+        public Delete(ResourceKey key, Revision expected, Document lastState) {
+            this(key, expected, lastState, Origin.UNKNOWN);
+        }
+    }
 }

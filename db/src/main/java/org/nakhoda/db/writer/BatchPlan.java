@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import org.nakhoda.api.backup.Origin;
 import org.nakhoda.api.meta.ResourceKey;
 import org.nakhoda.api.meta.Revision;
 import org.nakhoda.db.memory.ClusterState;
@@ -19,16 +20,22 @@ import org.nakhoda.db.store.Write;
  *
  * @param outcomes one for each write, in order
  * @param events those of the writes whose preconditions hold, in revision order
+ * @param origins one for each event
  */
-record BatchPlan(List<Outcome> outcomes, List<StoreEvent> events) {
+record BatchPlan(List<Outcome> outcomes, List<StoreEvent> events, List<Origin> origins) {
     /** @param first the first revision to give */
     static BatchPlan of(List<Pending> batch, ClusterState state, Revision first) {
         Planner planner = new Planner(state, first);
         List<Outcome> outcomes = new ArrayList<>(batch.size());
+        List<Origin> origins = new ArrayList<>(batch.size());
         for (Pending pending : batch) {
-            outcomes.add(planner.plan(pending.write()));
+            Outcome outcome = planner.plan(pending.write());
+            outcomes.add(outcome);
+            if (outcome instanceof Outcome.Committed) {
+                origins.add(pending.write().origin());
+            }
         }
-        return new BatchPlan(outcomes, planner.events);
+        return new BatchPlan(outcomes, planner.events, origins);
     }
 
     private static final class Planner {

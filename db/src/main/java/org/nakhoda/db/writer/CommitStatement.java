@@ -9,9 +9,11 @@ import java.sql.SQLWarning;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import org.nakhoda.api.backup.Origin;
 import org.nakhoda.api.meta.ResourceKey;
 import org.nakhoda.db.encryption.Encryption;
 import org.nakhoda.db.history.EventKind;
+import org.nakhoda.db.history.EventPartitions;
 import org.nakhoda.db.schema.SchemaMigration;
 import org.nakhoda.db.store.StoreEvent;
 import org.nakhoda.db.store.StoredObject;
@@ -23,23 +25,17 @@ import org.slf4j.LoggerFactory;
  * is upserted or deleted, and every event is logged; all parts see the tables as they were before. Documents travel as bytes and are text in the table.
  */
 final class CommitStatement implements AutoCloseable {
-    /**
-     * An event whose predecessor lies this many revisions back keeps the state before with it, for the history would forget
-     * the predecessor's own event before this one. Far less than how many events are kept, so that few events carry two
-     * documents and all but the oldest of the kept ones can be undone.
-     */
-    static final int FAR = 10_000;
-
     private static final String SQL =
             """
             with led as materialized (
                 select 1 from SCHEMA.leadership where id = 1 and epoch = ? for share
             ), input as materialized (
                 select revision, kind, latest, api_group, resource, namespace, name, uid, previous,
-                       convert_from(document, 'UTF8') as document
+                       user_name, manager, parent, routine, convert_from(document, 'UTF8') as document
                 from unnest(?::bigint[], ?::text[], ?::boolean[], ?::text[], ?::text[], ?::text[], ?::text[],
-                            ?::text[], ?::bigint[], ?::bytea[])
-                     as t (revision, kind, latest, api_group, resource, namespace, name, uid, previous, document)
+                            ?::text[], ?::bigint[], ?::bytea[], ?::text[], ?::text[], ?::bigint[], ?::boolean[])
+                     as t (revision, kind, latest, api_group, resource, namespace, name, uid, previous, document,
+                           user_name, manager, parent, routine)
                 where exists (select from led)
             ), removed as (
                 delete from SCHEMA.current_object c using input i
@@ -54,8 +50,9 @@ final class CommitStatement implements AutoCloseable {
             ), logged as (
                 insert into SCHEMA.event
                     (revision, kind, api_group, resource, namespace, name, uid, previous_revision, document,
-                     previous_document)
+                     user_name, manager, parent, routine, previous_document)
                 select revision, kind, api_group, resource, namespace, name, uid, previous, document,
+                       nullif(user_name, ''), nullif(manager, ''), nullif(parent, 0), routine,
                        (select c.document from SCHEMA.current_object c
                         where i.previous < i.revision - FAR and c.api_group = i.api_group
                           and c.resource = i.resource and c.namespace = i.namespace and c.name = i.name
@@ -63,7 +60,7 @@ final class CommitStatement implements AutoCloseable {
                 from input i
             )
             select count(*) from led
-            """.replace("SCHEMA", SchemaMigration.SCHEMA).replace("FAR", Integer.toString(FAR));
+            """.replace("SCHEMA", SchemaMigration.SCHEMA).replace("FAR", Integer.toString(EventPartitions.FAR));
 
     private static final Logger LOG = LoggerFactory.getLogger(CommitStatement.class);
 
@@ -81,8 +78,9 @@ final class CommitStatement implements AutoCloseable {
      * @return false if another epoch has begun; nothing is written then
      * @throws SQLWarningException if the server had something to say about the commit: it may not be replicated
      */
-    boolean execute(long epoch, List<StoreEvent> events) throws SQLException {
+    boolean execute(long epoch, List<StoreEvent> events, List<Origin> origins) throws SQLException {
         bind(epoch, events);
+        bind(origins);
         statement.clearWarnings();
         boolean led;
         try (ResultSet result = statement.executeQuery()) {
@@ -99,7 +97,7 @@ final class CommitStatement implements AutoCloseable {
     /** Over a database that takes no writes, where the server plans it and then refuses; elsewhere it finds no such epoch. */
     void warmUp() {
         try {
-            execute(-1, List.of());
+            execute(-1, List.of(), List.of());
         } catch (SQLException e) {
             LOG.debug("as was to be expected: {}", e.getMessage());
         }
@@ -150,6 +148,25 @@ final class CommitStatement implements AutoCloseable {
         setArray(9, "text", uids);
         setArray(10, "bigint", previous);
         setArray(11, "bytea", documents);
+    }
+
+    private void bind(List<Origin> origins) throws SQLException {
+        int count = origins.size();
+        String[] users = new String[count];
+        String[] managers = new String[count];
+        long[] parents = new long[count];
+        boolean[] routine = new boolean[count];
+        for (int i = 0; i < count; i++) {
+            Origin origin = origins.get(i);
+            users[i] = origin.user();
+            managers[i] = origin.manager();
+            parents[i] = origin.parent();
+            routine[i] = origin.routine();
+        }
+        setArray(12, "text", users);
+        setArray(13, "text", managers);
+        statement.setObject(14, parents);
+        statement.setObject(15, routine);
     }
 
     private void setArray(int index, String type, Object[] elements) throws SQLException {

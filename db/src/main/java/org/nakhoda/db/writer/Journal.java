@@ -18,6 +18,7 @@ import org.nakhoda.db.encryption.MasterKeys;
 import org.nakhoda.db.encryption.Rewriting;
 import org.nakhoda.db.history.EventPartitions;
 import org.nakhoda.db.history.EventReader;
+import org.nakhoda.db.history.Retention;
 import org.nakhoda.db.history.StateLoader;
 import org.nakhoda.db.memory.ClusterState;
 import org.nakhoda.db.schema.Database;
@@ -37,6 +38,7 @@ public final class Journal implements AutoCloseable {
     private final Database database;
     private final EventReader reader;
     private final EventPartitions partitions;
+    private final Retention retention;
     private final Encryption encryption;
     private final Rewriting rewriting;
 
@@ -49,12 +51,14 @@ public final class Journal implements AutoCloseable {
             Database database,
             EventReader reader,
             EventPartitions partitions,
+            Retention retention,
             Encryption encryption,
             MasterKeys keys) {
         this.dataSource = dataSource;
         this.database = database;
         this.reader = reader;
         this.partitions = partitions;
+        this.retention = retention;
         this.encryption = encryption;
         this.rewriting = new Rewriting(encryption, keys);
     }
@@ -105,7 +109,9 @@ public final class Journal implements AutoCloseable {
 
     /** Passes over revisions that clients may have been told of and that are not here; who watches from before has to list anew. */
     public void leap() throws SQLException {
-        Revision newest = reader.newest(session).orElse(partitions.compactedTo());
+        Revision newest = reader.newest(session)
+                .filter(event -> event.isAfter(partitions.compactedTo()))
+                .orElse(partitions.compactedTo());
         connection.setAutoCommit(false);
         try {
             Revision first = partitions.leapFrom(connection, newest);
@@ -117,9 +123,10 @@ public final class Journal implements AutoCloseable {
     }
 
     /** @return false if another epoch has begun; nothing is written then */
-    boolean commit(long epoch, Revision next, List<StoreEvent> events) throws SQLException {
-        partitions.prepareFor(connection, new Revision(next.value() + events.size()));
-        return statement.execute(epoch, events);
+    boolean commit(long epoch, Revision next, BatchPlan plan) throws SQLException {
+        partitions.prepareFor(
+                connection, new Revision(next.value() + plan.events().size()));
+        return statement.execute(epoch, plan.events(), plan.origins());
     }
 
     /** See {@link Rewriting#requireKeys}. */
@@ -140,13 +147,14 @@ public final class Journal implements AutoCloseable {
         rewriting.step(connection, epoch, newest);
     }
 
-    /** Drops the history that is old enough, after the feed has been told. */
+    /** Drops the history that is not to be kept, after the feed has been told; and indexes a part of what stays. */
     void compact(Feed feed) throws SQLException {
-        Optional<Revision> due = partitions.due(connection, feed.state().revision());
+        Optional<Revision> due = partitions.due(connection, feed.state().revision(), retention);
         if (due.isPresent()) {
             feed.compactTo(due.get());
             partitions.dropTo(connection, due.get());
         }
+        partitions.indexOne(connection);
     }
 
     /** Makes what readers see all that is committed: by the events that they lack, or by the whole state. */

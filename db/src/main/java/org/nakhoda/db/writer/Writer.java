@@ -257,7 +257,7 @@ public final class Writer implements AutoCloseable {
         try {
             if (!plan.events().isEmpty()) {
                 long begun = System.nanoTime();
-                if (!journal.commit(epoch, next, plan.events())) {
+                if (!journal.commit(epoch, next, plan)) {
                     depose(batch);
                     return;
                 }

@@ -1,0 +1,203 @@
+package org.nakhoda.db.history;
+
+import java.sql.Connection;
+import java.sql.PreparedStatement;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.time.OffsetDateTime;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import org.nakhoda.api.meta.GroupResource;
+import org.nakhoda.api.meta.ResourceKey;
+import org.nakhoda.api.meta.Revision;
+import org.nakhoda.db.store.PastWrite;
+import org.nakhoda.db.store.WriteFilter;
+
+/**
+ * Questions to the event table, each about one partition: the writer waits for whoever reads the table when it makes or drops a
+ * partition, so that no statement may last. Revisions stand in a statement's text, by which it is planned for that partition alone.
+ */
+final class EventQueries {
+    private static final String KEY = "api_group, resource, namespace, name";
+    private static final String WRITE = "revision, at, kind, " + KEY + ", uid, previous_revision, " + EventTable.ORIGIN;
+
+    private final Connection connection;
+    private final String table;
+
+    EventQueries(Connection connection) throws SQLException {
+        this.connection = connection;
+        this.table = EventTable.in(connection) + " e";
+    }
+
+    /** Revisions from and to, both inclusive. */
+    record Span(long from, long to) {
+        String sql() {
+            return "revision between " + from + " and " + to;
+        }
+    }
+
+    private interface Reading<T> {
+        T of(ResultSet row) throws SQLException;
+    }
+
+    /** The first write within a span, or the last. */
+    Optional<PastWrite> end(Span span, boolean last) throws SQLException {
+        return select(span.sql() + " order by revision " + (last ? "desc" : "") + " limit 1").stream()
+                .findFirst();
+    }
+
+    /** The last write within a span of which the state before is gone. */
+    Optional<PastWrite> lastIrreversible(Span span) throws SQLException {
+        return select(span.sql() + " and previous_revision < " + span.from()
+                        + " and previous_document is null order by revision desc limit 1")
+                .stream()
+                .findFirst();
+    }
+
+    /** The writes that ended the state which objects had at a revision: one for each object that has changed since. */
+    List<PastWrite> ending(Span span, GroupResource resource, String namespace, String name, Revision state)
+            throws SQLException {
+        List<Object> values = new ArrayList<>(List.of(resource.group(), resource.resource()));
+        String where = span.sql() + " and previous_revision <= " + state + " and api_group = ? and resource = ?";
+        if (!namespace.isEmpty() || !name.isEmpty()) {
+            where += " and namespace = ?";
+            values.add(namespace);
+        }
+        if (!name.isEmpty()) {
+            where += " and name = ?";
+            values.add(name);
+        }
+        return select(where, values.toArray());
+    }
+
+    /** Newest first. */
+    List<PastWrite> writes(Span span, WriteFilter filter, int max) throws SQLException {
+        String newest = " and " + span.sql() + " order by revision desc limit " + max;
+        if (filter instanceof WriteFilter.Of of) {
+            return ofObject(of.key(), newest);
+        }
+        if (filter instanceof WriteFilter.Deletions deletions) {
+            return ofObject(deletions.key(), " and kind = 'D'" + newest);
+        }
+        if (filter instanceof WriteFilter.Family family) {
+            return ofFamily(span, family, max);
+        }
+        WriteFilter.Within within = (WriteFilter.Within) filter;
+        List<Object> values = new ArrayList<>();
+        String where = "not routine";
+        if (!within.namespace().isEmpty()) {
+            where += " and namespace = ?";
+            values.add(within.namespace());
+        }
+        if (!within.resources().isEmpty()) {
+            where += " and resource = any (?) and (api_group || '/' || resource) = any (?)";
+            values.add(texts(within.resources(), GroupResource::resource));
+            values.add(texts(within.resources(), resource -> resource.group() + "/" + resource.resource()));
+        }
+        return select(where + newest, values.toArray());
+    }
+
+    private List<PastWrite> ofObject(ResourceKey key, String rest) throws SQLException {
+        return select(
+                "api_group = ? and resource = ? and namespace = ? and name = ?" + rest,
+                key.resource().group(),
+                key.resource().resource(),
+                key.namespace(),
+                key.name());
+    }
+
+    private List<PastWrite> ofFamily(Span span, WriteFilter.Family family, int max) throws SQLException {
+        String revisions =
+                """
+                select revision from TABLE where SPAN and parent = any (?)
+                union
+                select revision from TABLE join unnest(?::text[], ?::text[], ?::text[], ?::text[]) as k (g, r, ns, n)
+                    on (api_group, resource, namespace, name) = (g, r, ns, n)
+                where SPAN and not routine
+                order by revision desc limit MAX""".replace("TABLE", table).replace("SPAN", span.sql()).replace("MAX", Integer.toString(max));
+        return select(
+                span.sql() + " and revision = any (array(" + revisions + ")) order by revision desc",
+                numbers(family.parents()),
+                texts(family.keys(), key -> key.resource().group()),
+                texts(family.keys(), key -> key.resource().resource()),
+                texts(family.keys(), ResourceKey::namespace),
+                texts(family.keys(), ResourceKey::name));
+    }
+
+    List<ResourceKey> children(Span span, Set<Long> parents) throws SQLException {
+        return rows(
+                "select distinct " + KEY + " from " + table + " where " + span.sql() + " and parent = any (?)",
+                row -> key(row, 1),
+                (Object) numbers(parents));
+    }
+
+    /**
+     * As they are stored.
+     *
+     * @param column {@code document} or {@code previous_document}
+     */
+    Map<Revision, byte[]> documents(String column, Collection<Revision> revisions) throws SQLException {
+        Map<Revision, byte[]> documents = new HashMap<>();
+        if (!revisions.isEmpty()) {
+            String listed = revisions.stream().map(Revision::toString).collect(Collectors.joining(",", "(", ")"));
+            rows(
+                            "select revision, " + column + " from " + table + " where revision in " + listed + " and "
+                                    + column + " is not null",
+                            row -> Map.entry(new Revision(row.getLong(1)), row.getBytes(2)))
+                    .forEach(found -> documents.put(found.getKey(), found.getValue()));
+        }
+        return documents;
+    }
+
+    private List<PastWrite> select(String where, Object... values) throws SQLException {
+        return rows("select " + WRITE + " from " + table + " where " + where, EventQueries::write, values);
+    }
+
+    private <T> List<T> rows(String sql, Reading<T> reading, Object... values) throws SQLException {
+        try (PreparedStatement statement = connection.prepareStatement(sql)) {
+            for (int i = 0; i < values.length; i++) {
+                statement.setObject(i + 1, values[i]);
+            }
+            List<T> read = new ArrayList<>();
+            try (ResultSet rows = statement.executeQuery()) {
+                while (rows.next()) {
+                    read.add(reading.of(rows));
+                }
+            }
+            return read;
+        }
+    }
+
+    private static PastWrite write(ResultSet row) throws SQLException {
+        return new PastWrite(
+                new Revision(row.getLong(1)),
+                row.getObject(2, OffsetDateTime.class).toInstant(),
+                EventKind.type(row.getString(3).charAt(0)),
+                key(row, 4),
+                row.getString(8),
+                new Revision(row.getLong(9)),
+                EventTable.origin(row, 10));
+    }
+
+    private static ResourceKey key(ResultSet row, int first) throws SQLException {
+        return new ResourceKey(
+                new GroupResource(row.getString(first), row.getString(first + 1)),
+                row.getString(first + 2),
+                row.getString(first + 3));
+    }
+
+    private static <T> String[] texts(Collection<T> all, Function<T, String> part) {
+        return all.stream().map(part).toArray(String[]::new);
+    }
+
+    private static long[] numbers(Set<Long> all) {
+        return all.stream().mapToLong(Long::longValue).toArray();
+    }
+}

@@ -1,24 +1,53 @@
 package org.nakhoda.apiserver.history;
 
+import java.time.InstantSource;
+import java.util.List;
 import org.nakhoda.api.catalogue.Catalogue;
+import org.nakhoda.api.status.ApiException;
 import org.nakhoda.apiserver.authz.Authorizer;
 import org.nakhoda.apiserver.request.ApiRequest;
 import org.nakhoda.apiserver.request.ApiResponse;
-import org.nakhoda.apiserver.request.Refusals;
 import org.nakhoda.apiserver.request.Route;
 import org.nakhoda.db.store.ClusterStore;
+import tools.jackson.databind.node.ObjectNode;
 
-/** Below {@code /nakhoda/history}. */
+/** {@code /nakhoda/history/changes} and {@code /nakhoda/history/difference}, as JSON or with {@code format=text}. */
 public final class HistoryRoute implements Route {
-    public HistoryRoute(ClusterStore store, Catalogue catalogue, Authorizer authorizer) {}
+    private static final List<String> CHANGES = List.of("nakhoda", "history", "changes");
+    private static final List<String> DIFFERENCE = List.of("nakhoda", "history", "difference");
+
+    private final Changes changes;
+    private final Differences differences;
+
+    public HistoryRoute(ClusterStore store, Catalogue catalogue, Authorizer authorizer) {
+        this.changes = new Changes(store, catalogue, authorizer);
+        this.differences = new Differences(store, catalogue, authorizer, InstantSource.system());
+    }
 
     @Override
     public boolean matches(ApiRequest request) {
-        return false;
+        return request.method().equals("GET")
+                && (request.path().equals(CHANGES) || request.path().equals(DIFFERENCE));
     }
 
     @Override
     public ApiResponse handle(ApiRequest request) {
-        throw Refusals.noSuchPath();
+        boolean text = asText(request);
+        if (request.path().equals(DIFFERENCE)) {
+            ObjectNode answer = differences.answer(request);
+            return text ? ApiResponse.text(200, TextForm.difference(answer)) : ApiResponse.json(200, answer);
+        }
+        ObjectNode answer = changes.answer(request);
+        boolean everywhere = request.parameter("namespace").orElse("").isEmpty();
+        return text ? ApiResponse.text(200, TextForm.changes(answer, everywhere)) : ApiResponse.json(200, answer);
+    }
+
+    private static boolean asText(ApiRequest request) {
+        String format = request.parameter("format").orElse("");
+        return switch (format) {
+            case "", "json" -> false;
+            case "text" -> true;
+            default -> throw ApiException.badRequest("format: \"" + format + "\" is neither json nor text");
+        };
     }
 }

@@ -9,6 +9,7 @@ import org.nakhoda.api.catalogue.ResourceType;
 import org.nakhoda.api.meta.GroupResource;
 import org.nakhoda.api.meta.ResourceKey;
 import org.nakhoda.apiserver.authn.UserInfo;
+import org.nakhoda.apiserver.history.Origins;
 import org.nakhoda.apiserver.representation.MediaRange;
 import org.nakhoda.apiserver.request.ApiRequest;
 import org.nakhoda.apiserver.request.AuditTrail;
@@ -76,6 +77,11 @@ record Call(
         if (!warnings.contains(warning)) {
             warnings.add(warning);
         }
+    }
+
+    /** What its writes leave in the history. */
+    Origins origins() {
+        return new Origins(catalogue, type, user().name(), ManagerName.of(this));
     }
 
     GroupResource resource() {

@@ -75,7 +75,9 @@ final class Create {
                 }
                 return withoutRevision(document.json());
             }
-            Outcome outcome = commits.commit(call.type(), new Write.Create(call.key(name), document));
+            Outcome outcome = commits.commit(
+                    call.type(),
+                    new Write.Create(call.key(name), document, call.origins().of(object)));
             if (outcome instanceof Outcome.Committed made) {
                 end = Reservation::committed;
                 return made.object().json();

@@ -154,10 +154,18 @@ final class Delete {
 
     private Write write(Call call, Deletion deletion, StoredObject current) {
         if (deletion instanceof Deletion.Remove remove) {
-            return new Write.Delete(current.key(), current.revision(), commits.encode(call.type(), remove.lastState()));
+            return new Write.Delete(
+                    current.key(),
+                    current.revision(),
+                    commits.encode(call.type(), remove.lastState()),
+                    call.origins().ofDeletion(remove.lastState()));
         }
         if (deletion instanceof Deletion.Mark mark) {
-            return new Write.Update(current.key(), current.revision(), commits.encode(call.type(), mark.object()));
+            return new Write.Update(
+                    current.key(),
+                    current.revision(),
+                    commits.encode(call.type(), mark.object()),
+                    call.origins().of(mark.object()));
         }
         return null;
     }

@@ -1,7 +1,9 @@
 package org.nakhoda.apiserver.registry;
 
+import java.util.Optional;
 import org.nakhoda.api.meta.ResourceKey;
 import org.nakhoda.api.status.ApiException;
+import org.nakhoda.apiserver.history.PastStates;
 import org.nakhoda.apiserver.request.ApiResponse;
 import org.nakhoda.apiserver.watch.ReadBarrier;
 import org.nakhoda.apiserver.watch.ReadRevision;
@@ -14,15 +16,29 @@ final class Get {
 
     private final ClusterStore store;
     private final ReadBarrier barrier;
+    private final PastStates past;
 
-    Get(ClusterStore store, ReadBarrier barrier) {
+    Get(ClusterStore store, ReadBarrier barrier, PastStates past) {
         this.store = store;
         this.barrier = barrier;
+        this.past = past;
     }
 
     ApiResponse handle(Call call) {
+        if (PastStates.asked(call.request())) {
+            return Responses.object(call, 200, earlier(call).json());
+        }
         await(call);
         return Responses.object(call, 200, current(call).json());
+    }
+
+    private StoredObject earlier(Call call) {
+        return past
+                .list(call.request(), call.type(), call.namespace(), call.name(), Optional.empty())
+                .objects()
+                .stream()
+                .findFirst()
+                .orElseThrow(() -> ApiException.notFound(call.resource(), call.name()));
     }
 
     /** Whether the object is small or not there, and nobody has to be asked whether that is the newest. */

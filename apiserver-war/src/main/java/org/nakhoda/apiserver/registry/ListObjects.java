@@ -7,6 +7,7 @@ import org.nakhoda.api.meta.ResourceKey;
 import org.nakhoda.api.meta.Revision;
 import org.nakhoda.api.status.ApiException;
 import org.nakhoda.api.table.ListPosition;
+import org.nakhoda.apiserver.history.PastStates;
 import org.nakhoda.apiserver.registry.ListOptions.Freshness;
 import org.nakhoda.apiserver.representation.Representation;
 import org.nakhoda.apiserver.request.ApiResponse;
@@ -21,11 +22,13 @@ import org.nakhoda.db.store.StoredObject;
 final class ListObjects {
     private final ClusterStore store;
     private final ReadBarrier barrier;
+    private final PastStates past;
     private final PagedStates paged = new PagedStates();
 
-    ListObjects(ClusterStore store, ReadBarrier barrier) {
+    ListObjects(ClusterStore store, ReadBarrier barrier, PastStates past) {
         this.store = store;
         this.barrier = barrier;
+        this.past = past;
     }
 
     ApiResponse handle(Call call) {
@@ -47,6 +50,11 @@ final class ListObjects {
     }
 
     private Listing listing(Call call, ListOptions options) {
+        if (PastStates.asked(call.request())) {
+            Optional<Revision> continued =
+                    options.from().filter(token -> !token.anyRevision()).map(ContinueToken::revision);
+            return past.list(call.request(), call.type(), call.namespace(), "", continued);
+        }
         if (options.limit() > 0 || options.from().isPresent()) {
             paged.saw(store.revision(), call.time());
         }

@@ -9,9 +9,11 @@ import org.nakhoda.api.catalogue.Catalogue;
 import org.nakhoda.api.catalogue.Exposure;
 import org.nakhoda.api.catalogue.ResourceType;
 import org.nakhoda.api.meta.ResourceKey;
+import org.nakhoda.api.status.ApiException;
 import org.nakhoda.apiserver.admission.AdmissionStep;
 import org.nakhoda.apiserver.admission.WriteHook;
 import org.nakhoda.apiserver.authz.Authorizer;
+import org.nakhoda.apiserver.history.PastStates;
 import org.nakhoda.apiserver.registry.Update.Part;
 import org.nakhoda.apiserver.representation.StoredShape;
 import org.nakhoda.apiserver.request.ApiRequest;
@@ -61,8 +63,9 @@ public final class Registry implements ResourceRequests {
         Commits commits = new Commits(store, catalogue);
         AdmissionChain chain = new AdmissionChain(admission, hooks);
         ReadBarrier barrier = new ReadBarrier(store);
-        this.get = new Get(store, barrier);
-        this.list = new ListObjects(store, barrier);
+        PastStates past = new PastStates(store, authorizer, clock);
+        this.get = new Get(store, barrier, past);
+        this.list = new ListObjects(store, barrier, past);
         this.create = new Create(store, commits, chain, clock);
         Update update = new Update(store, commits, chain);
         Upsert upsert = new Upsert(store, create, authorizer);
@@ -97,6 +100,10 @@ public final class Registry implements ResourceRequests {
             target = target.object("", target.name());
         }
         Optional<SubresourceHandler> handler = handler(type, target.subresource());
+        // what is passed on has parameters of its own
+        if (PastStates.asked(request) && !target.subresource().equals("proxy")) {
+            requirePast(target, handler.isPresent());
+        }
         if (handler.isPresent()) {
             return handler.get().handle(request, target, type);
         }
@@ -104,6 +111,21 @@ public final class Registry implements ResourceRequests {
             throw Refusals.noSuchPath();
         }
         return main(Call.of(request, target, type, clock.instant(), catalogue));
+    }
+
+    /** Whoever asks for the past must not be given the present, or change it. */
+    private static void requirePast(RequestTarget target, boolean ownHandler) {
+        if (target.verb().equals("watch")) {
+            throw ApiException.badRequest(
+                    "asOf cannot be watched: list with asOf, then watch from that list's resourceVersion");
+        }
+        if (!target.verb().equals("get") && !target.verb().equals("list")) {
+            throw ApiException.badRequest("asOf is for get and list: the past cannot be changed");
+        }
+        if (ownHandler && !target.subresource().equals("status")) {
+            String what = target.resource() + (target.subresource().isEmpty() ? "" : "/" + target.subresource());
+            throw ApiException.badRequest("asOf: there is no history of " + what + ", only of objects that are stored");
+        }
     }
 
     private Optional<SubresourceHandler> handler(ResourceType type, String subresource) {

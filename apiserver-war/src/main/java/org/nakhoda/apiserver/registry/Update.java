@@ -232,8 +232,16 @@ final class Update {
         Outcome outcome = commits.commit(
                 call.type(),
                 completesDeletion
-                        ? new Write.Delete(key, current.revision(), document)
-                        : new Write.Update(key, current.revision(), document));
+                        ? new Write.Delete(
+                                key,
+                                current.revision(),
+                                document,
+                                call.origins().ofDeletion(object))
+                        : new Write.Update(
+                                key,
+                                current.revision(),
+                                document,
+                                call.origins().ofChange(admitted.old(), object)));
         if (outcome instanceof Outcome.Committed committed) {
             return Optional.of(committed.object().json());
         }

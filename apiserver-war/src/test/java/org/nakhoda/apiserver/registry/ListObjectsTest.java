@@ -25,7 +25,7 @@ import org.nakhoda.db.store.Listing;
 /** Over a store that keeps no state but the present one. */
 class ListObjectsTest {
     private final MemoryStore store = new MemoryStore();
-    private final ListObjects list = new ListObjects(store, new ReadBarrier(store));
+    private final ListObjects list = new ListObjects(store, new ReadBarrier(store), null);
 
     @BeforeEach
     void makeObjects() {
@@ -89,7 +89,7 @@ class ListObjectsTest {
         for (String name : List.of("a", "b", "c")) {
             keeping.put("", "configmaps", "{'metadata': {'namespace': 'n', 'name': '" + name + "'}}");
         }
-        ListObjects lists = new ListObjects(keeping, new ReadBarrier(keeping));
+        ListObjects lists = new ListObjects(keeping, new ReadBarrier(keeping), null);
         Map<String, List<String>> firstPage = Map.of("limit", List.of("1"));
         String next = select(lists, firstPage, Instant.EPOCH).next();
         Map<String, List<String>> secondPage = Map.of("limit", List.of("1"), "continue", List.of(next));

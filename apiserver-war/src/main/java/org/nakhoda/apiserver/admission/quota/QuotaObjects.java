@@ -3,6 +3,7 @@ package org.nakhoda.apiserver.admission.quota;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import org.nakhoda.api.backup.Origin;
 import org.nakhoda.api.catalogue.ResourceType;
 import org.nakhoda.api.catalogue.Tree;
 import org.nakhoda.api.json.Json;
@@ -17,6 +18,8 @@ import tools.jackson.databind.node.ObjectNode;
 
 /** The quotas of a namespace as they are stored. */
 final class QuotaObjects {
+    private static final Origin ORIGIN = new Origin("system:apiserver", "resource-quota", Origin.NO_PARENT, false);
+
     static final GroupResource RESOURCE = GroupResource.core("resourcequotas");
 
     private final ClusterStore store;
@@ -48,6 +51,6 @@ final class QuotaObjects {
         ObjectNode changed = read.tree.deepCopy();
         Tree.child(changed, "status").set("used", quota.used().toJson());
         return store.commit(
-                new Write.Update(read.stored.key(), read.stored.revision(), Encoding.encode(type, changed)));
+                new Write.Update(read.stored.key(), read.stored.revision(), Encoding.encode(type, changed), ORIGIN));
     }
 }

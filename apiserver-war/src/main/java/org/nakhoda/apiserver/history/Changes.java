@@ -1,0 +1,221 @@
+package org.nakhoda.apiserver.history;
+
+import java.time.Instant;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import org.nakhoda.api.backup.AsOf;
+import org.nakhoda.api.catalogue.Catalogue;
+import org.nakhoda.api.catalogue.ResourceType;
+import org.nakhoda.api.json.Json;
+import org.nakhoda.api.meta.GroupResource;
+import org.nakhoda.api.meta.Revision;
+import org.nakhoda.api.status.ApiException;
+import org.nakhoda.apiserver.authz.Authorizer;
+import org.nakhoda.apiserver.request.ApiRequest;
+import org.nakhoda.db.store.ClusterStore;
+import org.nakhoda.db.store.Past;
+import org.nakhoda.db.store.PastWrite;
+import org.nakhoda.db.store.WriteFilter;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.ObjectNode;
+
+/** The line of what happened, newest first, page by page. */
+final class Changes {
+    private static final int USUAL_LIMIT = 100;
+    private static final int HIGHEST_LIMIT = 1000;
+    private static final int FIELDS = 8;
+
+    /** How many writes are looked at in one step, and how many documents are in memory at once. */
+    private static final int STEP = 500;
+
+    private static final int DOCUMENTS = 50;
+
+    /** A page ends short after so many steps or documents, however little of them was asked for or may be seen. */
+    private static final int MOST_STEPS = 100;
+
+    private static final int MOST_DOCUMENTS = 5000;
+
+    private final Reading reading;
+    private final Family family;
+    private final Catalogue catalogue;
+    private final Authorizer authorizer;
+
+    Changes(ClusterStore store, Catalogue catalogue, Authorizer authorizer) {
+        this.reading = new Reading(store);
+        this.family = new Family(store, catalogue);
+        this.catalogue = catalogue;
+        this.authorizer = authorizer;
+    }
+
+    private record Question(
+            Subject subject,
+            boolean tree,
+            Set<What> sorts,
+            Optional<AsOf> since,
+            Optional<Revision> before,
+            int limit) {
+        /** As far as that can be said without its documents. */
+        boolean mayConcern(PastWrite write) {
+            GroupResource resource = write.key().resource();
+            boolean child =
+                    subject.isOneObject() && !write.key().equals(subject.key()) && !resource.equals(Origins.EVENTS);
+            return (tree || !child) && sorts.stream().anyMatch(what -> what.occursIn(resource));
+        }
+    }
+
+    ObjectNode answer(ApiRequest request) {
+        Question question = question(request);
+        return reading.of(past -> {
+            Page page = new Page(question, past, new Sight(authorizer, request.caller(), past));
+            Optional<Revision> next = page.fill(filter(question, past));
+            if (question.subject.isUnknown()
+                    && page.items.isEmpty()
+                    && next.isEmpty()
+                    && question.before.isEmpty()
+                    && question.since.isEmpty()) {
+                throw question.subject.unknown();
+            }
+            ObjectNode answer = Json.object();
+            answer.set("items", page.items);
+            return answer.put("continue", next.map(Revision::toString).orElse(""))
+                    .put("oldest", past.begin().map(Instant::toString).orElse(""));
+        });
+    }
+
+    private Question question(ApiRequest request) {
+        Subject subject = Subject.of(request, catalogue);
+        boolean tree = request.flag("tree");
+        if (tree && !subject.isOneObject()) {
+            throw ApiException.badRequest("tree needs resource and name: the object at its top");
+        }
+        String limit =
+                request.parameter("limit").filter(text -> !text.isEmpty()).orElse("" + USUAL_LIMIT);
+        if (!limit.matches("[1-9][0-9]{0,8}")) {
+            throw ApiException.badRequest("limit: \"" + limit + "\" is no number from 1 on");
+        }
+        Optional<String> before = request.parameter("before").filter(text -> !text.isEmpty());
+        if (before.isPresent() && !before.get().matches("[0-9]{1,18}")) {
+            throw ApiException.badRequest(
+                    "before: \"" + before.get() + "\" is no revision; the last page's continue is one");
+        }
+        return new Question(
+                subject,
+                tree,
+                What.parse(request.parameter("what").orElse("")),
+                Moments.parameter(request, "since"),
+                before.map(Revision::parse),
+                Math.min(HIGHEST_LIMIT, Integer.parseInt(limit)));
+    }
+
+    private WriteFilter filter(Question question, Past past) {
+        Subject subject = question.subject;
+        if (subject.isOneObject()) {
+            return question.tree ? family.tree(subject, past) : family.alone(subject);
+        }
+        Set<GroupResource> resources = new HashSet<>();
+        if (!subject.key().resource().resource().isEmpty()) {
+            resources.add(subject.key().resource());
+        } else if (question.sorts.stream().noneMatch(what -> what.onlyIn().isEmpty())) {
+            question.sorts.forEach(what -> resources.addAll(what.onlyIn()));
+        }
+        return new WriteFilter.Within(subject.key().namespace(), resources);
+    }
+
+    private final class Page {
+        private final Question question;
+        private final Past past;
+        private final Sight sight;
+        private final ArrayNode items = Json.array();
+        private int documents;
+
+        Page(Question question, Past past, Sight sight) {
+            this.question = question;
+            this.past = past;
+            this.sight = sight;
+        }
+
+        /** @return before which revision the next page begins; empty if nothing is left */
+        Optional<Revision> fill(WriteFilter filter) {
+            Revision after = question.since.map(this::revision).orElse(Revision.NONE);
+            Revision before = question.before.orElse(past.newest().next());
+            // one more than a page tells whether there is another, and most often is all that it takes
+            int step = question.limit + 1;
+            for (int steps = 0; steps < MOST_STEPS; steps++) {
+                List<PastWrite> writes = past.writes(filter, after, before, step);
+                Optional<Revision> next = take(writes.stream()
+                        .filter(write -> question.mayConcern(write) && sight.reaches(write.key(), write.revision()))
+                        .toList());
+                if (next.isPresent() || writes.size() < step) {
+                    return next;
+                }
+                before = writes.get(writes.size() - 1).revision();
+                step = STEP;
+            }
+            return Optional.of(before);
+        }
+
+        private Revision revision(AsOf since) {
+            return since instanceof AsOf.Time time
+                    ? past.revisionAt(time.time()).orElse(Revision.NONE)
+                    : ((AsOf.At) since).revision();
+        }
+
+        /** @return where the next page begins, if this one has no room for them all */
+        private Optional<Revision> take(List<PastWrite> writes) {
+            for (int from = 0; from < writes.size(); from += DOCUMENTS) {
+                for (Past.Versions versions :
+                        past.versions(writes.subList(from, Math.min(writes.size(), from + DOCUMENTS)))) {
+                    Optional<Meaning> meaning =
+                            Meaning.of(versions).filter(found -> question.sorts.contains(found.what()));
+                    if (++documents > MOST_DOCUMENTS || meaning.isPresent() && items.size() == question.limit) {
+                        return Optional.of(versions.write().revision().next());
+                    }
+                    meaning.ifPresent(found -> items.add(item(versions.write(), found)));
+                }
+            }
+            return Optional.empty();
+        }
+    }
+
+    private ObjectNode item(PastWrite write, Meaning meaning) {
+        ObjectNode item = Json.object()
+                .put("revision", write.revision().toString())
+                .put("time", write.time().toString())
+                .put("type", write.type().name());
+        item.set("object", reference(write, meaning.object()));
+        item.put("user", write.origin().user())
+                .put("manager", write.origin().manager())
+                .put("what", meaning.what().word());
+        ArrayNode fields = item.putArray("fields");
+        meaning.fields().stream().limit(FIELDS).forEach(fields::add);
+        item.put("note", meaning.note());
+        return meaning.what() == What.EVENT ? item.put("warning", meaning.warning()) : item;
+    }
+
+    /** In a version that is served, if there is one. */
+    private ObjectNode reference(PastWrite write, JsonNode object) {
+        boolean event = write.key().resource().equals(Origins.EVENTS);
+        Optional<ResourceType> type = Named.type(object, catalogue)
+                .or(() -> event ? Optional.empty() : Subject.served(write.key().resource(), catalogue));
+        return Json.object()
+                .put(
+                        "apiVersion",
+                        type.map(ResourceType::apiVersion)
+                                .orElse(object.path("apiVersion").asString("")))
+                .put("kind", object.path("kind").asString(""))
+                .put(
+                        "resource",
+                        type.map(found -> found.resource().resource())
+                                .orElse(event ? "" : write.key().resource().resource()))
+                .put(
+                        "namespace",
+                        type.map(ResourceType::namespaced).orElse(true)
+                                ? object.path("namespace").asString(write.key().namespace())
+                                : "")
+                .put("name", object.path("name").asString(""))
+                .put("uid", object.path("uid").asString(""));
+    }
+}

@@ -1,0 +1,117 @@
+package org.nakhoda.apiserver.history;
+
+import java.time.InstantSource;
+import java.util.List;
+import java.util.Optional;
+import org.nakhoda.api.backup.AsOf;
+import org.nakhoda.api.backup.Origin;
+import org.nakhoda.api.catalogue.Catalogue;
+import org.nakhoda.api.json.Json;
+import org.nakhoda.api.meta.ResourceKey;
+import org.nakhoda.api.meta.Revision;
+import org.nakhoda.api.status.ApiException;
+import org.nakhoda.apiserver.authz.Authorizer;
+import org.nakhoda.apiserver.representation.StoredShape;
+import org.nakhoda.apiserver.request.ApiRequest;
+import org.nakhoda.db.store.ClusterStore;
+import org.nakhoda.db.store.Listing;
+import org.nakhoda.db.store.Past;
+import org.nakhoda.db.store.PastWrite;
+import org.nakhoda.db.store.StoredObject;
+import org.nakhoda.db.store.WriteFilter;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.MissingNode;
+import tools.jackson.databind.node.ObjectNode;
+
+/** In which fields an object differs between two moments. */
+final class Differences {
+    private final Reading reading;
+    private final Catalogue catalogue;
+    private final Authorizer authorizer;
+    private final InstantSource clock;
+
+    Differences(ClusterStore store, Catalogue catalogue, Authorizer authorizer, InstantSource clock) {
+        this.reading = new Reading(store);
+        this.catalogue = catalogue;
+        this.authorizer = authorizer;
+        this.clock = clock;
+    }
+
+    /**
+     * @param object empty if there was none
+     * @param write that brought this about; empty if it is older than the history
+     */
+    private record State(Revision asked, Optional<StoredObject> object, Optional<PastWrite> write) {}
+
+    ObjectNode answer(ApiRequest request) {
+        Subject subject = Subject.of(request, catalogue);
+        if (!subject.isOneObject()) {
+            throw ApiException.badRequest("resource and name are needed: the object whose states are compared");
+        }
+        Optional<AsOf> from = Moments.parameter(request, "from");
+        AsOf to = Moments.parameter(request, "to").orElse(new AsOf.Newest());
+        List<State> states = reading.of(past -> {
+            Sight sight = new Sight(authorizer, request.caller(), past);
+            sight.require(subject.key());
+            State later = state(past, sight, subject.key(), to, "to");
+            AsOf before = from.orElseGet(() -> new AsOf.At(later.write
+                    .map(write -> new Revision(write.revision().value() - 1))
+                    .orElse(later.asked)));
+            return List.of(state(past, sight, subject.key(), before, "from"), later);
+        });
+        if (states.stream().allMatch(state -> state.object.isEmpty())) {
+            throw subject.isUnknown()
+                    ? subject.unknown()
+                    : ApiException.notFound(
+                            subject.key().resource(), subject.key().name());
+        }
+        ObjectNode answer = Json.object();
+        answer.set("from", about(states.get(0)));
+        answer.set("to", about(states.get(1)));
+        ArrayNode changes = answer.putArray("changes");
+        for (FieldChange change : FieldChange.between(tree(subject, states.get(0)), tree(subject, states.get(1)))) {
+            ObjectNode entry = changes.addObject().put("path", change.path());
+            entry.set("before", change.before().isMissingNode() ? entry.nullNode() : change.before());
+            entry.set("after", change.after().isMissingNode() ? entry.nullNode() : change.after());
+        }
+        return answer;
+    }
+
+    private State state(Past past, Sight sight, ResourceKey key, AsOf moment, String parameter) {
+        Revision revision = Moments.revision(past, moment, parameter, clock);
+        sight.requireThen(key, revision);
+        Listing listing = past.listAt(key.resource(), key.namespace(), key.name(), revision)
+                .orElseThrow(() -> Moments.gone(past, parameter, "revision " + revision));
+        return new State(
+                revision,
+                listing.objects().stream().findFirst(),
+                past.writes(new WriteFilter.Of(key), Revision.NONE, revision.next(), 1).stream()
+                        .filter(write -> sight.reaches(key, write.revision()))
+                        .findFirst());
+    }
+
+    /** Both states in one version of their kind, in whichever they were stored. */
+    private static JsonNode tree(Subject subject, State state) {
+        return state.object
+                .map(StoredObject::json)
+                .map(json -> subject.type()
+                        .<JsonNode>map(type -> StoredShape.tree(type, json))
+                        .orElseGet(() -> Json.parseRepeating(json)))
+                .orElse(MissingNode.getInstance());
+    }
+
+    private static ObjectNode about(State state) {
+        Revision revision = state.object
+                .map(StoredObject::revision)
+                .or(() -> state.write.map(PastWrite::revision))
+                .orElse(state.asked);
+        Origin origin = state.write.map(PastWrite::origin).orElse(Origin.UNKNOWN);
+        return Json.object()
+                .put("revision", revision.toString())
+                .put("time", state.write.map(write -> write.time().toString()).orElse(""))
+                .put("user", origin.user())
+                .put("manager", origin.manager())
+                .put("exists", state.object.isPresent());
+    }
+}

@@ -1,11 +1,17 @@
 package org.nakhoda.apiserver.authz;
 
+import java.util.Set;
 import org.nakhoda.api.meta.GroupResource;
 import org.nakhoda.apiserver.authn.UserInfo;
 
 /** Decides whether a caller may do what a request asks. */
 public interface Authorizer {
     Decision authorize(Attributes attributes);
+
+    /** The namespaces in which a user has been given rights that hold only there. */
+    default Set<String> namespacesOf(UserInfo user) {
+        return Set.of();
+    }
 
     /** @param reason why not, for the Status's message; may be empty */
     record Decision(boolean allowed, String reason) {

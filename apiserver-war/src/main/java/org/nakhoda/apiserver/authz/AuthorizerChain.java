@@ -1,6 +1,8 @@
 package org.nakhoda.apiserver.authz;
 
 import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
 import org.nakhoda.apiserver.authn.UserInfo;
 
 /** Lets {@code system:masters} do anything; else the first authorizer that allows decides, and the last one that knows says why not. */
@@ -9,6 +11,13 @@ public final class AuthorizerChain implements Authorizer {
 
     public AuthorizerChain(List<Authorizer> authorizers) {
         this.authorizers = List.copyOf(authorizers);
+    }
+
+    @Override
+    public Set<String> namespacesOf(UserInfo user) {
+        return authorizers.stream()
+                .flatMap(authorizer -> authorizer.namespacesOf(user).stream())
+                .collect(Collectors.toSet());
     }
 
     @Override

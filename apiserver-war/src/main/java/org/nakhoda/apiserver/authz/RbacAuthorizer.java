@@ -4,10 +4,11 @@ import com.google.errorprone.annotations.concurrent.GuardedBy;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
 import org.nakhoda.api.json.Json;
-import org.nakhoda.api.meta.GroupResource;
 import org.nakhoda.api.meta.ResourceKey;
+import org.nakhoda.apiserver.authn.UserInfo;
 import org.nakhoda.apiserver.upkeep.Follower;
 import org.nakhoda.db.store.ClusterStore;
 import org.nakhoda.db.store.StoredObject;
@@ -19,9 +20,6 @@ import tools.jackson.databind.JsonNode;
  * acknowledged also sees it obeyed; decisions that come while it is rebuilt wait for it.
  */
 public final class RbacAuthorizer implements Authorizer, AutoCloseable {
-    private static final List<GroupResource> WATCHED = List.of(
-            RbacPolicy.ROLES, RbacPolicy.CLUSTER_ROLES, RbacPolicy.ROLE_BINDINGS, RbacPolicy.CLUSTER_ROLE_BINDINGS);
-
     /** How many changes there were, and how many of them the policy knows. */
     private final AtomicLong changes = new AtomicLong(1);
 
@@ -38,7 +36,7 @@ public final class RbacAuthorizer implements Authorizer, AutoCloseable {
     private volatile RbacPolicy policy = new RbacPolicy(Map.of());
 
     public RbacAuthorizer(ClusterStore store) {
-        this.followers = WATCHED.stream()
+        this.followers = RbacPolicy.SOURCES.stream()
                 .map(resource -> new Follower(store, resource, new RolesAndBindings()))
                 .toList();
     }
@@ -46,6 +44,11 @@ public final class RbacAuthorizer implements Authorizer, AutoCloseable {
     @Override
     public Decision authorize(Attributes asked) {
         return policy().permits(asked) ? Decision.ALLOWED : new Decision(false, "");
+    }
+
+    @Override
+    public Set<String> namespacesOf(UserInfo user) {
+        return policy().namespacesOf(user);
     }
 
     /** The policy as of now. */

@@ -3,9 +3,11 @@ package org.nakhoda.apiserver.authz;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Consumer;
 import org.nakhoda.api.meta.GroupResource;
 import org.nakhoda.api.meta.ResourceKey;
@@ -23,6 +25,10 @@ public final class RbacPolicy {
     public static final GroupResource CLUSTER_ROLES = new GroupResource(GROUP, "clusterroles");
     public static final GroupResource ROLE_BINDINGS = new GroupResource(GROUP, "rolebindings");
     public static final GroupResource CLUSTER_ROLE_BINDINGS = new GroupResource(GROUP, "clusterrolebindings");
+
+    /** What a policy is made of. */
+    public static final List<GroupResource> SOURCES =
+            List.of(ROLES, CLUSTER_ROLES, ROLE_BINDINGS, CLUSTER_ROLE_BINDINGS);
 
     private final Map<ResourceKey, List<Rule>> roles = new HashMap<>();
     private final Map<Subject, List<List<Rule>>> everywhere = new HashMap<>();
@@ -92,6 +98,21 @@ public final class RbacPolicy {
     public List<Rule> rulesOf(UserInfo user, String namespace) {
         List<Rule> found = new ArrayList<>();
         visit(user, namespace, rules -> found.addAll(rules));
+        return found;
+    }
+
+    /** Where a RoleBinding gives a caller any rule. */
+    Set<String> namespacesOf(UserInfo user) {
+        List<Subject> subjects = new ArrayList<>(List.of(new Subject(false, user.name())));
+        user.groups().forEach(group -> subjects.add(new Subject(true, group)));
+        Set<String> found = new HashSet<>();
+        byNamespace.forEach((namespace, bindings) -> {
+            for (Subject subject : subjects) {
+                if (bindings.getOrDefault(subject, List.of()).stream().anyMatch(rules -> !rules.isEmpty())) {
+                    found.add(namespace);
+                }
+            }
+        });
         return found;
     }
 

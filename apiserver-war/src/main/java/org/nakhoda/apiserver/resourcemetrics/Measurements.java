@@ -70,6 +70,18 @@ final class Measurements {
         return tracks.isEmpty() || usages.size() < tracks.size() ? Optional.empty() : Optional.of(usages);
     }
 
+    /** Adds a node's hour, also if the node has fallen silent. */
+    void addNode(String name, Curve curve) {
+        NodeTracks tracks = nodes.getOrDefault(name, NodeTracks.NONE);
+        tracks.node().ifPresent(track -> curve.add(track, tracks.heard()));
+    }
+
+    /** Adds the hours of a pod's containers. */
+    void addPod(String node, PodName pod, Curve curve) {
+        NodeTracks tracks = nodes.getOrDefault(node, NodeTracks.NONE);
+        tracks.pods().getOrDefault(pod, Map.of()).values().forEach(track -> curve.add(track, tracks.heard()));
+    }
+
     private Optional<NodeTracks> current(String node, Instant now) {
         return Optional.ofNullable(nodes.get(node))
                 .filter(tracks -> tracks.heard().plus(CURRENT).isAfter(now));

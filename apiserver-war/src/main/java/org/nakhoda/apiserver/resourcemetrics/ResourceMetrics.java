@@ -7,12 +7,14 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ScheduledExecutorService;
+import org.nakhoda.api.meta.ResourceKey;
 import org.nakhoda.apiserver.registry.ObjectsOnDemand;
 import org.nakhoda.apiserver.upkeep.Loop;
 import org.nakhoda.db.store.ClusterStore;
 import org.nakhoda.db.store.StoredObject;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * Asks the agents of all ready nodes every ten seconds what their containers use. Only the leading master does, and the
@@ -52,6 +54,21 @@ public final class ResourceMetrics {
     /** What is known now, as objects of the API. */
     public ObjectsOnDemand.Source objects() {
         return new MetricsObjects(store, measurements, clock);
+    }
+
+    /** What some nodes or pods have used together in the last hour: {@code times}, {@code cpu} and {@code memory}. */
+    public ObjectNode hour(List<StoredObject> measured) {
+        Curve curve = new Curve(clock.instant());
+        for (StoredObject object : measured) {
+            ResourceKey key = object.key();
+            if (key.resource().equals(ReadyNodes.RESOURCE)) {
+                measurements.addNode(key.name(), curve);
+            } else {
+                String node = object.fields().getOrDefault("spec.nodeName", "");
+                measurements.addPod(node, new PodName(key.namespace(), key.name()), curve);
+            }
+        }
+        return curve.json();
     }
 
     public void begin() {

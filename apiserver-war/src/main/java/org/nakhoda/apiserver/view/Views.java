@@ -1,22 +1,59 @@
 package org.nakhoda.apiserver.view;
 
 import java.time.Clock;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.ScheduledExecutorService;
 import org.nakhoda.api.catalogue.Catalogue;
 import org.nakhoda.api.settings.Settings;
+import org.nakhoda.api.status.ApiException;
+import org.nakhoda.api.status.Reason;
 import org.nakhoda.apiserver.authz.Authorizer;
 import org.nakhoda.apiserver.request.ApiHandler;
 import org.nakhoda.apiserver.request.ApiRequest;
 import org.nakhoda.apiserver.request.ApiResponse;
+import org.nakhoda.apiserver.request.FlowControl;
 import org.nakhoda.apiserver.request.Forwarding;
-import org.nakhoda.apiserver.request.Refusals;
+import org.nakhoda.apiserver.request.RequestTarget;
+import org.nakhoda.apiserver.request.ResourceRequests;
 import org.nakhoda.apiserver.request.Route;
 import org.nakhoda.apiserver.resourcemetrics.ResourceMetrics;
+import org.nakhoda.apiserver.watch.ReadBarrier;
+import org.nakhoda.apiserver.websocket.WebSocketAnswers;
 import org.nakhoda.db.store.ClusterStore;
+import org.nakhoda.db.store.StoreException;
 
-/** Below {@code /nakhoda/views}. */
+/**
+ * {@code GET /nakhoda/views/NAME}. Everybody who is authenticated may ask: an answer has only what its caller may list. With
+ * {@code watch=true} it comes again whenever it has changed, as lines or as the messages of a WebSocket.
+ */
 public final class Views implements Route {
+    /** What nobody has asked for during one to two of these is let go. */
+    private static final Duration KEPT = Duration.ofMinutes(2);
+
+    /** Rows may take this part of the heap, and facts as much. */
+    private static final int PART_OF_HEAP = 12;
+
+    private static final int LIVE_OF_A_USER = 64;
+
+    private final ClusterStore store;
+    private final Catalogue catalogue;
+    private final Authorizer authorizer;
+    private final Clock clock;
+    private final ScheduledExecutorService timer;
+    private final ExecutorService executor;
+    private final Kept<Facts> facts;
+    private final Map<String, View> views = new TreeMap<>();
+    private final Map<String, Integer> liveByUser = new ConcurrentHashMap<>();
+    private final WebSocketAnswers live = new WebSocketAnswers(new Lines());
+
+    /** Without what only the leading master knows. */
     public Views(
             ClusterStore store,
             Catalogue catalogue,
@@ -24,8 +61,36 @@ public final class Views implements Route {
             ApiHandler api,
             Clock clock,
             ScheduledExecutorService timer,
-            ExecutorService executor) {}
+            ExecutorService executor) {
+        this(
+                store,
+                catalogue,
+                authorizer,
+                api,
+                clock,
+                timer,
+                executor,
+                new Forwarding() {
+                    @Override
+                    public Optional<ApiResponse> instead(ApiRequest request, RequestTarget target) {
+                        return Optional.empty();
+                    }
 
+                    @Override
+                    public Optional<ApiResponse> after(
+                            StoreException failure, ApiRequest request, RequestTarget target) {
+                        return Optional.empty();
+                    }
+                },
+                null,
+                null);
+        views.keySet().removeAll(Set.of("usage", "masters"));
+    }
+
+    /**
+     * @param api answers for kinds that are not in the store
+     * @param forwarding reaches the leading master, which alone has {@code usage}
+     */
     public Views(
             ClusterStore store,
             Catalogue catalogue,
@@ -36,15 +101,94 @@ public final class Views implements Route {
             ExecutorService executor,
             Forwarding forwarding,
             ResourceMetrics usage,
-            Settings settings) {}
+            Settings settings) {
+        this.store = store;
+        this.catalogue = catalogue;
+        this.authorizer = authorizer;
+        this.clock = clock;
+        this.timer = timer;
+        this.executor = executor;
+        long capacity = Runtime.getRuntime().maxMemory() / PART_OF_HEAP;
+        this.facts = new Kept<>(timer, KEPT, capacity, Facts::weight);
+        Errands errands = new Errands(api, forwarding);
+        Kept<Row> rows = new Kept<>(timer, KEPT, capacity, Row::weight);
+        views.put("rows", new Rows(catalogue, rows, new UnstoredRows(catalogue, errands)));
+        views.put("access", new Access());
+        views.put("overview", new Overview());
+        views.put("search", new Search());
+        views.put("related", new Related(catalogue));
+        views.put("usage", new UsageView(usage, errands));
+        views.put("masters", new MastersView(store, settings));
+    }
 
     @Override
     public boolean matches(ApiRequest request) {
-        return false;
+        List<String> path = request.path();
+        return path.size() == 3
+                && path.get(0).equals("nakhoda")
+                && path.get(1).equals("views")
+                && request.method().equals("GET");
     }
 
     @Override
     public ApiResponse handle(ApiRequest request) {
-        throw Refusals.noSuchPath();
+        View view = view(request);
+        new ReadBarrier(store).awaitNewest();
+        if (request.flag("watch")) {
+            return live.handle(request, RequestTarget.of(request).withVerb("watch"));
+        }
+        return ApiResponse.json(200, view.of(new Asked(request), look(request)))
+                .with(Map.of("Cache-Control", "no-store"));
+    }
+
+    private View view(ApiRequest request) {
+        View view = views.get(request.path().get(2));
+        if (view == null) {
+            throw ApiException.of(
+                    Reason.NOT_FOUND, "there is no such view; there are " + String.join(", ", views.keySet()));
+        }
+        return view;
+    }
+
+    private Look look(ApiRequest request) {
+        return new Look(store, catalogue, authorizer, facts, request.caller(), clock.instant());
+    }
+
+    /** Live views in the form of watches, of which {@link WebSocketAnswers} knows how to make messages. */
+    private final class Lines implements ResourceRequests {
+        @Override
+        public ApiResponse handle(ApiRequest request, RequestTarget target) {
+            String user = request.caller().name();
+            Runnable release = () -> liveByUser.computeIfPresent(user, (name, open) -> open == 1 ? null : open - 1);
+            int open = liveByUser.merge(user, 1, Integer::sum);
+            try {
+                if (open > LIVE_OF_A_USER) {
+                    throw ApiException.tryAgain(
+                            Reason.TOO_MANY_REQUESTS,
+                            "a user may have " + LIVE_OF_A_USER
+                                    + " live views at a time; close some of the console's tabs",
+                            FlowControl.RETRY_AFTER_SECONDS,
+                            "");
+                }
+                View view = view(request);
+                Asked asked = new Asked(request);
+                LiveView source =
+                        new LiveView(() -> look(request), look -> view.of(asked, look), timer, executor, release);
+                return new ApiResponse(200, Map.of(), new ApiResponse.Body.Frames(ApiResponse.JSON, source));
+            } catch (RuntimeException e) {
+                release.run();
+                throw e;
+            }
+        }
+
+        @Override
+        public boolean isAtHand(RequestTarget target) {
+            return false;
+        }
+
+        @Override
+        public List<String> methods(RequestTarget target) {
+            return List.of("GET");
+        }
     }
 }

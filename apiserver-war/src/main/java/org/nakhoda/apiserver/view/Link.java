@@ -1,0 +1,76 @@
+package org.nakhoda.apiserver.view;
+
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+import org.nakhoda.api.catalogue.Tree;
+import org.nakhoda.api.core.PodReferences;
+import org.nakhoda.api.meta.GroupResource;
+import org.nakhoda.api.meta.ResourceKey;
+import tools.jackson.databind.JsonNode;
+
+/**
+ * An object that another one uses, by name.
+ *
+ * @param namespace empty for a kind that has none
+ * @param optional whether its user does well without it
+ */
+record Link(GroupResource resource, String namespace, String name, boolean optional) {
+
+    /** What an object of this resource names. */
+    static List<Link> of(GroupResource resource, JsonNode object) {
+        String namespace = Tree.text(object, "metadata", "namespace");
+        JsonNode spec = object.path("spec");
+        List<Link> links = new ArrayList<>();
+        if (resource.equals(Kinds.PODS)) {
+            ofPod(object, namespace, links);
+        } else if (Kinds.WORKLOADS.contains(resource)) {
+            ofPod(Facts.template(object), namespace, links);
+            // the claims of ephemeral volumes are named after pods, and a template has no name
+            links.removeIf(link -> link.name.startsWith("-"));
+        } else if (resource.equals(Kinds.CLAIMS)) {
+            links.add(needed(Kinds.VOLUMES, "", Tree.text(spec, "volumeName")));
+        } else if (resource.equals(Kinds.VOLUMES)) {
+            JsonNode claim = spec.path("claimRef");
+            links.add(new Link(Kinds.CLAIMS, Tree.text(claim, "namespace"), Tree.text(claim, "name"), true));
+        } else if (resource.equals(Kinds.INGRESSES)) {
+            spec.findValues("service")
+                    .forEach(service -> links.add(needed(Kinds.SERVICES, namespace, Tree.text(service, "name"))));
+            spec.path("tls").forEach(tls -> links.add(needed(Kinds.SECRETS, namespace, Tree.text(tls, "secretName"))));
+        }
+        return links.stream().filter(link -> !link.name.isEmpty()).distinct().toList();
+    }
+
+    private static void ofPod(JsonNode pod, String namespace, List<Link> links) {
+        JsonNode spec = pod.path("spec");
+        PodReferences references = PodReferences.of(pod);
+        Set<String> optional = new HashSet<>();
+        for (JsonNode source : spec.findParents("optional")) {
+            if (Tree.flag(source, "optional")) {
+                optional.add(Tree.text(source, source.has("secretName") ? "secretName" : "name"));
+            }
+        }
+        new TreeSet<>(references.claims()).forEach(name -> links.add(needed(Kinds.CLAIMS, namespace, name)));
+        new TreeSet<>(references.configMaps())
+                .forEach(name -> links.add(new Link(Kinds.CONFIG_MAPS, namespace, name, optional.contains(name))));
+        new TreeSet<>(references.secrets())
+                .forEach(name -> links.add(new Link(Kinds.SECRETS, namespace, name, optional.contains(name))));
+        String account = Tree.text(spec, "serviceAccountName");
+        links.add(needed(Kinds.ACCOUNTS, namespace, account.isEmpty() ? "default" : account));
+        links.add(needed(Kinds.NODES, "", Tree.text(spec, "nodeName")));
+    }
+
+    private static Link needed(GroupResource resource, String namespace, String name) {
+        return new Link(resource, namespace, name, false);
+    }
+
+    boolean leadsTo(ResourceKey key) {
+        return name.equals(key.name()) && resource.equals(key.resource()) && namespace.equals(key.namespace());
+    }
+
+    ResourceKey key() {
+        return new ResourceKey(resource, namespace, name);
+    }
+}

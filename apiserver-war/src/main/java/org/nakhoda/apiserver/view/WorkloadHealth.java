@@ -1,0 +1,123 @@
+package org.nakhoda.apiserver.view;
+
+import java.time.Instant;
+import java.util.Optional;
+import org.nakhoda.api.catalogue.Columns;
+import org.nakhoda.api.catalogue.Tree;
+import tools.jackson.databind.JsonNode;
+
+/** The health of what makes pods, by its own status. {@link Look#verdict} adds what its pods say. */
+final class WorkloadHealth {
+    private static final Verdict ROLLING = new Verdict(Health.BUSY, "Rolling");
+    private static final Verdict SUSPENDED = new Verdict(Health.IDLE, "Suspended");
+
+    private WorkloadHealth() {}
+
+    static Verdict ofDeployment(JsonNode deployment) {
+        Stated stated = Stated.in(deployment);
+        if (isObserved(deployment) && stated.isFalse("Progressing") && !stated.isTrue("ReplicaFailure")) {
+            return stated.verdict(Health.FAILING, "Progressing");
+        }
+        JsonNode status = deployment.path("status");
+        Verdict verdict = ofReplicas(deployment, count(status, "updatedReplicas") < count(status, "replicas"));
+        boolean held = Tree.flag(deployment.path("spec"), "paused")
+                && (verdict.health() == Health.OK || verdict.equals(ROLLING));
+        return held ? new Verdict(Health.IDLE, "Paused") : verdict;
+    }
+
+    /** Pods below a partition, or that wait to be deleted by hand, are old on purpose. */
+    static Verdict ofStatefulSet(JsonNode set) {
+        JsonNode status = set.path("status");
+        long kept = count(set.path("spec").path("updateStrategy").path("rollingUpdate"), "partition");
+        return ofReplicas(set, rolls(set) && count(status, "updatedReplicas") + kept < count(status, "replicas"));
+    }
+
+    /** ReplicaSets and ReplicationControllers. */
+    static Verdict ofReplicaSet(JsonNode set) {
+        return ofReplicas(set, false);
+    }
+
+    private static Verdict ofReplicas(JsonNode workload, boolean rolling) {
+        Stated stated = Stated.in(workload);
+        if (stated.isTrue("ReplicaFailure")) {
+            return stated.verdict(Health.FAILING, "ReplicaFailure");
+        }
+        JsonNode status = workload.path("status");
+        long wanted = Tree.number(workload.path("spec"), "replicas", 1);
+        long there = count(status, "replicas");
+        long ready = count(status, "readyReplicas");
+        if (wanted == 0 && there == 0) {
+            return new Verdict(Health.IDLE, "ScaledToZero");
+        }
+        if (rolling) {
+            return ROLLING;
+        }
+        if (ready < wanted) {
+            return Verdict.partlyReady(ready, wanted);
+        }
+        if (there > wanted) {
+            return new Verdict(Health.BUSY, "ScalingDown");
+        }
+        return isObserved(workload) ? Verdict.OK : ROLLING;
+    }
+
+    static Verdict ofDaemonSet(JsonNode set) {
+        JsonNode status = set.path("status");
+        long wanted = count(status, "desiredNumberScheduled");
+        long ready = count(status, "numberReady");
+        if (!isObserved(set)
+                || (rolls(set) && count(status, "updatedNumberScheduled") < count(status, "currentNumberScheduled"))) {
+            return ROLLING;
+        }
+        if (wanted == 0) {
+            return new Verdict(Health.IDLE, "NoNodes");
+        }
+        return ready < wanted ? Verdict.partlyReady(ready, wanted) : Verdict.OK;
+    }
+
+    /** A job that runs is well, however long that takes. */
+    static Verdict ofJob(JsonNode job) {
+        Stated stated = Stated.in(job);
+        JsonNode status = job.path("status");
+        Optional<String> failed = stated.firstTrue("Failed", "FailureTarget");
+        if (failed.isPresent()) {
+            return stated.verdict(Health.FAILING, failed.get());
+        }
+        if (stated.firstTrue("Complete", "SuccessCriteriaMet").isPresent()) {
+            return new Verdict(Health.IDLE, "Completed");
+        }
+        if (Tree.flag(job.path("spec"), "suspend")) {
+            return SUSPENDED;
+        }
+        long active = count(status, "active");
+        if (active > 0 && count(status, "ready") >= active) {
+            return Verdict.OK;
+        }
+        return new Verdict(Health.BUSY, count(status, "failed") > 0 ? "Retrying" : "Starting");
+    }
+
+    static Verdict ofCronJob(JsonNode cron) {
+        if (Tree.flag(cron.path("spec"), "suspend")) {
+            return SUSPENDED;
+        }
+        JsonNode status = cron.path("status");
+        Instant began = Columns.instant(Tree.text(status, "lastScheduleTime"));
+        Instant succeeded = Columns.instant(Tree.text(status, "lastSuccessfulTime"));
+        if (began != null && status.path("active").isEmpty() && (succeeded == null || succeeded.isBefore(began))) {
+            return new Verdict(Health.FAILING, "LastRunFailed").dated(began.toString());
+        }
+        return Verdict.OK;
+    }
+
+    private static boolean rolls(JsonNode set) {
+        return !Tree.text(set.path("spec"), "updateStrategy", "type").equals("OnDelete");
+    }
+
+    private static boolean isObserved(JsonNode workload) {
+        return count(workload.path("status"), "observedGeneration") >= count(workload.path("metadata"), "generation");
+    }
+
+    private static long count(JsonNode parent, String field) {
+        return Tree.number(parent, field, 0);
+    }
+}

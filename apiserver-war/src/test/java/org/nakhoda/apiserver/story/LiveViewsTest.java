@@ -1,0 +1,91 @@
+package org.nakhoda.apiserver.story;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.WebSocket;
+import java.util.List;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.nakhoda.api.json.Json;
+import org.nakhoda.apiserver.request.ApiResponse.FrameSource;
+
+/** Views that are sent again when they have changed. */
+@Timeout(120)
+class LiveViewsTest {
+    private static final String FAILING = "rows?version=v1&resource=pods&health=failing&limit=0&watch=true";
+
+    @AutoClose
+    private final Shop shop = new Shop();
+
+    @Test
+    void a_websocket_has_the_view_at_once_and_after_a_change() throws Exception {
+        BlockingQueue<String> messages = new LinkedBlockingQueue<>();
+        try (RunningDoor door = new RunningDoor()) {
+            WebSocket socket = door.client(HttpClient.Version.HTTP_1_1)
+                    .newWebSocketBuilder()
+                    .header("Authorization", "Bearer " + RunningDoor.TOKEN)
+                    .buildAsync(URI.create("wss://127.0.0.1:" + door.port() + shop.view(FAILING)), new Texts(messages))
+                    .get();
+
+            assertThat(Json.parse(messages.take()).path("matching").asInt()).isEqualTo(1);
+            shop.crashes("web-2");
+            assertThat(Json.parse(messages.take()).path("matching").asInt()).isEqualTo(2);
+            socket.abort();
+        }
+    }
+
+    @Test
+    void a_view_ends_with_the_refusal_when_its_right_is_taken_away() throws Exception {
+        Client user = shop.reader("{apiGroups: [''], resources: [pods], verbs: [list]}");
+        try (WatchReader view = new WatchReader(user.watch(shop.view(FAILING)))) {
+            assertThat(view.next().path("matching").asInt()).isEqualTo(1);
+
+            RunningApi.admin()
+                    .delete(shop.in("/apis/rbac.authorization.k8s.io/v1", "rolebindings/reader"))
+                    .expect(200);
+            shop.crashes("web-2");
+
+            assertThat(view.next().path("reason").asString()).isEqualTo("Forbidden");
+            assertThat(view.next()).isNull();
+        }
+    }
+
+    @Test
+    void a_user_has_so_many_live_views_and_gets_back_those_that_are_closed_or_refused() {
+        Client user = shop.reader("{apiGroups: [''], resources: [pods], verbs: [list]}");
+        user.get(shop.view(FAILING + "&order=up")).refused(400, "BadRequest");
+        List<FrameSource> open =
+                Stream.generate(() -> user.watch(shop.view(FAILING))).limit(64).toList();
+
+        user.get(shop.view(FAILING)).refused(429, "TooManyRequests", "64 live views");
+        open.forEach(FrameSource::close);
+        user.watch(shop.view(FAILING)).close();
+    }
+
+    private static final class Texts implements WebSocket.Listener {
+        private final BlockingQueue<String> whole;
+        private final StringBuilder begun = new StringBuilder();
+
+        Texts(BlockingQueue<String> whole) {
+            this.whole = whole;
+        }
+
+        @Override
+        public CompletionStage<?> onText(WebSocket socket, CharSequence part, boolean last) {
+            begun.append(part);
+            if (last) {
+                whole.add(begun.toString());
+                begun.setLength(0);
+            }
+            socket.request(1);
+            return null;
+        }
+    }
+}

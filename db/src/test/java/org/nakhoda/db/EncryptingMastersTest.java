@@ -28,6 +28,10 @@ import org.nakhoda.db.encryption.Rewriting;
 import org.nakhoda.db.masters.MasterStatus;
 import org.nakhoda.db.store.KeyUse;
 import org.nakhoda.db.store.Outcome;
+import org.nakhoda.db.store.Past;
+import org.nakhoda.db.store.PastWrite;
+import org.nakhoda.db.store.StoredObject;
+import org.nakhoda.db.store.WriteFilter;
 
 /** Masters whose encryption configurations differ, as they do while keys are rotated. One story, for masters are slow to start. */
 @Order(2)
@@ -48,6 +52,7 @@ class EncryptingMastersTest {
         masters.join("m2");
 
         aMasterJoinsOnlyWithTheKey();
+        aFollowerReadsThePastFromItsOwnDatabase();
         aStandbyThatIsBehindARewritingIsNotTakenForDamaged();
         aNewLeaderRewritesAllDatabases();
         aMasterThatLacksTheNewKeySaysSo();
@@ -64,6 +69,29 @@ class EncryptingMastersTest {
         assertThat(data(masters.start("m3").get(secret("a")).orElseThrow())).isEqualTo("treasure");
         for (String name : List.of("m2", "m3")) {
             Eventually.holds(() -> status(name).role() == MasterStatus.Role.FOLLOWER);
+        }
+    }
+
+    private void aFollowerReadsThePastFromItsOwnDatabase() {
+        StoredObject first = ((Outcome.Committed) masters.get("m1")
+                        .commit(create(secret("gone"), "past treasure"))
+                        .join())
+                .object();
+        masters.get("m1").commit(Samples.delete(first)).join();
+        masters.get("m2").awaitCurrent();
+
+        try (Past past = masters.get("m2").past()) {
+            assertThat(past.listAt(first.key().resource(), "", "", first.revision())
+                            .orElseThrow()
+                            .objects())
+                    .extracting(Samples::data)
+                    .containsExactly("treasure", "past treasure");
+            List<PastWrite> last = past.writes(
+                    new WriteFilter.Of(first.key()),
+                    first.revision(),
+                    past.newest().next(),
+                    9);
+            assertThat(past.versions(last).get(0).before().orElseThrow()).isEqualTo(first.json());
         }
     }
 

@@ -248,7 +248,9 @@ class EncryptionAtRestTest extends BackupScene {
         Revision revision = committed(create(secret("a"), "treasure")).revision();
         store.close();
         TestServers.execute(
-                server, "drop table nakhoda.encryption; delete from nakhoda.schema_history where version = '3'");
+                server,
+                "drop table nakhoda.encryption; delete from nakhoda.schema_history where version in ('3', '4');"
+                        + " alter table nakhoda.event drop user_name cascade, drop manager, drop parent, drop routine");
         try (Connection connection = server.dataSource().getConnection()) {
             assertThat(RangeHash.of(connection, revision, revision).events()).isOne();
         }

@@ -15,46 +15,24 @@ import org.nakhoda.api.backup.RestorePoints;
 import org.nakhoda.api.meta.Revision;
 import org.nakhoda.db.encryption.Encryption;
 import org.nakhoda.db.encryption.EncryptionRow;
-import org.nakhoda.db.history.EventKind;
 import org.nakhoda.db.history.EventPartitions;
 import org.nakhoda.db.schema.SchemaMigration;
-import org.nakhoda.db.store.StoreEvent;
 
 /**
- * Fills an empty database from a backup, within the caller's transaction. Earlier states are made in the database by undoing
+ * Fills an empty database from a backup, its history too, within the caller's transaction. Earlier states are made in the database by undoing
  * events, so memory does not grow with the backup. Documents reach the database as the present configuration encrypts them.
  */
 final class BackupImport {
     private static final String SCHEMA = SchemaMigration.SCHEMA;
 
-    private static final String TABLES = """
-            create temporary table past_event (
-                revision bigint primary key, kind text, api_group text collate "C", resource text collate "C",
-                namespace text collate "C", name text collate "C", uid text, previous_revision bigint, document text
-            ) on commit drop;
-            create temporary table past_document (revision bigint primary key, document text) on commit drop
-            """;
-
-    /** The first event of each object after a revision: what was before that is what is asked for. */
-    private static final String FIRST_AFTER = """
-            create temporary table undone on commit drop as
-            select distinct on (api_group, resource, namespace, name) * from past_event where revision > %d
-            order by api_group, resource, namespace, name, revision
-            """;
-
-    private static final String REMOVE = """
-            delete from SCHEMA.current_object c using undone u
-            where c.api_group = u.api_group and c.resource = u.resource and c.namespace = u.namespace
-              and c.name = u.name
-            """.replace("SCHEMA", SCHEMA);
-
-    private static final String PUT_BACK = """
+    /** What has changed since a revision is removed, and put back from the one event of each object that ended its state then. */
+    private static final String UNDO = """
+            delete from SCHEMA.current_object where revision > THEN;
             insert into SCHEMA.current_object (api_group, resource, namespace, name, uid, revision, document)
-            select u.api_group, u.resource, u.namespace, u.name, coalesce(p.uid, u.uid), u.previous_revision,
-                   coalesce(p.document, d.document)
-            from undone u left join past_event p on p.revision = u.previous_revision
-                 left join past_document d on d.revision = u.revision
-            where u.kind <> 'A'
+            select api_group, resource, namespace, name, uid, previous_revision,
+                   coalesce(previous_document, (select document from SCHEMA.event p where p.revision = e.previous_revision))
+            from SCHEMA.event e where revision > THEN and previous_revision <= THEN;
+            delete from SCHEMA.event where revision > THEN
             """.replace("SCHEMA", SCHEMA);
 
     private final Connection connection;
@@ -107,39 +85,31 @@ final class BackupImport {
         BackupReader reader = BackupReader.compressed(compressed);
         encryption.configuration().require(reader.header().encryptionKeys(), "the backup");
         RestorePoints points = new RestorePoints(reader.header());
-        boolean earlier = !(asked instanceof AsOf.Newest);
-        if (earlier) {
-            execute(TABLES);
-        }
-        try (RowBatch objects = RowBatch.objects(connection);
-                RowBatch events = RowBatch.events(connection);
-                RowBatch documents = RowBatch.documents(connection)) {
+        EventPartitions partitions = new EventPartitions(partitionWidth);
+        partitions.read(connection);
+        partitions.dropTo(connection, new Revision(Long.MAX_VALUE));
+        try (RowBatch objects = new RowBatch(connection);
+                EventImport events = new EventImport(connection, partitions, encryption)) {
             for (Optional<BackupRecord> record = reader.next(); record.isPresent(); record = reader.next()) {
+                points.add(record.get());
                 if (record.get() instanceof BackupRecord.StoredObject object) {
                     byte[] document = encryption.rewrite(object.key(), object.document());
                     objects.add(document, object.key(), object.uid(), object.revision());
-                } else if (earlier && record.get() instanceof BackupRecord.Event event) {
-                    points.add(event);
-                    String kind = EventKind.letter(StoreEvent.Type.valueOf(event.type()));
-                    byte[] document = encryption.rewrite(event.key(), event.document());
-                    events.add(document, event.key(), event.uid(), event.revision(), kind, event.previous());
-                } else if (earlier && record.get() instanceof BackupRecord.Before before) {
-                    points.add(before);
-                    documents.add(encryption.rewrite(before.key(), before.document()), before.revision());
+                } else if (record.get() instanceof BackupRecord.Event event) {
+                    events.add(event);
+                } else if (record.get() instanceof BackupRecord.Before before) {
+                    events.add(before);
                 }
             }
             objects.flush();
             events.flush();
-            documents.flush();
         }
         Revision newest = reader.header().revision();
         Revision asOf = points.resolve(asked);
         if (newest.isAfter(asOf)) {
-            execute(String.format(FIRST_AFTER, asOf.value()));
-            execute(REMOVE);
-            execute(PUT_BACK);
+            execute(UNDO.replace("THEN", asOf.toString()));
         }
-        Revision first = new EventPartitions(partitionWidth).leapFrom(connection, newest);
+        Revision first = partitions.goOnBeyond(connection, newest);
         remember(reader.sha256(), newest, asOf);
         EncryptionRow.following(encryption.configuration()).write(connection);
         return new Imported(newest, asOf, new Revision(first.value() - 1), count());

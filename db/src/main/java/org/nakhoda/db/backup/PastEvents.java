@@ -18,6 +18,7 @@ import org.nakhoda.api.meta.Revision;
 import org.nakhoda.db.encryption.Encryption;
 import org.nakhoda.db.history.EventKind;
 import org.nakhoda.db.history.EventPartitions;
+import org.nakhoda.db.history.EventTable;
 import org.nakhoda.db.schema.SchemaMigration;
 
 /**
@@ -33,13 +34,16 @@ final class PastEvents implements AutoCloseable {
     private static final Duration POLL = Duration.ofMillis(20);
 
     private static final String SQL = "select revision, kind, api_group, resource, namespace, name, uid,"
-            + " previous_revision, at, document, previous_document from " + SchemaMigration.SCHEMA
-            + ".event where revision <= ? order by revision desc limit " + PAGE;
+            + " previous_revision, at, document, previous_document, " + EventTable.ORIGIN
+            + " from TABLE e where revision <= ? order by revision desc limit " + PAGE;
 
     private final Connection connection;
     private final Revision newest;
     private final Encryption encryption;
     private Revision cursor;
+
+    /** Known after {@link #awaitNewest}. */
+    private String sql;
 
     /** @param connection closed with this */
     PastEvents(Connection connection, Revision newest, Encryption encryption) {
@@ -64,6 +68,7 @@ final class PastEvents implements AutoCloseable {
                 throw new InterruptedIOException("interrupted while the database was waited for");
             }
         }
+        sql = SQL.replace("TABLE", EventTable.in(connection));
     }
 
     private boolean shown() throws SQLException {
@@ -82,7 +87,7 @@ final class PastEvents implements AutoCloseable {
         if (cursor.equals(Revision.NONE)) {
             return page;
         }
-        try (PreparedStatement statement = connection.prepareStatement(SQL)) {
+        try (PreparedStatement statement = connection.prepareStatement(sql)) {
             statement.setLong(1, cursor.value());
             try (ResultSet rows = statement.executeQuery()) {
                 while (rows.next()) {
@@ -107,6 +112,7 @@ final class PastEvents implements AutoCloseable {
                 rows.getString(7),
                 predecessor,
                 at,
+                EventTable.origin(rows, 12),
                 encryption.rewrite(key, rows.getBytes(10))));
         byte[] before = rows.getBytes(11);
         if (before != null) {

@@ -121,6 +121,7 @@ public final class BackupReader {
                         text(about, "uid"),
                         about.has("previous") ? Optional.of(revision(about, "previous")) : Optional.empty(),
                         Instant.parse(text(about, "at")),
+                        origin(about),
                         document(parser, line));
             case "before" -> {
                 if (!(last instanceof BackupRecord.Event event)) {
@@ -256,6 +257,15 @@ public final class BackupReader {
         }
         int from = (int) parser.currentTokenLocation().getByteOffset();
         return Arrays.copyOfRange(line, from, line.length - 1);
+    }
+
+    /** Earlier releases wrote none of it. */
+    private static Origin origin(JsonNode about) {
+        return new Origin(
+                about.path("user").asString(""),
+                about.path("manager").asString(""),
+                HexFormat.fromHexDigitsToLong(about.path("parent").asString("0")),
+                about.path("routine").asBoolean(false));
     }
 
     private static ResourceKey key(JsonNode about) {

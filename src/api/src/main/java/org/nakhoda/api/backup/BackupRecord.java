@@ -25,6 +25,7 @@ public sealed interface BackupRecord {
             String uid,
             Optional<Revision> previous,
             Instant at,
+            Origin origin,
             byte[] document)
             implements BackupRecord {}
 

@@ -60,6 +60,7 @@ public final class BackupWriter {
                     .put("at", event.at().toString());
             event.previous().map(Revision::value).ifPresent(previous -> about.put("previous", previous));
             about.setAll(about(event.key(), event.uid()));
+            add(event.origin(), about);
             line("event", about, event.document());
         } else if (record instanceof BackupRecord.Before before) {
             line("before", Json.object().put("revision", before.revision().value()), before.document());
@@ -88,6 +89,21 @@ public final class BackupWriter {
                 .put("namespace", key.namespace())
                 .put("name", key.name())
                 .put("uid", uid);
+    }
+
+    private static void add(Origin origin, ObjectNode about) {
+        if (!origin.user().isEmpty()) {
+            about.put("user", origin.user());
+        }
+        if (!origin.manager().isEmpty()) {
+            about.put("manager", origin.manager());
+        }
+        if (origin.parent() != Origin.NO_PARENT) {
+            about.put("parent", HexFormat.of().toHexDigits(origin.parent()));
+        }
+        if (origin.routine()) {
+            about.put("routine", true);
+        }
     }
 
     private void line(String kind, ObjectNode about, byte[] document) throws IOException {

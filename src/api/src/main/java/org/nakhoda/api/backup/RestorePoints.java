@@ -1,8 +1,12 @@
 package org.nakhoda.api.backup;
 
 import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.nakhoda.api.backup.BackupException.Reason;
 import org.nakhoda.api.meta.Revision;
@@ -10,19 +14,23 @@ import org.nakhoda.api.meta.Revision;
 /**
  * To which states a backup can be taken back. An earlier state is made by undoing the events after it, and an event can be
  * undone if it is an addition, or if the state before it is known: its own event is kept, or it stands beside the event.
+ *
+ * <p>A week has millions of events, and each takes 16 bytes here.
  */
 public final class RestorePoints {
+    private static final int BLOCK = 8192;
+
     private final BackupHeader header;
 
-    /** Newest first. */
-    private final List<Point> points = new ArrayList<>();
+    /** Of each event its revision and its time in microseconds since 1970; newest first. */
+    private final List<long[]> blocks = new ArrayList<>();
 
-    /** Events that can be undone only if the history reaches back to the second revision. */
-    private final List<Need> needs = new ArrayList<>();
+    private int events;
 
-    private record Point(long revision, Instant at) {}
+    /** By the revision of a state that has not come yet, the event that cannot be undone without it: one an object at most. */
+    private final Map<Revision, Revision> needed = new HashMap<>();
 
-    private record Need(long event, long previous) {}
+    private Optional<Revision> lastNeeded = Optional.empty();
 
     public RestorePoints(BackupHeader header) {
         this.header = header;
@@ -31,29 +39,41 @@ public final class RestorePoints {
     /** Takes note of every record of a backup, in its order. */
     public void add(BackupRecord record) {
         if (record instanceof BackupRecord.Event event) {
-            points.add(new Point(event.revision().value(), event.at()));
-            event.previous()
-                    .ifPresent(previous -> needs.add(new Need(event.revision().value(), previous.value())));
-        } else if (record instanceof BackupRecord.Before before
-                && !needs.isEmpty()
-                && needs.get(needs.size() - 1).event() == before.revision().value()) {
-            needs.remove(needs.size() - 1);
+            if (events % BLOCK == 0) {
+                blocks.add(new long[2 * BLOCK]);
+            }
+            long[] block = blocks.get(events / BLOCK);
+            block[events % BLOCK * 2] = event.revision().value();
+            block[events % BLOCK * 2 + 1] =
+                    event.at().getEpochSecond() * 1_000_000 + event.at().getNano() / 1000;
+            events++;
+            needed.remove(event.revision());
+            lastNeeded = event.previous();
+            lastNeeded.ifPresent(previous -> needed.put(previous, event.revision()));
+        } else if (record instanceof BackupRecord.Before before) {
+            lastNeeded.ifPresent(previous -> needed.remove(previous, before.revision()));
         }
+    }
+
+    private long revision(int event) {
+        return blocks.get(event / BLOCK)[event % BLOCK * 2];
+    }
+
+    private Instant time(int event) {
+        return Instant.EPOCH.plus(blocks.get(event / BLOCK)[event % BLOCK * 2 + 1], ChronoUnit.MICROS);
     }
 
     /** The earliest state that can be made. */
     public Revision earliest() {
-        if (points.isEmpty()) {
+        if (events == 0) {
             return header.revision();
         }
-        long oldest = points.get(points.size() - 1).revision();
-        long earliest = oldest - 1;
-        for (Need need : needs) {
-            if (need.previous() < oldest) {
-                earliest = Math.max(earliest, need.event());
-            }
-        }
-        return new Revision(earliest);
+        long oldest = revision(events - 1);
+        return needed.entrySet().stream()
+                .filter(need -> need.getKey().value() < oldest)
+                .map(Map.Entry::getValue)
+                .max(Comparator.naturalOrder())
+                .orElse(new Revision(oldest - 1));
     }
 
     /**
@@ -78,9 +98,9 @@ public final class RestorePoints {
         if (time.isAfter(header.created())) {
             return Optional.empty();
         }
-        for (Point point : points) {
-            if (!point.at().isAfter(time)) {
-                return Optional.of(new Revision(point.revision()));
+        for (int event = 0; event < events; event++) {
+            if (!time(event).isAfter(time)) {
+                return Optional.of(new Revision(revision(event)));
             }
         }
         return Optional.empty();
@@ -88,10 +108,8 @@ public final class RestorePoints {
 
     private String range(Revision earliest) {
         Instant since = header.created();
-        for (Point point : points) {
-            if (point.revision() >= earliest.value()) {
-                since = point.at();
-            }
+        for (int event = 0; event < events && revision(event) >= earliest.value(); event++) {
+            since = time(event);
         }
         return "the backup can be restored as of revision " + earliest + " to " + header.revision() + ", which is from "
                 + since + " to " + header.created();

@@ -6,7 +6,8 @@
  * <pre>
  * {"nakhodaBackup":1, "product":..., "created":..., "cluster":..., "clusterCreated":..., "revision":...}
  * {"object":{"group", "resource", "namespace", "name", "uid", "revision"}, "document":{...}}       for every object
- * {"event":{"revision", "type", "at", "previous", and the object's}, "document":{...}}             newest first
+ * {"event":{"revision", "type", "at", "previous", and the object's}, "document":{...}}             newest first;
+ *                                                 where they are known, also "user", "manager", "parent", "routine"
  * {"before":{"revision"}, "document":{...}}       after an event whose predecessor's own event is not kept any more
  * {"key":{"name", "base64"}}                      for every file of keys and certificates, if asked for
  * {"end":{"lines", "sha256"}}

@@ -28,6 +28,7 @@ import org.nakhoda.api.backup.BackupRecord.Event;
 import org.nakhoda.api.backup.BackupRecord.KeyFile;
 import org.nakhoda.api.backup.BackupRecord.StoredObject;
 import org.nakhoda.api.backup.BackupWriter;
+import org.nakhoda.api.backup.Origin;
 import org.nakhoda.api.encryption.EncryptionConfiguration;
 import org.nakhoda.api.encryption.KeyId;
 import org.nakhoda.api.meta.GroupResource;
@@ -68,7 +69,14 @@ class BackupFilesTest {
 
     private static Event event(long revision, String type, Optional<Revision> previous) {
         return new Event(
-                new Revision(revision), type, KEY, "u", previous, CREATED.minusSeconds(10 - revision), DOCUMENT);
+                new Revision(revision),
+                type,
+                KEY,
+                "u",
+                previous,
+                CREATED.minusSeconds(10 - revision),
+                Origin.UNKNOWN,
+                DOCUMENT);
     }
 
     private BackupFile.Written write(byte[] sent, KeyFile... keys) throws IOException {

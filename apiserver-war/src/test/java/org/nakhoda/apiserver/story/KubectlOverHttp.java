@@ -96,12 +96,40 @@ final class KubectlOverHttp implements AutoCloseable {
                 "--server=http://127.0.0.1:" + server.getAddress().getPort(),
                 "--cache-dir=" + directory.resolve("cache-" + kubectl.getFileName())));
         command.addAll(List.of(arguments));
+        return run(new ProcessBuilder(command));
+    }
+
+    /** With a kubeconfig, as kubectl passes no flags on that stand before a plugin's name. */
+    Ended runPlugin(Path kubectl, Path plugins, String namespace, String... arguments)
+            throws IOException, InterruptedException {
+        Path kubeconfig = Files.writeString(directory.resolve("kubeconfig"), """
+                {"apiVersion": "v1", "kind": "Config", "current-context": "c",
+                 "clusters": [{"name": "c", "cluster": {"server": "http://127.0.0.1:%d"}}],
+                 "contexts": [{"name": "c", "context": {"cluster": "c", "namespace": "%s"}}]}
+                """.formatted(
+                        server.getAddress().getPort(), namespace));
+        ProcessBuilder command = new ProcessBuilder(kubectl.toString());
+        command.command().addAll(List.of(arguments));
+        command.environment()
+                .putAll(Map.of(
+                        "KUBECONFIG", kubeconfig.toString(),
+                        "KUBECACHEDIR",
+                                directory
+                                        .resolve("cache-" + kubectl.getFileName())
+                                        .toString(),
+                        "KUBECTL", kubectl.toString(),
+                        "PATH", plugins + File.pathSeparator + System.getenv("PATH")));
+        return run(command);
+    }
+
+    private Ended run(ProcessBuilder command) throws IOException, InterruptedException {
         Path output = Files.createTempFile(directory, "out", ".txt");
-        Process process = new ProcessBuilder(command)
-                .redirectErrorStream(true)
+        Process process = command.redirectErrorStream(true)
                 .redirectOutput(output.toFile())
                 .start();
-        assertThat(process.waitFor(5, TimeUnit.MINUTES)).as(command + " ends").isTrue();
+        assertThat(process.waitFor(5, TimeUnit.MINUTES))
+                .as(command.command() + " ends")
+                .isTrue();
         return new Ended(process.exitValue(), Files.readString(output, StandardCharsets.UTF_8));
     }
 

@@ -16,6 +16,7 @@ import org.nakhoda.dist.host.HostPackages;
  * <pre>
  * /usr/lib/nakhoda/                   the archive's content
  * /usr/bin/nakhoda                    a link to the launcher in it
+ * /usr/bin/kubectl-history            a link to the plugin in it
  * /usr/lib/systemd/system/            nakhoda.service
  * /etc/nakhoda/nakhoda.properties     settings, the user's to change
  * /var/cache/nakhoda/                 images, made on this machine from its own busybox
@@ -54,6 +55,7 @@ record DebianPackage(Architecture architecture) {
         link(home.resolve("images"), "../../../var/cache/nakhoda");
         Files.createDirectories(root.resolve("var/cache/nakhoda"));
         link(root.resolve("usr/bin/nakhoda"), "../lib/nakhoda/nakhoda");
+        link(root.resolve("usr/bin").resolve(Packaging.PLUGIN), "../lib/nakhoda/" + Packaging.PLUGIN);
         write(root.resolve(UNIT), resource("nakhoda.service"), "rw-r--r--");
         write(root.resolve(SETTINGS), resource("nakhoda.properties"), "rw-r--r--");
         write(root.resolve("DEBIAN/conffiles"), "/" + SETTINGS + "\n", "rw-r--r--");
@@ -85,13 +87,13 @@ record DebianPackage(Architecture architecture) {
         Files.createSymbolicLink(link, Path.of(target));
     }
 
-    private static void write(Path file, String text, String permissions) throws IOException {
+    static void write(Path file, String text, String permissions) throws IOException {
         Files.createDirectories(file.getParent());
         Files.writeString(file, text);
         Files.setPosixFilePermissions(file, PosixFilePermissions.fromString(permissions));
     }
 
-    private static String resource(String name) throws IOException {
+    static String resource(String name) throws IOException {
         try (InputStream in = DebianPackage.class.getResourceAsStream(name)) {
             return new String(in.readAllBytes(), StandardCharsets.UTF_8);
         }

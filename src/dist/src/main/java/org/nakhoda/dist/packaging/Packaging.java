@@ -19,6 +19,9 @@ import org.nakhoda.dist.progress.Progress;
  * archives that this runtime has made in place: they hold wherever the folder is moved, as long as its files keep their dates.
  */
 public final class Packaging {
+    /** Beside the launcher; kubectl finds it by this name on the PATH. */
+    static final String PLUGIN = "kubectl-history";
+
     private static final Duration PATIENCE = Duration.ofMinutes(20);
     /** What preparing leaves behind that is of this machine. */
     private static final List<String> OF_THIS_MACHINE = List.of("images", "warm-up.log", "prepare.lock");
@@ -81,11 +84,16 @@ public final class Packaging {
         for (String file : List.of("nakhoda", "LICENSE")) {
             copy(build.home().resolve(file), content.resolve(file));
         }
+        addPlugin(content);
         copy(build.library(), content.resolve("lib"));
         PayaraServer server = new PayaraServer(content.resolve("payara"));
         server.unpack(Path.of(System.getProperty("java.home"), "bin", "java").toString(), build.payaraMicro());
         new WebApplication(build.apiServerArchive(), content.resolve("apiserver")).unpack();
         new NativeParts(architecture).keepIn(content);
+    }
+
+    static void addPlugin(Path content) throws IOException {
+        DebianPackage.write(content.resolve(PLUGIN), DebianPackage.resource(PLUGIN), "rwxr-xr-x");
     }
 
     private static void copy(Path from, Path to) throws IOException, InterruptedException {

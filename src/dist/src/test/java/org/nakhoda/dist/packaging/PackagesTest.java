@@ -39,6 +39,7 @@ class PackagesTest {
         content = folder.resolve(Packaging.name(Architecture.AMD64));
         Files.createDirectories(content.resolve("lib"));
         Files.copy(LAUNCHER, content.resolve("nakhoda"));
+        Packaging.addPlugin(content);
         Files.writeString(content.resolve("lib/launcher.jar"), "");
         Files.createDirectories(content.resolve("cds"));
         Files.writeString(content.resolve("cds/launcher-25.0.3+9-LTS.jsa"), "");
@@ -82,6 +83,8 @@ class PackagesTest {
         assertThat(entries.keySet()).allMatch(name -> name.startsWith("nakhoda-0.1.0-linux-amd64/"));
         TarArchiveEntry launcher = entries.get("nakhoda-0.1.0-linux-amd64/nakhoda");
         assertThat(launcher.getMode() & 0777).isEqualTo(0755);
+        assertThat(entries.get("nakhoda-0.1.0-linux-amd64/kubectl-history").getMode() & 0777)
+                .isEqualTo(0755);
         assertThat(launcher.getLongUserId()).isZero();
         // by the dates of its files Java knows whether a class archive is theirs
         assertThat(launcher.getLastModifiedTime().toInstant().getEpochSecond())
@@ -103,6 +106,7 @@ class PackagesTest {
         assertThat(Command.run("dpkg-deb", "--contents", made.toString()).lines())
                 .anyMatch(line -> line.matches("-rwxr-xr-x root/root .* ./usr/lib/nakhoda/nakhoda"))
                 .anyMatch(line -> line.matches("l.* ./usr/bin/nakhoda -> ../lib/nakhoda/nakhoda"))
+                .anyMatch(line -> line.matches("l.* ./usr/bin/kubectl-history -> ../lib/nakhoda/kubectl-history"))
                 .anyMatch(line -> line.matches("-rw-r--r-- root/root .* ./etc/nakhoda/nakhoda.properties"));
     }
 

@@ -12,6 +12,7 @@ public final class Origins {
     static final GroupResource EVENTS = GroupResource.core("events");
 
     private static final GroupResource NODES = GroupResource.core("nodes");
+    private static final GroupResource SECRETS = GroupResource.core("secrets");
     private static final String COORDINATION = "coordination.k8s.io";
 
     private final Catalogue catalogue;
@@ -49,12 +50,22 @@ public final class Origins {
                         .allMatch(change -> change.ofStatus() && change.path().endsWith(".lastHeartbeatTime"));
     }
 
+    /** The console keeps its sessions and tickets as Secrets, and renews them as long as somebody looks at it. */
+    private boolean isOfLogin(JsonNode object) {
+        return type.storageResource().equals(SECRETS)
+                && object.path("type").asString("").startsWith("nakhoda.org/console-")
+                && object.path("metadata").path("namespace").asString("").equals("kube-system");
+    }
+
     private Origin routine() {
         return new Origin(user, manager, Origin.NO_PARENT, true);
     }
 
-    /** Of a write that is no routine. */
+    /** Of a creation, or of a change that is no heartbeat. */
     public Origin of(JsonNode object) {
+        if (isOfLogin(object)) {
+            return routine();
+        }
         JsonNode parent = type.storageResource().equals(EVENTS)
                 ? object.path(object.has("regarding") ? "regarding" : "involvedObject")
                 : owner(object.path("metadata").path("ownerReferences"));

@@ -8,8 +8,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.locks.LockSupport;
+import org.nakhoda.api.backup.Origin;
 import org.nakhoda.api.json.Json;
 import org.nakhoda.api.meta.GroupResource;
 import org.nakhoda.api.meta.ResourceKey;
@@ -34,6 +36,9 @@ import tools.jackson.databind.JsonNode;
  * one, made of it, follows, and they may change roles.
  */
 public class MemoryStore implements ClusterStore {
+    /** Of the last write of each object. */
+    public final Map<ResourceKey, Origin> origins = new ConcurrentHashMap<>();
+
     /** Shared by all stores of one cluster. */
     private final Object lock;
 
@@ -219,6 +224,7 @@ public class MemoryStore implements ClusterStore {
                 return CompletableFuture.failedFuture(
                         new StoreException(StoreException.Reason.NOT_LEADING, "this store follows", null));
             }
+            origins.put(write.key(), write.origin());
             return CompletableFuture.completedFuture(outcome(write));
         }
     }

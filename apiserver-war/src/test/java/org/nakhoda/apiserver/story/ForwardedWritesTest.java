@@ -9,6 +9,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.nakhoda.api.backup.Origin;
 import org.nakhoda.api.json.Json;
 import org.nakhoda.api.protobuf.ProtobufDecoder;
 import org.nakhoda.apiserver.authn.Authenticator.Credentials;
@@ -80,6 +81,22 @@ class ForwardedWritesTest {
 
         refused.refused(403, "Forbidden", odd);
         assertThat(leader.asked).contains("POST " + MAPS);
+    }
+
+    @Test
+    void the_history_is_told_as_whom_a_forwarded_write_acted() {
+        UserInfo jane = new UserInfo("jane", "", java.util.Set.of(UserInfo.GROUP_MASTERS), Map.of());
+        Client client = follower.client(
+                new Credentials(SeveralMasters.certificate("CN=admin2,O=system:masters", "ca"), null, jane));
+
+        client.send(
+                        "POST",
+                        MAPS,
+                        Map.of("content-type", "application/json", "user-agent", "pen/1.0"),
+                        "{\"metadata\":{\"name\":\"m\"}}".getBytes(java.nio.charset.StandardCharsets.UTF_8))
+                .expect(201);
+
+        assertThat(leader.store.origins.values()).contains(new Origin("jane", "pen", Origin.NO_PARENT, false));
     }
 
     @Test

@@ -231,6 +231,17 @@ class HistoryTest {
     }
 
     @Test
+    void a_session_of_the_console_is_no_news() {
+        String secrets = "/api/v1/namespaces/kube-system/secrets";
+        admin.post(secrets, "{metadata: {name: " + namespace + "}, type: nakhoda.org/console-session}")
+                .expect(201);
+        admin.delete(secrets + "/" + namespace).expect(200);
+
+        assertThat(line(admin, "namespace=kube-system&resource=secrets&name=" + namespace))
+                .isEmpty();
+    }
+
+    @Test
     void pages_follow_each_other_back_to_a_moment() {
         String since = map("a", "");
         List<String> written =

@@ -40,7 +40,7 @@ public final class ForwardedCaller {
     /**
      * @throws ApiException UNAUTHORIZED if nobody can be read from it
      */
-    static UserInfo decoded(String header) {
+    public static UserInfo decoded(String header) {
         try {
             JsonNode json = Json.parse(new String(Base64.getUrlDecoder().decode(header), StandardCharsets.UTF_8));
             String name = json.path("name").asString("");

@@ -25,6 +25,9 @@ public final class RequestAuthentication {
      * @throws ApiException UNAUTHORIZED if nobody can be told
      */
     public UserInfo authenticate(Credentials credentials, List<String> path) {
+        if (credentials.known() != null) {
+            return credentials.known();
+        }
         try {
             for (Authenticator authenticator : authenticators) {
                 Optional<UserInfo> user = authenticator.authenticate(credentials);
@@ -39,6 +42,18 @@ public final class RequestAuthentication {
             return UserInfo.anonymous();
         }
         throw unauthorized();
+    }
+
+    /** Whether {@link #authenticate} may have to wait for another server. */
+    public boolean mayWait(Credentials credentials) {
+        if (credentials.bearerToken() != null) {
+            for (Authenticator authenticator : authenticators) {
+                if (authenticator.mayWait(credentials)) {
+                    return true;
+                }
+            }
+        }
+        return false;
     }
 
     /** A client learns no more than that it is not known. */

@@ -15,6 +15,7 @@ import org.nakhoda.apiserver.http.HttpAnswer;
 import org.nakhoda.apiserver.http.RequestHead;
 import org.nakhoda.apiserver.request.ApiResponse;
 import org.nakhoda.apiserver.request.ApiResponse.Body;
+import org.nakhoda.apiserver.request.Upgrades;
 import org.nakhoda.apiserver.request.Upload;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -182,7 +183,9 @@ final class Exchange {
         arriving.leave();
         try {
             if (content instanceof Body.Tunnel tunnel) {
-                new Tunnel(this, tunnel).start();
+                new Tunnel(this, tunnel)
+                        .start(Upgrades.WEBSOCKET.equalsIgnoreCase(
+                                answer.headers().get("Upgrade")));
             } else if (content instanceof Body.Frames || content instanceof Body.Messages) {
                 FramePump.start(this, content);
             }

@@ -124,6 +124,9 @@ final class Http2 extends Http2EventAdapter {
                 fields.add(Map.entry(header.getKey().toString(), value));
             }
         }
+        if (headers.authority() != null && !headers.contains(HttpHeaderNames.HOST)) {
+            fields.add(Map.entry("host", headers.authority().toString()));
+        }
         return connection.head(headers.method().toString(), headers.path().toString(), fields);
     }
 

@@ -3,6 +3,7 @@ package org.nakhoda.apiserver.door;
 import io.netty.channel.EventLoop;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.OutputStream;
 import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -34,13 +35,18 @@ final class Tunnel {
         this.hall = exchange.connection().hall();
     }
 
-    void start() {
+    void start(boolean webSocket) {
         EventLoop loop = exchange.connection().channel().eventLoop();
         exchange.atTheEnd(() ->
                 loop.schedule(() -> hall.threads().execute(this::close), GRACE.toMillis(), TimeUnit.MILLISECONDS));
         InputStream fromClient = exchange.inflow();
         hall.threads().execute(() -> toServer(fromClient));
-        hall.threads().execute(this::toClient);
+        Outflow client = new Outflow(exchange, () -> {});
+        Pings pings = new Pings(client);
+        if (webSocket) {
+            Pings.during(exchange, () -> hall.threads().execute(pings::ping));
+        }
+        hall.threads().execute(() -> toClient(client, webSocket ? pings : client));
     }
 
     private void toServer(InputStream client) {
@@ -68,10 +74,9 @@ final class Tunnel {
         }
     }
 
-    private void toClient() {
-        Outflow client = new Outflow(exchange, () -> {});
+    private void toClient(Outflow client, OutputStream way) {
         try {
-            server.in().transferTo(client);
+            server.in().transferTo(way);
         } catch (IOException e) {
             LOG.debug("a stream has ended: {}", e.toString());
         } finally {

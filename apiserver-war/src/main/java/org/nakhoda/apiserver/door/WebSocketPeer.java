@@ -27,6 +27,11 @@ final class WebSocketPeer extends SimpleChannelInboundHandler<WebSocketFrame> {
                 .addBefore(last.name(), null, new WebSocket13FrameEncoder(false))
                 .addBefore(last.name(), null, new WebSocket13FrameDecoder(true, false, LARGEST_FRAME))
                 .addBefore(last.name(), null, new WebSocketPeer(exchange));
+        Pings.during(exchange, () -> {
+            if (last.channel().isWritable()) {
+                exchange.send(new PingWebSocketFrame(), 0, false);
+            }
+        });
     }
 
     static WebSocketFrame farewell() {

@@ -28,7 +28,8 @@ public final class PassedHeaders {
             "upgrade");
 
     /** Set by whoever writes a request, or meant for this server. */
-    private static final Set<String> OF_THE_REQUEST = Set.of("authorization", "content-length", "expect", "host");
+    private static final Set<String> OF_THE_REQUEST =
+            Set.of("authorization", "content-length", "expect", "host", Relay.ABOVE);
 
     private static final String ENCODINGS = "accept-encoding";
 

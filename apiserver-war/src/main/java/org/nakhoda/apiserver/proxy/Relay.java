@@ -39,6 +39,12 @@ import org.nakhoda.client.connect.HttpClients;
  * caller's credentials. That of a pod has its certificate not checked, for nobody has said whose it should be.
  */
 public final class Relay {
+    /**
+     * Among a request's headers, the path at which its client sees the other server's root, if that is not the proxy's own. No
+     * client can send a header of this name, and it is passed to no server.
+     */
+    public static final String ABOVE = ":above";
+
     private static final int BUFFER = 16 * 1024;
 
     private final HttpClient client;
@@ -71,7 +77,7 @@ public final class Relay {
             List<Endpoint> servers,
             List<String> rest) {
         List<String> before = request.path().subList(0, request.path().size() - rest.size());
-        String above = PercentEncoding.plainPath(before);
+        String above = request.header(ABOVE).orElseGet(() -> PercentEncoding.plainPath(before));
         RequestUri uri = RequestUri.of(request.uri()).after(before.size());
         return new Passage(
                 client,

@@ -118,6 +118,11 @@ public record ApiRequest(
         return new ApiRequest(method, path, query, headers, body, credentials, user, uri, upload, audit);
     }
 
+    /** The same, as if it had come with these. */
+    public ApiRequest from(Credentials shown, Map<String, String> otherHeaders) {
+        return new ApiRequest(method, path, query, otherHeaders, body, shown, caller, uri, upload, audit);
+    }
+
     public ApiRequest withAudit(AuditTrail trail) {
         return trail == audit
                 ? this

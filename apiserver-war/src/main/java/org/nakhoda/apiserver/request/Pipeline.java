@@ -74,7 +74,9 @@ public final class Pipeline implements ApiHandler {
         RequestTarget target = RequestTarget.of(request);
         if (request.credentials().impersonated() != null
                 || !request.parameter("resourceVersion").orElse("0").equals("0")
+                || request.query().containsKey("asOf")
                 || !resources.isAtHand(target)
+                || authentication.mayWait(request.credentials())
                 || audit.mayBlock(request, target)) {
             return Optional.empty();
         }

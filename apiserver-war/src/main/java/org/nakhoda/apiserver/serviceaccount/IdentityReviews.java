@@ -2,8 +2,12 @@ package org.nakhoda.apiserver.serviceaccount;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import org.nakhoda.api.status.ApiException;
+import org.nakhoda.api.status.Reason;
+import org.nakhoda.apiserver.authn.Authenticator;
 import org.nakhoda.apiserver.authn.ServiceAccountTokenAuthenticator;
+import org.nakhoda.apiserver.authn.ServiceAccountTokenAuthenticator.Verified;
 import org.nakhoda.apiserver.authn.UserInfo;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
@@ -13,10 +17,15 @@ public final class IdentityReviews {
     public static final String GROUP = "authentication.k8s.io";
 
     private final ServiceAccountTokenAuthenticator tokens;
+    private final Authenticator idTokens;
     private final List<String> apiAudiences;
 
-    /** @param apiAudiences what a token must be meant for if the question names no audiences */
-    public IdentityReviews(ServiceAccountTokenAuthenticator tokens, List<String> apiAudiences) {
+    /**
+     * @param idTokens knows the tokens of other issuers, which count as meant for the API
+     * @param apiAudiences what a token must be meant for if the question names no audiences
+     */
+    public IdentityReviews(ServiceAccountTokenAuthenticator tokens, Authenticator idTokens, List<String> apiAudiences) {
+        this.idTokens = idTokens;
         this.tokens = tokens;
         this.apiAudiences = List.copyOf(apiAudiences);
     }
@@ -42,7 +51,7 @@ public final class IdentityReviews {
         }
         ObjectNode status = answer.putObject("status");
         try {
-            var verified = tokens.verify(token, audiences.isEmpty() ? apiAudiences : audiences);
+            var verified = verify(token, audiences.isEmpty() ? apiAudiences : audiences);
             status.put("authenticated", true);
             describe(status.putObject("user"), verified.user());
             verified.audiences().forEach(status.putArray("audiences")::add);
@@ -51,6 +60,18 @@ public final class IdentityReviews {
             status.putObject("user");
         }
         return answer;
+    }
+
+    private Verified verify(String token, List<String> audiences) {
+        Optional<UserInfo> person = idTokens.authenticate(new Authenticator.Credentials(null, token));
+        if (person.isEmpty()) {
+            return tokens.verify(token, audiences);
+        }
+        List<String> meant = audiences.stream().filter(apiAudiences::contains).toList();
+        if (meant.isEmpty()) {
+            throw ApiException.of(Reason.UNAUTHORIZED, "an ID token is good for the API alone, not for " + audiences);
+        }
+        return new Verified(person.get(), meant);
     }
 
     private static void describe(ObjectNode into, UserInfo user) {

@@ -8,11 +8,13 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.nio.ByteBuffer;
 import java.security.cert.X509Certificate;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import org.nakhoda.api.status.ApiException;
 import org.nakhoda.api.status.Reason;
 import org.nakhoda.apiserver.http.GatheredBody;
@@ -99,7 +101,12 @@ public class ApiServlet extends HttpServlet {
                 .distinct()
                 .flatMap(name ->
                         Collections.list(request.getHeaders(name)).stream().map(value -> Map.entry(name, value)))
-                .toList();
+                .collect(Collectors.toCollection(ArrayList::new));
+        // after what a proxy before this server has said, which counts first
+        headers.add(Map.entry("x-forwarded-proto", request.isSecure() ? "https" : "http"));
+        if (!request.getContextPath().isEmpty()) {
+            headers.add(Map.entry("x-forwarded-prefix", request.getContextPath()));
+        }
         String path = request.getRequestURI().substring(request.getContextPath().length());
         RequestUri uri = RequestUri.ofWire(new RequestUri(path, request.getQueryString()).toString());
         // the application server may trust authorities that have no say in this cluster

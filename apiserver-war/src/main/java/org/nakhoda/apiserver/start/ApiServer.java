@@ -26,11 +26,6 @@ import org.nakhoda.apiserver.aggregation.RemoteRequests;
 import org.nakhoda.apiserver.allocation.AddressObjects;
 import org.nakhoda.apiserver.allocation.Allocators;
 import org.nakhoda.apiserver.audit.AuditLog;
-import org.nakhoda.apiserver.authn.BootstrapTokenAuthenticator;
-import org.nakhoda.apiserver.authn.ClientCertificateAuthenticator;
-import org.nakhoda.apiserver.authn.MasterAuthenticator;
-import org.nakhoda.apiserver.authn.MasterCertificates;
-import org.nakhoda.apiserver.authn.RequestAuthentication;
 import org.nakhoda.apiserver.authn.ServiceAccountTokenAuthenticator;
 import org.nakhoda.apiserver.authn.VerificationKeys;
 import org.nakhoda.apiserver.authz.AccessReviews;
@@ -43,6 +38,7 @@ import org.nakhoda.apiserver.bootstrap.ApiEndpoints;
 import org.nakhoda.apiserver.bootstrap.Bootstrap;
 import org.nakhoda.apiserver.bootstrap.SelfClient;
 import org.nakhoda.apiserver.bootstrap.TokenCleanup;
+import org.nakhoda.apiserver.console.Console;
 import org.nakhoda.apiserver.customresource.ConversionWebhooks;
 import org.nakhoda.apiserver.customresource.LiveCatalogue;
 import org.nakhoda.apiserver.customresource.NameConflicts;
@@ -109,6 +105,7 @@ public final class ApiServer implements Api, AutoCloseable {
     private final List<AdmissionStep> admission;
     private final RemoteRequests requests;
     private final Pipeline pipeline;
+    private final Console console;
     private final Allocators allocators;
     private final AddressObjects addresses;
     private final PolicyStatuses policyStatuses;
@@ -142,6 +139,7 @@ public final class ApiServer implements Api, AutoCloseable {
         SecretTokens secretTokens = new SecretTokens(store, self, clock, executor);
         ServiceAccountTokenAuthenticator tokens =
                 new ServiceAccountTokenAuthenticator(store, keys, issuer, List.of(issuer), clock, secretTokens::shown);
+        Callers callers = new Callers(settings, store, tokens, clock, executor);
         this.rbac = new RbacAuthorizer(store);
         this.nodes = new NodeAuthorizer(store, Bootstrap.nodeRules());
         Authorizer authorizer = new AuthorizerChain(List.of(nodes, rbac));
@@ -167,7 +165,7 @@ public final class ApiServer implements Api, AutoCloseable {
                 admission,
                 hooks(store, catalogue, clock),
                 new Subresources(catalogue)
-                        .reviews(new AccessReviews(authorizer, rbac), tokens, List.of(issuer))
+                        .reviews(new AccessReviews(authorizer, rbac), tokens, callers.idTokens(), List.of(issuer))
                         .tokens(new TokenRequests(store, signer, authorizer, clock), admission)
                         .masters(
                                 store,
@@ -193,18 +191,14 @@ public final class ApiServer implements Api, AutoCloseable {
                 () -> store.epoch().isPresent(),
                 clock);
         this.requests = aggregation.requests(new WebSocketAnswers(registry));
-        MasterCertificates masterCertificates = MasterCertificates.load(pki.resolve("masters-ca.crt"));
         this.readiness = new Readiness(store, this::leading);
+        ForwardedWrites forwarding = new ForwardedWrites(
+                store, callers.masters(), requests::remote, Representation::refusal, masterMetrics::forwarded);
         this.pipeline = new Pipeline(
-                new RequestAuthentication(List.of(
-                        new MasterAuthenticator(masterCertificates, clock),
-                        new ClientCertificateAuthenticator(clock),
-                        new BootstrapTokenAuthenticator(store, clock),
-                        tokens)),
+                callers.authentication(),
                 authorizer,
                 audit,
-                new ForwardedWrites(
-                        store, masterCertificates, requests::remote, Representation::refusal, masterMetrics::forwarded),
+                forwarding,
                 flowControl,
                 new MeasuredRequests(new RequestMetrics(metrics.registry()), catalogue),
                 routes(
@@ -214,9 +208,21 @@ public final class ApiServer implements Api, AutoCloseable {
                         List.of(
                                 new IssuerDiscovery(issuer, keys),
                                 new HistoryRoute(store, catalogue, authorizer),
-                                new Views(store, catalogue, authorizer, this::handle, clock, timer, executor))),
+                                new Views(
+                                        store,
+                                        catalogue,
+                                        authorizer,
+                                        this::handle,
+                                        clock,
+                                        timer,
+                                        executor,
+                                        forwarding,
+                                        usage,
+                                        settings))),
                 requests,
                 Representation::refusal);
+        this.console = callers.console(
+                new Console.Server(pipeline, this::passedOn, store, authorizer, audit, clock, executor, timer));
         this.policyStatuses = new PolicyStatuses(store, catalogue, self, executor);
         this.nameConflicts = new NameConflicts(store, catalogue, self, executor);
         this.timer = timer;
@@ -240,6 +246,7 @@ public final class ApiServer implements Api, AutoCloseable {
                         LeaderDuty.of("flow control", () -> flowControl.keepObjects(self, clock, timer)),
                         LeaderDuty.of("tokens in secrets", secretTokens::begin),
                         LeaderDuty.of("expired tokens", expired::begin, expired::end),
+                        LeaderDuty.of("ended sessions", console::beginSweeping, console::endSweeping),
                         LeaderDuty.of("usage of nodes and pods", usage::begin, usage::end),
                         LeaderDuty.of("events of masters", events::begin)),
                 executor);
@@ -338,16 +345,20 @@ public final class ApiServer implements Api, AutoCloseable {
 
     @Override
     public ApiResponse handle(ApiRequest request) {
-        return pipeline.handle(request);
+        return console.handle(request);
     }
 
     @Override
     public Optional<ApiResponse> handleAtOnce(ApiRequest request) {
-        return pipeline.handleAtOnce(request);
+        return Console.concerns(request) ? Optional.empty() : pipeline.handleAtOnce(request);
     }
 
     @Override
     public int segments(String path) {
+        return console.segments(path);
+    }
+
+    private int passedOn(String path) {
         int proxied = ProxyPath.segments(path);
         return proxied > 0 ? proxied : requests.segments(path);
     }
@@ -371,6 +382,7 @@ public final class ApiServer implements Api, AutoCloseable {
         Closing.all(
                 readiness,
                 duties,
+                console,
                 nameConflicts,
                 aggregation,
                 metrics,

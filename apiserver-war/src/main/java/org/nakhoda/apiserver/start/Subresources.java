@@ -8,6 +8,7 @@ import org.nakhoda.api.masters.MasterKind;
 import org.nakhoda.api.metrics.MetricsKinds;
 import org.nakhoda.api.scheduling.PodSchedulingKind;
 import org.nakhoda.apiserver.admission.AdmissionStep;
+import org.nakhoda.apiserver.authn.Authenticator;
 import org.nakhoda.apiserver.authn.ServiceAccountTokenAuthenticator;
 import org.nakhoda.apiserver.authz.AccessReviews;
 import org.nakhoda.apiserver.masters.MasterJoins;
@@ -41,8 +42,12 @@ final class Subresources {
     }
 
     /** @param audiences for whom tokens are good that name nobody */
-    Subresources reviews(AccessReviews access, ServiceAccountTokenAuthenticator tokens, List<String> audiences) {
-        IdentityReviews identity = new IdentityReviews(tokens, audiences);
+    Subresources reviews(
+            AccessReviews access,
+            ServiceAccountTokenAuthenticator tokens,
+            Authenticator idTokens,
+            List<String> audiences) {
+        IdentityReviews identity = new IdentityReviews(tokens, idTokens, audiences);
         handlers.add(new Questions(
                 (type, sub) -> access.handles(type.group(), type.resource().resource()),
                 type -> type,

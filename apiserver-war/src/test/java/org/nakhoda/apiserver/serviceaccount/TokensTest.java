@@ -18,6 +18,7 @@ import java.time.ZoneOffset;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -80,7 +81,7 @@ class TokensTest {
 
         store.remove("", "nodes", "", "host");
 
-        var answer = new IdentityReviews(authenticator, List.of(ISSUER))
+        var answer = new IdentityReviews(authenticator, shown -> Optional.empty(), List.of(ISSUER))
                 .answer("tokenreviews", json("{'spec':{'token':'" + token + "'}}"), ADMIN);
         var extra = answer.at("/status/user/extra");
         assertThat(extra.path("authentication.kubernetes.io/node-name").toString())
@@ -114,7 +115,8 @@ class TokensTest {
 
         refused(token, "meant for the audiences [vault]");
         ObjectNode review = json("{'spec':{'token':'" + token + "','audiences':['vault','x']}}");
-        var answer = new IdentityReviews(authenticator, List.of(ISSUER)).answer("tokenreviews", review, ADMIN);
+        var answer = new IdentityReviews(authenticator, shown -> Optional.empty(), List.of(ISSUER))
+                .answer("tokenreviews", review, ADMIN);
         assertThat(answer.at("/status/authenticated").asBoolean()).isTrue();
         assertThat(answer.at("/status/audiences").toString()).isEqualTo("[\"vault\"]");
         assertThat(answer.at("/status/user/username").asString()).isEqualTo("system:serviceaccount:shop:till");

@@ -176,6 +176,11 @@ final class SeveralMasters implements AutoCloseable {
         return Keys.ALL.certificate(subject, authority);
     }
 
+    /** The file with the cluster's authority. */
+    static Path authority() {
+        return Keys.ALL.folder.resolve("ca.crt");
+    }
+
     /** Of a server that the cluster's authority has vouched for. */
     static SSLContext serverTls(String names) throws IOException, GeneralSecurityException {
         synchronized (Keys.ALL) {

@@ -1,0 +1,140 @@
+package org.nakhoda.apiserver.console;
+
+import java.time.Duration;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executor;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.BooleanSupplier;
+import org.nakhoda.api.status.ApiException;
+import org.nakhoda.apiserver.request.ApiResponse;
+import org.nakhoda.apiserver.request.ApiResponse.Body;
+import org.nakhoda.apiserver.request.ApiResponse.FrameSource;
+import org.nakhoda.apiserver.upkeep.Loop;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Ends watches, logs and terminals when the session ends that has opened them. */
+final class OpenAnswers implements AutoCloseable {
+    private static final Logger LOG = LoggerFactory.getLogger(OpenAnswers.class);
+    private static final Duration PERIOD = Duration.ofSeconds(2);
+
+    /** What ends each, and whether it may go on. */
+    private final Map<Runnable, BooleanSupplier> open = new ConcurrentHashMap<>();
+
+    private final Loop loop;
+    private final ScheduledExecutorService timer;
+
+    OpenAnswers(Executor executor, ScheduledExecutorService timer) {
+        this.loop = new Loop("ending the streams of ended sessions", executor, this::check);
+        this.timer = timer;
+    }
+
+    /** @param holds may wait; while it throws an {@link ApiException}, the answer goes on */
+    ApiResponse whileItHolds(BooleanSupplier holds, ApiResponse answer) {
+        Body body = answer.body();
+        if (body instanceof Body.Frames frames) {
+            body = new Body.Frames(frames.contentType(), watched(new Source(frames.source()), holds));
+        } else if (body instanceof Body.Messages messages) {
+            body = new Body.Messages(messages.text(), watched(new Source(messages.source()), holds));
+        } else if (body instanceof Body.Tunnel tunnel) {
+            body = new Body.Tunnel(tunnel.in(), tunnel.out(), watched(new TunnelEnd(tunnel.end()), holds));
+        }
+        return new ApiResponse(answer.status(), answer.headers(), body);
+    }
+
+    private <T extends Runnable> T watched(T end, BooleanSupplier holds) {
+        open.put(end, holds);
+        loop.tick(timer, PERIOD);
+        return end;
+    }
+
+    private void check() {
+        open.forEach((end, holds) -> {
+            try {
+                if (!holds.getAsBoolean()) {
+                    end.run();
+                }
+            } catch (ApiException e) {
+                LOG.debug("whether a stream's session goes on cannot be told: {}", e.getMessage());
+            }
+        });
+    }
+
+    @Override
+    public void close() {
+        loop.close();
+    }
+
+    private final class TunnelEnd implements Runnable {
+        private final Runnable end;
+
+        TunnelEnd(Runnable end) {
+            this.end = end;
+        }
+
+        @Override
+        public void run() {
+            if (open.remove(this) != null) {
+                end.run();
+            }
+        }
+    }
+
+    /** Has ended once it is run. */
+    private final class Source implements FrameSource, Runnable {
+        private final FrameSource source;
+        private final AtomicReference<Runnable> waiting = new AtomicReference<>();
+        private volatile boolean cut;
+
+        Source(FrameSource source) {
+            this.source = source;
+        }
+
+        @Override
+        public void run() {
+            cut = true;
+            open.remove(this);
+            signal();
+        }
+
+        private void signal() {
+            Runnable signal = waiting.getAndSet(null);
+            if (signal != null) {
+                signal.run();
+            }
+        }
+
+        @Override
+        public byte[] poll() {
+            return cut ? null : source.poll();
+        }
+
+        @Override
+        public boolean mayWait() {
+            return source.mayWait();
+        }
+
+        @Override
+        public boolean ended() {
+            return cut || source.ended();
+        }
+
+        @Override
+        public void onReady(Runnable signal) {
+            waiting.set(signal);
+            if (cut) {
+                signal();
+            } else {
+                source.onReady(this::signal);
+            }
+        }
+
+        @Override
+        public void close() {
+            open.remove(this);
+            source.close();
+        }
+    }
+}

@@ -1,0 +1,160 @@
+package org.nakhoda.apiserver.oidc;
+
+import java.io.IOException;
+import java.net.URI;
+import java.net.URLEncoder;
+import java.net.http.HttpRequest;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.util.ArrayList;
+import java.util.Base64;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import org.nakhoda.api.settings.LoginSettings.Oidc;
+import org.nakhoda.api.status.ApiException;
+import org.nakhoda.api.status.Reason;
+import org.nakhoda.apiserver.session.Proof;
+import org.nakhoda.apiserver.session.Seal;
+import tools.jackson.databind.JsonNode;
+
+/**
+ * Gets ID tokens from the provider: by the authorization code flow (OpenID Connect Core 1.0, section 3.1) with PKCE (RFC 7636), and by
+ * refresh tokens. Each method throws UNAUTHORIZED where the provider or its token says no, and SERVICE_UNAVAILABLE where it is silent.
+ */
+public final class CodeFlow {
+    private static final String OFFLINE = "offline_access";
+
+    private final Provider provider;
+    private final Oidc settings;
+    private final IdTokens tokens;
+
+    /** What one login has to remember while the person is at the provider. All but the address are secrets that are new. */
+    public record Attempt(String state, String nonce, String verifier, String redirectUri) {}
+
+    /** @throws IllegalArgumentException if the file of the client's secret cannot be read */
+    public CodeFlow(Provider provider, IdTokens tokens) {
+        this.provider = provider;
+        this.settings = provider.settings();
+        this.tokens = tokens;
+        secret();
+    }
+
+    /** Read each time, so that it can be replaced while the master runs. */
+    private Optional<String> secret() {
+        return settings.clientSecretFile().map(file -> {
+            try {
+                return Files.readString(file).strip();
+            } catch (IOException e) {
+                throw new IllegalArgumentException("oidc-client-secret-file " + file + ": cannot be read: " + e, e);
+            }
+        });
+    }
+
+    /** Where the browser is sent. */
+    public String address(Attempt attempt) {
+        JsonNode description = tokens.published().known().description();
+        List<String> scopes = new ArrayList<>(settings.scopes());
+        if (lacks(description, "scopes_supported", OFFLINE)) {
+            scopes.remove(OFFLINE);
+        }
+        URI endpoint = provider.endpoint(description, "authorization_endpoint");
+        return endpoint
+                + (endpoint.getRawQuery() == null ? "?" : "&")
+                + form(Map.of(
+                        "response_type", "code",
+                        "client_id", settings.clientId(),
+                        "redirect_uri", attempt.redirectUri(),
+                        "scope", String.join(" ", scopes),
+                        "state", attempt.state(),
+                        "nonce", attempt.nonce(),
+                        "code_challenge", Seal.text(Seal.digest(attempt.verifier())),
+                        "code_challenge_method", "S256"));
+    }
+
+    /** Whether the provider lists what it has, and this is not among it. */
+    private static boolean lacks(JsonNode description, String list, String wanted) {
+        return description.has(list)
+                && description.path(list).valueStream().noneMatch(one -> wanted.equals(one.stringValue("")));
+    }
+
+    /** @param code with which the browser has come back */
+    public Proof finish(Attempt attempt, String code) {
+        JsonNode granted = grant(Map.of(
+                "grant_type",
+                "authorization_code",
+                "code",
+                code,
+                "redirect_uri",
+                attempt.redirectUri(),
+                "code_verifier",
+                attempt.verifier()));
+        IdTokens.Identity identity = identity(granted);
+        if (!identity.nonce().equals(attempt.nonce())) {
+            throw Claims.refused("was made for another login");
+        }
+        return proof(identity, granted, "");
+    }
+
+    public Proof refresh(Proof expired) {
+        JsonNode granted = grant(Map.of("grant_type", "refresh_token", "refresh_token", expired.refreshToken()));
+        IdTokens.Identity identity = identity(granted);
+        if (!identity.subject().equals(Claims.of(expired.token()).text("sub"))) {
+            throw Claims.refused("is of another person than the one before");
+        }
+        return proof(identity, granted, expired.refreshToken());
+    }
+
+    private IdTokens.Identity identity(JsonNode granted) {
+        return tokens.verify(granted.path("id_token").stringValue(""));
+    }
+
+    private static Proof proof(IdTokens.Identity identity, JsonNode granted, String lastRefreshToken) {
+        return new Proof(
+                identity.user(),
+                granted.path("id_token").stringValue(),
+                granted.path("refresh_token").stringValue(lastRefreshToken),
+                identity.expires());
+    }
+
+    private JsonNode grant(Map<String, String> asked) {
+        JsonNode description = tokens.published().known().description();
+        Map<String, String> fields = new HashMap<>(asked);
+        HttpRequest.Builder request = HttpRequest.newBuilder(provider.endpoint(description, "token_endpoint"))
+                .header("Content-Type", "application/x-www-form-urlencoded");
+        Optional<String> secret = secret();
+        if (secret.isPresent() && !lacks(description, "token_endpoint_auth_methods_supported", "client_secret_basic")) {
+            String pair = encoded(settings.clientId()) + ":" + encoded(secret.get());
+            request.header(
+                    "Authorization",
+                    "Basic " + Base64.getEncoder().encodeToString(pair.getBytes(StandardCharsets.UTF_8)));
+        } else {
+            fields.put("client_id", settings.clientId());
+            secret.ifPresent(value -> fields.put("client_secret", value));
+        }
+        Provider.Answer answer = provider.send(request.POST(HttpRequest.BodyPublishers.ofString(form(fields))));
+        if (answer.status() == Reason.TOO_MANY_REQUESTS.code() || answer.status() >= Reason.INTERNAL_ERROR.code()) {
+            throw provider.unavailable("answers with the status " + answer.status());
+        }
+        if (!answer.json().path("id_token").isString()) {
+            String why = answer.json().path("error").stringValue("status " + answer.status()) + " "
+                    + answer.json().path("error_description").stringValue("");
+            throw ApiException.of(Reason.UNAUTHORIZED, "the provider has given no ID token: " + why.strip());
+        }
+        return answer.json();
+    }
+
+    private static String form(Map<String, String> fields) {
+        return new TreeMap<>(fields)
+                .entrySet().stream()
+                        .map(field -> field.getKey() + "=" + encoded(field.getValue()))
+                        .collect(Collectors.joining("&"));
+    }
+
+    private static String encoded(String text) {
+        return URLEncoder.encode(text, StandardCharsets.UTF_8);
+    }
+}

@@ -1,0 +1,46 @@
+package org.nakhoda.apiserver.session;
+
+import java.time.Instant;
+import org.nakhoda.api.json.Json;
+import org.nakhoda.apiserver.authn.ForwardedCaller;
+import org.nakhoda.apiserver.authn.UserInfo;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
+
+/**
+ * What a person has shown to log in. A session stands and falls with it.
+ *
+ * @param user who that was then
+ * @param token is asked about anew for each request; empty for a certificate
+ * @param refreshToken by which an OpenID Connect provider gives the next token; empty if there is none
+ * @param until when the certificate or the token expires; {@link #NO_END} if it does not say
+ */
+public record Proof(UserInfo user, String token, String refreshToken, Instant until) {
+    public static final Instant NO_END = Instant.parse("9999-01-01T00:00:00Z");
+
+    boolean renewable() {
+        return !refreshToken.isEmpty();
+    }
+
+    ObjectNode json() {
+        return Json.object()
+                .put("user", ForwardedCaller.encoded(user))
+                .put("token", token)
+                .put("refreshToken", refreshToken)
+                .put("until", until.toString());
+    }
+
+    static Proof of(JsonNode json) {
+        return new Proof(
+                ForwardedCaller.decoded(json.path("user").asString()),
+                json.path("token").asString(),
+                json.path("refreshToken").asString(),
+                Instant.parse(json.path("until").asString()));
+    }
+
+    /** Without its secrets. */
+    @Override
+    public String toString() {
+        return user.name() + " until " + until;
+    }
+}

@@ -1,0 +1,13 @@
+package org.nakhoda.apiserver.session;
+
+import java.util.Optional;
+import org.nakhoda.apiserver.authn.UserInfo;
+
+/** Says whether proofs still hold. Each method may wait, and throws SERVICE_UNAVAILABLE where it cannot tell at present. */
+public interface Witness {
+    /** Empty if the token is not good. */
+    Optional<UserInfo> bearerOf(String token);
+
+    /** What takes the place of a proof that has a refresh token; empty if its provider refuses that. */
+    Optional<Proof> renewed(Proof expired);
+}

@@ -34,6 +34,7 @@ final class DemoCommand extends ClusterCommand {
             System.out.println();
             outcome.answers().forEach((answer, count) -> System.out.printf("  %3d x %s%n", count, answer));
             System.out.print(advice(layout, settings, outcome));
+            System.out.println(ConsoleCommand.lastLine(layout));
         }
         return 0;
     }

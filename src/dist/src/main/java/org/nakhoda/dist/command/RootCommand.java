@@ -25,6 +25,7 @@ import picocli.CommandLine.Command;
         subcommands = {
             UpCommand.class,
             DownCommand.class,
+            ConsoleCommand.class,
             JoinCommand.class,
             TokenCommand.class,
             MastersCommand.class,

@@ -22,6 +22,9 @@ final class UpCommand extends ClusterCommand {
             boolean fresh = start.run();
             progress.close();
             System.out.print(summary(settings, start.server(), fresh));
+            if (!settings.worker()) {
+                System.out.println(ConsoleCommand.lastLine(new Layout(settings.dataDir())));
+            }
         }
         return 0;
     }
@@ -51,7 +54,7 @@ final class UpCommand extends ClusterCommand {
                   data    %s
                   logs    %s
 
-                Next: kubectl get nodes, nakhoda demo, nakhoda status, nakhoda down
+                Next: kubectl get nodes, nakhoda demo, nakhoda console, nakhoda status, nakhoda down
                 """.formatted(
                         fresh ? "is up" : "was running already",
                         layout.adminKubeconfig(),

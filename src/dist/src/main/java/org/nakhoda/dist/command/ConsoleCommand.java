@@ -1,0 +1,83 @@
+package org.nakhoda.dist.command;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.GeneralSecurityException;
+import java.util.List;
+import java.util.Optional;
+import org.nakhoda.api.settings.InvalidSettingsException;
+import org.nakhoda.client.host.Failure;
+import org.nakhoda.client.host.Layout;
+import org.nakhoda.dist.console.Access;
+import org.nakhoda.dist.console.LocalConsole;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+
+@Command(
+        name = "console",
+        mixinStandardHelpOptions = true,
+        sortOptions = false,
+        description = "Serves the console on localhost, and prints a link that logs in once.")
+final class ConsoleCommand extends ClusterCommand {
+    private static final String BEFORE_LINK = "Console: ";
+
+    @Option(names = "--link", description = "only print a link to the master's own port, and end")
+    private boolean link;
+
+    @Option(
+            names = "--port",
+            paramLabel = "PORT",
+            description = "on localhost; " + LocalConsole.USUAL_PORT + " if it is free, and any other if not or with 0")
+    private Integer port;
+
+    @Option(
+            names = "--kubeconfig",
+            paramLabel = "FILE",
+            description = "as the user of its current context, from any machine; else as this master's administrator")
+    private Path kubeconfig;
+
+    @Override
+    public Integer call() throws Exception {
+        if (port != null && (link || port < 0 || port > 65_535)) {
+            throw new InvalidSettingsException(List.of(
+                    link
+                            ? "port: with --link nothing is served here; leave one of them away"
+                            : "port: \"" + port + "\" is not a number from 0 to 65535"));
+        }
+        Access access = kubeconfig == null ? Access.asAdministrator(layout()) : Access.byKubeconfig(kubeconfig);
+        if (link) {
+            System.out.println(access.link());
+            return 0;
+        }
+        try (LocalConsole console = LocalConsole.open(Optional.ofNullable(port), access)) {
+            String address = access.link(console.address());
+            System.out.println("The console is served until this is ended with Ctrl-C. The link logs in once.");
+            System.out.println(BEFORE_LINK + address);
+            console.keepToAReadyMaster();
+        }
+        return 0;
+    }
+
+    /** Of a command that has started a master, and has done its work even if there is no link. */
+    static String lastLine(Layout layout) throws InterruptedException {
+        String instead = BEFORE_LINK + "`nakhoda console` prints a link";
+        try {
+            return writesToJournal()
+                    ? instead
+                    : BEFORE_LINK + Access.asAdministrator(layout).link();
+        } catch (Failure | IOException | GeneralSecurityException e) {
+            return instead + "; there is none now: "
+                    + String.valueOf(e.getMessage()).replaceAll("\\s+", " ");
+        }
+    }
+
+    /** Whoever may read systemd's journal is no administrator of the cluster by that. */
+    private static boolean writesToJournal() throws IOException {
+        String stream = System.getenv("JOURNAL_STREAM");
+        return stream != null
+                && Files.readSymbolicLink(Path.of("/proc/self/fd/1"))
+                        .toString()
+                        .equals("socket:[" + stream.substring(stream.indexOf(':') + 1) + "]");
+    }
+}

@@ -129,6 +129,6 @@ record Facts(
     int weight() {
         int parts =
                 2 * owners.size() + terms.size() + 2 * links.size() + (podLabels == null ? 0 : 4 * podLabels.size());
-        return 200 + 70 * parts + verdict.message().length();
+        return 550 + 80 * parts + verdict.message().length();
     }
 }

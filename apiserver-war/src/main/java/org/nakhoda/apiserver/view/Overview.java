@@ -69,8 +69,8 @@ final class Overview implements View {
             Load load = loads.get(pod.item().stored().fields().get("spec.nodeName"));
             if (load != null) {
                 load.pods.add(pod.health());
-                load.cpu += pod.facts().cpu();
-                load.memory += pod.facts().memory();
+                load.cpu = sum(load.cpu, pod.facts().cpu());
+                load.memory = sum(load.memory, pod.facts().memory());
             }
         }
         ArrayNode shown = Json.array();
@@ -92,6 +92,11 @@ final class Overview implements View {
                             .put("requested", load.memory);
                 });
         return shown;
+    }
+
+    /** Anybody may ask for exabytes. */
+    private static long sum(long one, long other) {
+        return one > Long.MAX_VALUE - other ? Long.MAX_VALUE : one + other;
     }
 
     private static ArrayNode namespaces(Look look, String only, Function<GroupResource, List<Judged>> judged) {

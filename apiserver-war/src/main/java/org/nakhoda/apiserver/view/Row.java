@@ -77,6 +77,6 @@ record Row(String namespace, String name, String uid, String created, Verdict ve
 
     /** About how many bytes it takes. */
     int weight() {
-        return 450 + 80 * cells.size() + 2 * text.length() + verdict.message().length();
+        return 700 + 95 * cells.size() + 2 * text.length() + verdict.message().length();
     }
 }

@@ -127,11 +127,10 @@ final class Verdicts {
             return Verdict.NONE;
         }
         long generation = Tree.number(object.path("metadata"), "generation", 0);
-        long observed = Tree.number(
-                stated.get(main.get()),
-                "observedGeneration",
-                Tree.number(object.path("status"), "observedGeneration", generation));
-        if (observed < generation) {
+        JsonNode observed = stated.get(main.get()).has("observedGeneration")
+                ? stated.get(main.get()).path("observedGeneration")
+                : object.path("status").path("observedGeneration");
+        if (observed.asLong(generation) < generation) {
             return new Verdict(Health.BUSY, "Reconciling");
         }
         if (!stated.isTrue(main.get())

@@ -66,6 +66,27 @@ class AggregatedApisTest {
     }
 
     @Test
+    void the_consoles_rows_are_the_servers_table_or_else_made_of_its_list() throws Exception {
+        try (ExtensionServer server = server()) {
+            register("rows.example.com", server);
+            String echoes = "/apis/rows.example.com/v1/namespaces/n/echoes";
+            String rows = "/nakhoda/views/rows?group=rows.example.com&version=v1&resource=echoes&namespace=n";
+
+            server.serve(echoes, """
+                    {kind: Table, columnDefinitions: [{name: Name}, {name: Delay}], rows: [
+                      {cells: [far, 2m], object: {metadata: {name: far}, status: {conditions: [{type: Ready, status: 'False'}]}}},
+                      {cells: [near, 9s], object: {metadata: {name: near}}}]}""");
+            assertThat(Shop.each(admin.get(rows + "&sort=Delay").expect(200).path("rows"), "name", "health"))
+                    .containsExactly("near none", "far failing");
+
+            server.serve(echoes, "{kind: EchoList, items: [{metadata: {name: only}}]}");
+            assertThat(admin.get(rows).expect(200).at("/rows/0/cells")).hasToString("[\"only\",\"<unknown>\"]");
+            server.serve(echoes, "[no, list]");
+            admin.get(rows).refused(503, "ServiceUnavailable", "no list");
+        }
+    }
+
+    @Test
     void whoever_may_not_is_refused_before_the_server_is_asked() throws Exception {
         try (ExtensionServer server = server()) {
             register("may.example.com", server);

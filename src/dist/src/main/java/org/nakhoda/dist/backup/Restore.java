@@ -9,6 +9,7 @@ import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.zip.GZIPOutputStream;
 import org.nakhoda.api.backup.AsOf;
 import org.nakhoda.api.backup.BackupException;
 import org.nakhoda.api.backup.BackupHeader;
@@ -31,6 +32,8 @@ import org.nakhoda.dist.supervise.Supervisor;
  * its presence is what asks for the import.
  */
 public final class Restore {
+    private static final int BUFFER = 64 * 1024;
+
     private final Layout layout;
     private final EncryptionConfiguration encryption;
     private final Path backup;
@@ -58,7 +61,7 @@ public final class Restore {
         BackupHeader header;
         Revision revision;
         try (InputStream in = Files.newInputStream(file)) {
-            BackupReader reader = BackupReader.compressed(in);
+            BackupReader reader = isUnpacked(file) ? new BackupReader(in) : BackupReader.compressed(in);
             header = reader.header();
             encryption.require(header.encryptionKeys(), "the backup");
             RestorePoints points = new RestorePoints(header);
@@ -89,9 +92,17 @@ public final class Restore {
         return new Placed(header, revision, !keys.isEmpty());
     }
 
+    /** Some browsers unpack what they download. */
+    private static boolean isUnpacked(Path file) throws IOException {
+        try (InputStream in = Files.newInputStream(file)) {
+            return in.read() == '{';
+        }
+    }
+
     private void copy(Path file) throws IOException {
         Path part = layout.restore().resolve("backup.gz.part");
-        try (OutputStream out = PrivateFiles.create(part)) {
+        try (OutputStream plain = PrivateFiles.create(part);
+                OutputStream out = isUnpacked(file) ? new GZIPOutputStream(plain, BUFFER) : plain) {
             Files.copy(file, out);
         }
         Files.move(part, backup, StandardCopyOption.ATOMIC_MOVE);

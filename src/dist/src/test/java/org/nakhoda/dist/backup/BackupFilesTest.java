@@ -144,6 +144,16 @@ class BackupFilesTest {
     }
 
     @Test
+    void a_backup_that_a_browser_has_unpacked_is_packed_again() throws Exception {
+        Files.write(file, sent());
+
+        assertThat(restore().place(file, new AsOf.Newest()).asOf()).isEqualTo(new Revision(7));
+
+        file = layout.restore().resolve("backup.gz");
+        assertThat(unpacked()).isEqualTo(new String(sent(), StandardCharsets.UTF_8));
+    }
+
+    @Test
     void a_backup_whose_encryption_key_is_missing_is_refused_before_anything_is_written() throws Exception {
         write(sent(new KeyId("aesgcm", "of: May", "0123")));
 

@@ -4,8 +4,6 @@ import java.time.Clock;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
-import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutorService;
@@ -27,7 +25,6 @@ import org.nakhoda.apiserver.resourcemetrics.ResourceMetrics;
 import org.nakhoda.apiserver.watch.ReadBarrier;
 import org.nakhoda.apiserver.websocket.WebSocketAnswers;
 import org.nakhoda.db.store.ClusterStore;
-import org.nakhoda.db.store.StoreException;
 
 /**
  * {@code GET /nakhoda/views/NAME}. Everybody who is authenticated may ask: an answer has only what its caller may list. With
@@ -52,40 +49,6 @@ public final class Views implements Route {
     private final Map<String, View> views = new TreeMap<>();
     private final Map<String, Integer> liveByUser = new ConcurrentHashMap<>();
     private final WebSocketAnswers live = new WebSocketAnswers(new Lines());
-
-    /** Without what only the leading master knows. */
-    public Views(
-            ClusterStore store,
-            Catalogue catalogue,
-            Authorizer authorizer,
-            ApiHandler api,
-            Clock clock,
-            ScheduledExecutorService timer,
-            ExecutorService executor) {
-        this(
-                store,
-                catalogue,
-                authorizer,
-                api,
-                clock,
-                timer,
-                executor,
-                new Forwarding() {
-                    @Override
-                    public Optional<ApiResponse> instead(ApiRequest request, RequestTarget target) {
-                        return Optional.empty();
-                    }
-
-                    @Override
-                    public Optional<ApiResponse> after(
-                            StoreException failure, ApiRequest request, RequestTarget target) {
-                        return Optional.empty();
-                    }
-                },
-                null,
-                null);
-        views.keySet().removeAll(Set.of("usage", "masters"));
-    }
 
     /**
      * @param api answers for kinds that are not in the store

@@ -49,9 +49,12 @@ class FollowingTest {
                 CompletableFuture.supplyAsync(() -> follower.admin().get(MAPS + "/m"));
         CompletableFuture<Client.Answer> list =
                 CompletableFuture.supplyAsync(() -> follower.admin().get(MAPS));
+        CompletableFuture<Client.Answer> view = CompletableFuture.supplyAsync(
+                () -> follower.admin().get("/nakhoda/views/rows?version=v1&resource=configmaps"));
         follower.store.hold(false);
 
         assertThat(cached.status()).isEqualTo(404);
+        assertThat(view.join().text()).contains("\"m\"");
         get.join().expect(200);
         assertThat(list.join().text()).contains("\"m\"");
     }

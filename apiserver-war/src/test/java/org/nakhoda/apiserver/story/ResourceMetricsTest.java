@@ -36,6 +36,8 @@ class ResourceMetricsTest {
             nodesAreTold(leader);
             podsAreTold(leader);
             podsAreTold(follower);
+            theConsoleIsTold(leader);
+            theConsoleIsTold(follower);
             whoMayNotIsRefused(cluster);
             aRegisteredServerTakesItsPlace(leader);
         }
@@ -124,12 +126,44 @@ class ResourceMetricsTest {
         assertThat(table.at("/rows/0/cells")).hasToString("[\"web\",\"350m\",\"1002Ki\",\"10s\"]");
     }
 
+    private static void theConsoleIsTold(Client client) throws InterruptedException {
+        String usage = "/nakhoda/views/usage";
+        Map.of(
+                        "", "2.0 2097152",
+                        "?node=w1", "2.0 2097152",
+                        "?node=w2", "null null",
+                        "?namespace=default", "0.35 1026048",
+                        "?namespace=default&pod=web", "0.35 1026048",
+                        "?namespace=default&labelSelector=app%3Dnew", "null null")
+                .forEach((query, present) -> {
+                    JsonNode hour = client.get(usage + query).expect(200);
+                    assertThat(hour.at("/cpu/60") + " " + hour.at("/memory/60"))
+                            .as(query)
+                            .isEqualTo(present);
+                    assertThat(hour.path("capacity").isNull()).isEqualTo(query.contains("namespace"));
+                });
+        try (WatchReader live = new WatchReader(client.watch(usage + "?watch=true"))) {
+            assertThat(live.next().at("/cpu/60").asDouble()).isEqualTo(2);
+        }
+        client.get(usage + "?node=w3").refused(404, "NotFound", "w3");
+        client.get(usage + "?pod=web").refused(400, "BadRequest", "namespace: is required");
+        client.get(usage + "?node=w1&namespace=default").refused(400, "BadRequest", "node: cannot");
+        assertThat(client.get("/nakhoda/views/rows?group=metrics.k8s.io&version=v1beta1&resource=pods")
+                        .expect(200)
+                        .at("/rows/0/cells/1")
+                        .asString())
+                .isEqualTo("350m");
+    }
+
     private static void whoMayNotIsRefused(SeveralMasters cluster) {
         UserInfo nobody = new UserInfo("nobody", "", Set.of(UserInfo.GROUP_AUTHENTICATED), Map.of());
 
         new Client(cluster.node("a").server::handle, nobody)
                 .get(PODS)
                 .refused(403, "Forbidden", "pods.metrics.k8s.io", "nobody");
+        new Client(cluster.node("b").server::handle, nobody)
+                .get("/nakhoda/views/usage?namespace=default")
+                .refused(403, "Forbidden", "cannot list resource \"pods\"", "nobody");
     }
 
     private static void aRegisteredServerTakesItsPlace(Client admin) {

@@ -3,6 +3,7 @@ package org.nakhoda.apiserver.story;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.nakhoda.apiserver.story.Shop.each;
 
+import java.nio.file.Files;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AutoClose;
@@ -11,6 +12,8 @@ import org.junit.jupiter.api.Timeout;
 import org.nakhoda.api.catalogue.BuiltinCatalogue;
 import org.nakhoda.api.catalogue.ResourceType;
 import org.nakhoda.api.json.Json;
+import org.nakhoda.client.join.AuthorityHash;
+import org.nakhoda.client.pki.Pem;
 import tools.jackson.databind.JsonNode;
 
 /** What the console is told of an application that is half broken. */
@@ -223,6 +226,28 @@ class ViewsTest {
         assertThat(each(view(ofEgg).path("owned"), "name")).containsExactly("hen");
         admin.delete(shop.core("configmaps/hen")).expect(200);
         assertThat(each(view(ofEgg).path("owners"), "name", "reason")).containsExactly("hen NotFound");
+    }
+
+    @Test
+    void what_a_joining_machine_needs_is_told_to_those_who_may_list_masters() throws Exception {
+        JsonNode masters = view("masters");
+
+        assertThat(masters.path("caHash").asString())
+                .isEqualTo(AuthorityHash.of(Pem.certificate(
+                                Files.readString(RunningApi.pki().resolve("ca.crt"))))
+                        .toString());
+        assertThat(masters.path("server").asString()).startsWith("https://");
+        assertThat(masters.path("encryption"))
+                .hasToString("{\"configured\":[],\"needed\":[],\"rewriting\":false,\"lack\":\"\"}");
+        assertThat(admin.get("/apis/nakhoda.org/v1/masters/"
+                                + masters.path("self").asString())
+                        .expect(200)
+                        .at("/status/role")
+                        .asString())
+                .isEqualTo("Alone");
+        shop.reader("{apiGroups: ['*'], resources: ['*'], verbs: ['*']}")
+                .get(shop.view("masters"))
+                .refused(403, "Forbidden");
     }
 
     @Test

@@ -51,12 +51,7 @@ final class Changes {
     }
 
     private record Question(
-            Subject subject,
-            boolean tree,
-            Set<What> sorts,
-            Optional<AsOf> since,
-            Optional<Revision> before,
-            int limit) {
+            Subject subject, boolean tree, Set<What> sorts, Optional<AsOf> since, Optional<AsOf> before, int limit) {
         /** As far as that can be said without its documents. */
         boolean mayConcern(PastWrite write) {
             GroupResource resource = write.key().resource();
@@ -96,17 +91,12 @@ final class Changes {
         if (!limit.matches("[1-9][0-9]{0,8}")) {
             throw ApiException.badRequest("limit: \"" + limit + "\" is no number from 1 on");
         }
-        Optional<String> before = request.parameter("before").filter(text -> !text.isEmpty());
-        if (before.isPresent() && !before.get().matches("[0-9]{1,18}")) {
-            throw ApiException.badRequest(
-                    "before: \"" + before.get() + "\" is no revision; the last page's continue is one");
-        }
         return new Question(
                 subject,
                 tree,
                 What.parse(request.parameter("what").orElse("")),
                 Moments.parameter(request, "since"),
-                before.map(Revision::parse),
+                Moments.parameter(request, "before"),
                 Math.min(HIGHEST_LIMIT, Integer.parseInt(limit)));
     }
 
@@ -140,7 +130,10 @@ final class Changes {
         /** @return before which revision the next page begins; empty if nothing is left */
         Optional<Revision> fill(WriteFilter filter) {
             Revision after = question.since.map(this::revision).orElse(Revision.NONE);
-            Revision before = question.before.orElse(past.newest().next());
+            Revision before = question.before
+                    .map(moment ->
+                            moment instanceof AsOf.Time ? revision(moment).next() : revision(moment))
+                    .orElse(past.newest().next());
             // one more than a page tells whether there is another, and most often is all that it takes
             int step = question.limit + 1;
             for (int steps = 0; steps < MOST_STEPS; steps++) {
@@ -157,10 +150,11 @@ final class Changes {
             return Optional.of(before);
         }
 
-        private Revision revision(AsOf since) {
-            return since instanceof AsOf.Time time
+        /** A time outside of the history is its beginning or its end. */
+        private Revision revision(AsOf moment) {
+            return moment instanceof AsOf.Time time
                     ? past.revisionAt(time.time()).orElse(Revision.NONE)
-                    : ((AsOf.At) since).revision();
+                    : ((AsOf.At) moment).revision();
         }
 
         /** @return where the next page begins, if this one has no room for them all */

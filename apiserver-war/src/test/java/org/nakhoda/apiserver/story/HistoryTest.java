@@ -136,6 +136,9 @@ class HistoryTest {
                         .expect(200)
                         .path("rows"))
                 .hasSize(3);
+        assertThat(admin.get(asked, "application/vnd.kubernetes.protobuf").text())
+                .startsWith("k8s")
+                .contains("deleted");
         assertThat(admin.get(asked, "application/yaml").text()).contains("name: deleted");
     }
 
@@ -260,6 +263,11 @@ class HistoryTest {
 
         assertThat(read).isEqualTo(written);
         assertThat(pages).isEqualTo(2);
+        String line = here + "&resource=configmaps&name=a&before=";
+        JsonNode all = items(admin, line + "2999-01-01T00:00:00Z");
+        assertThat(all).hasSize(5);
+        assertThat(items(admin, line + all.at("/3/time").asString())).hasSize(2);
+        assertThat(items(admin, line + "2020-01-01T00:00:00Z")).isEmpty();
     }
 
     @Test

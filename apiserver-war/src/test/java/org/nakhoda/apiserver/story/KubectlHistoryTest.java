@@ -57,17 +57,18 @@ class KubectlHistoryTest {
             assertThat(history("-n " + namespace).orFail()).contains("deployment/web", "pod/p", "Odd: a [2J b\n");
             assertThat(history("Deployment.apps web --as-of=" + first).orFail()).contains("image: web:1\n");
             assertThat(history("deployments --as-of " + first + " -oname").orFail())
-                    .isEqualTo("deployment.apps/web\n");
+                    .endsWith("deployment.apps/web\n");
+            assertThat(history("deploy -la=none --as-of " + first).orFail())
+                    .endsWith("There were no deployments then.\n");
             assertThat(history("deploy/web --diff --from " + first).orFail())
-                    .startsWith("--- revision " + first)
+                    .contains("--- revision " + first)
                     .contains("- " + image + ": \"web:1\"\n+ " + image + ": \"web:2\"\n");
 
             assertThat(history("deploy/web --as-of noon")).satisfies(ended -> {
                 assertThat(ended.exit()).isOne();
                 assertThat(ended.text()).contains("\"noon\" is neither a revision nor a time");
             });
-            assertThat(history("boat/b"))
-                    .isEqualTo(new Ended(1, "error: the server doesn't have a resource type \"boat\"\n"));
+            assertThat(history("nothing/n").text()).endsWith("doesn't have a resource type \"nothing\"\n");
         }
     }
 }

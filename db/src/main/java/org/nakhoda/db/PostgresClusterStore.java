@@ -250,18 +250,12 @@ final class PostgresClusterStore implements ClusterStore, SwitchedStore {
 
     @Override
     public void depose() {
-        Writer current = writer;
-        if (current != null) {
-            current.depose();
-        }
+        Optional.ofNullable(writer).ifPresent(Writer::depose);
     }
 
     @Override
     public void settle() {
-        Writer current = writer;
-        if (current != null) {
-            current.close();
-        }
+        Optional.ofNullable(writer).ifPresent(Writer::close);
     }
 
     @Override

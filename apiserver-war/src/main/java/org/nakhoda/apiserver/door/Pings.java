@@ -12,8 +12,8 @@ import java.util.concurrent.locks.ReentrantLock;
  * Keeps a WebSocket alive over idle time, after which proxies and firewalls drop a connection: a browser's script cannot send pings.
  * As a stream it carries another server's frames to the client, and puts its pings between them (RFC 6455, section 5.2).
  */
-final class Pings extends OutputStream {
-    static final Duration PERIOD = Duration.ofSeconds(30);
+public final class Pings extends OutputStream {
+    public static final Duration PERIOD = Duration.ofSeconds(30);
 
     private static final byte[] PING = {(byte) 0x89, 0};
 
@@ -31,7 +31,7 @@ final class Pings extends OutputStream {
     @GuardedBy("writeLock")
     private long payload;
 
-    Pings(OutputStream client) {
+    public Pings(OutputStream client) {
         this.client = client;
     }
 
@@ -45,7 +45,7 @@ final class Pings extends OutputStream {
     }
 
     /** Does nothing in the midst of a frame, when the connection is not idle. May wait for the client. */
-    void ping() {
+    public void ping() {
         if (writeLock.tryLock()) {
             try {
                 if (head == 0 && payload == 0) {

@@ -1,6 +1,7 @@
 package org.nakhoda.apiserver.servlet;
 
 import jakarta.inject.Inject;
+import jakarta.servlet.ServletException;
 import jakarta.servlet.http.HttpServlet;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
@@ -14,6 +15,8 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.Executor;
+import java.util.concurrent.Semaphore;
 import java.util.stream.Collectors;
 import org.nakhoda.api.status.ApiException;
 import org.nakhoda.api.status.Reason;
@@ -28,17 +31,22 @@ import org.nakhoda.apiserver.request.Upgrades;
 import org.nakhoda.apiserver.request.Upload;
 import org.nakhoda.apiserver.start.Entrance;
 import org.nakhoda.apiserver.start.Master;
+import org.nakhoda.apiserver.websocket.MessageBytes;
 
-/** The API at the application server's own port, where that is open: the same JAX-RS application, but no upgraded streams. */
+/** The API at the application server's own port, where that is open: the same JAX-RS application. */
 public class ApiServlet extends HttpServlet {
     private static final long serialVersionUID = 1;
     private static final String CERTIFICATES = "jakarta.servlet.request.X509Certificate";
+
+    /** Each has two threads. */
+    private final Semaphore tunnels = new Semaphore(500);
 
     @Inject
     private transient MasterBean bean;
 
     @Override
-    protected void service(HttpServletRequest request, HttpServletResponse response) throws IOException {
+    protected void service(HttpServletRequest request, HttpServletResponse response)
+            throws IOException, ServletException {
         Master master = bean.master();
         Optional<Entrance> entrance = master.entrance();
         RequestHead head = head(request, entrance);
@@ -52,6 +60,15 @@ public class ApiServlet extends HttpServlet {
         } catch (ApiException e) {
             answer = HttpAnswer.of(head, ApiResponse.of(e));
         }
+        if (answer.body() instanceof Body.Upgraded && !tunnels.tryAcquire()) {
+            answer.body().drop();
+            answer = HttpAnswer.of(
+                    head,
+                    ApiResponse.of(ApiException.of(
+                            Reason.TOO_MANY_REQUESTS,
+                            "too many WebSockets and streams are open at the application server's port: use the API's own, "
+                                    + entrance.orElseThrow().door().port())));
+        }
         response.setStatus(answer.status());
         answer.eachHeader(response::addHeader);
         if (answer.body() instanceof Body.Whole whole) {
@@ -61,21 +78,45 @@ public class ApiServlet extends HttpServlet {
             response.getOutputStream().write(whole.bytes());
         } else if (answer.body() instanceof Body.Streamed streamed) {
             streamed.writer().write(response.getOutputStream());
+        } else if (answer.body() instanceof Body.Upgraded) {
+            upgrade(request, answer, master.framesExecutor());
+            // or else Payara keeps the head until there is a first message
+            response.flushBuffer();
         } else {
             ServletFrames.start(request.startAsync(), ((Body.Frames) answer.body()).source(), master.framesExecutor());
         }
     }
 
+    private void upgrade(HttpServletRequest request, ApiResponse answer, Executor threads)
+            throws IOException, ServletException {
+        Body.Tunnel far = answer.body() instanceof Body.Messages messages
+                ? MessageBytes.of(messages)
+                : (Body.Tunnel) answer.body();
+        Body.Tunnel counted = new Body.Tunnel(far.in(), far.out(), () -> {
+            tunnels.release();
+            far.end().run();
+        });
+        try {
+            request.upgrade(ServletTunnel.class)
+                    .carry(
+                            counted,
+                            Upgrades.WEBSOCKET.equalsIgnoreCase(answer.headers().get("Upgrade")),
+                            threads);
+        } catch (IOException | ServletException | RuntimeException e) {
+            counted.drop();
+            throw e;
+        }
+    }
+
     private static ApiResponse answer(HttpServletRequest request, RequestHead head, Entrance entrance)
             throws IOException {
-        String connection = String.join(",", Collections.list(request.getHeaders("connection")));
-        if (!Upgrades.asked(head.header("upgrade"), connection).isEmpty()) {
-            throw ApiException.badRequest(
-                    "exec, attach, port-forward and WebSockets are not served at the application server's port: use the API's own, "
-                            + entrance.door().port());
-        }
         HttpApi api = entrance.api();
         long length = request.getContentLengthLong();
+        String connection = String.join(",", Collections.list(request.getHeaders("connection")));
+        if (!Upgrades.asked(head.header("upgrade"), connection).isEmpty()) {
+            // to Payara all that follows the head is its body, which would never end
+            return api.answer(head, new byte[0], null);
+        }
         if (api.isPassedOn(head) && (length > 0 || head.header("transfer-encoding") != null)) {
             return api.answer(head, new byte[0], new Upload(request.getInputStream(), length));
         }

@@ -58,6 +58,8 @@ public final class ProcessSettings {
     public static List<String> unknown(Properties system) {
         Set<String> names = new TreeSet<>(system.stringPropertyNames());
         names.removeIf(name -> !name.startsWith("nakhoda.") || name.equals(Settings.FILE_PROPERTY));
+        // for who works on the console's pages
+        names.remove("nakhoda.console.folder");
         Stream.of(Setting.values()).map(Setting::systemProperty).forEach(names::remove);
         return List.copyOf(names);
     }

@@ -53,9 +53,12 @@ final class PodHealth {
             if (!STARTING.contains(Tree.text(state, "waiting", "reason"))) {
                 return Optional.of(Verdict.by(Health.FAILING, state.path("waiting"), ""));
             }
-            long code = Tree.number(state.path("terminated"), "exitCode", 0);
+            // one that has crashed is not well again before it is ready
+            boolean trying = state.has("running") && !Tree.flag(container, "ready");
+            JsonNode end = (trying ? container.path("lastState") : state).path("terminated");
+            long code = Tree.number(end, "exitCode", 0);
             if (code != 0) {
-                String reason = Tree.text(state, "terminated", "reason");
+                String reason = Tree.text(end, "reason");
                 return Optional.of(new Verdict(
                         Health.FAILING,
                         reason.isEmpty() ? "Error" : reason,

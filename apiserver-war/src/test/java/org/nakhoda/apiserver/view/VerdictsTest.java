@@ -21,6 +21,7 @@ class VerdictsTest {
             pods | spec: {containers: [{}, {}]}, status: {phase: Running, containerStatuses: [{ready: true}, {}]} | busy 1/2 ready
             pods | status: {phase: Running, conditions: [{type: Ready, status: 'False', reason: ReadinessGatesNotReady}]} | busy ReadinessGatesNotReady
             pods | status: {phase: Running, containerStatuses: [{state: {terminated: {exitCode: 137, reason: OOMKilled}}}]} | failing OOMKilled
+            pods | status: {phase: Running, containerStatuses: [{state: {running: {}}, lastState: {terminated: {exitCode: 3}}}]} | failing Error
             pods | status: {phase: Running, conditions: [{type: Ready, status: 'True'}]} | ok
             pods | status: {phase: Succeeded} | idle Completed
             pods | status: {phase: Failed, reason: Evicted, containerStatuses: [{state: {terminated: {exitCode: 137}}}]} | failing Evicted

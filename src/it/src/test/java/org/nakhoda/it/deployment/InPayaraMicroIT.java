@@ -2,21 +2,22 @@ package org.nakhoda.it.deployment;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.io.IOException;
 import java.io.OutputStream;
-import java.net.Socket;
+import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse.BodyHandlers;
-import java.nio.charset.StandardCharsets;
+import java.net.http.WebSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.KeyStore;
 import java.time.Clock;
 import java.util.List;
 import java.util.Map;
-import java.util.Scanner;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.jboss.arquillian.junit5.ArquillianExtension;
 import org.junit.jupiter.api.BeforeEach;
@@ -144,19 +145,23 @@ class InPayaraMicroIT extends WarInAServer {
     }
 
     @Test
-    void who_asks_the_servers_port_for_an_upgrade_is_told_the_right_one() throws IOException {
-        try (Socket socket = client.sslContext().getSocketFactory().createSocket(LOOPBACK, SERVERS_PORT)) {
-            socket.setSoTimeout(60_000);
-            socket.getOutputStream()
-                    .write(("POST /api/v1/namespaces/default/pods/a/exec HTTP/1.1\r\nHost: a\r\n"
-                                    + "Connection: Upgrade\r\nUpgrade: SPDY/3.1\r\nContent-Length: 0\r\n\r\n")
-                            .getBytes(StandardCharsets.US_ASCII));
+    void a_websocket_is_opened_at_the_servers_port_too() throws Exception {
+        CompletableFuture<String> heard = new CompletableFuture<>();
+        URI watch = URI.create("wss://" + LOOPBACK + ":" + SERVERS_PORT + CONFIG_MAPS
+                + "?watch=1&fieldSelector=metadata.name%3Dheard");
+        WebSocket socket = client.newWebSocketBuilder()
+                .buildAsync(watch, new WebSocket.Listener() {
+                    @Override
+                    public CompletionStage<?> onText(WebSocket from, CharSequence text, boolean last) {
+                        heard.complete(text.toString());
+                        return null;
+                    }
+                })
+                .get(2, TimeUnit.MINUTES);
 
-            String answer = new Scanner(socket.getInputStream(), StandardCharsets.US_ASCII)
-                    .useDelimiter("\"code\"")
-                    .next();
+        assertThat(status(creation(API_PORT, "heard"))).isEqualTo(201);
 
-            assertThat(answer).startsWith("HTTP/1.1 400").contains("use the API's own, " + API_PORT);
-        }
+        assertThat(heard.get(2, TimeUnit.MINUTES)).contains("ADDED");
+        socket.abort();
     }
 }

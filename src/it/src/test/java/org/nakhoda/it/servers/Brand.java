@@ -71,7 +71,16 @@ public enum Brand {
         }
     },
     PAYARA("payara"),
-    GLASSFISH("glassfish");
+    GLASSFISH("glassfish") {
+        /** On a busy machine it may start without the thread that writes its log, and makes one when this file changes. */
+        @Override
+        void wakeLog(Shell home, String log) {
+            Path domain = home.directory().resolve("glassfish/domains/domain1");
+            if (Files.exists(domain.resolve("autodeploy/neighbour.war_deployed")) && !log.contains("neighbour")) {
+                home.run("sh", "-c", "touch " + domain.resolve("config/logging.properties") + "; sleep 2");
+            }
+        }
+    };
 
     private static final Path ARCHIVES = Path.of(System.getProperty("nakhoda.home"), "src/it/target/servers");
 
@@ -121,6 +130,9 @@ public enum Brand {
     }
 
     void setUp(Shell home) throws IOException {}
+
+    /** @param log all of it so far */
+    void wakeLog(Shell home, String log) {}
 
     /**
      * To the running server; as GlassFish and its descendant have it, unless a server has another way.

@@ -129,10 +129,13 @@ final class Server implements AutoCloseable {
 
     /** The first line of this deployment's log that has a text, or a refusal. */
     String await(String text) {
-        return within(LONGEST, () -> log().lines()
-                .filter(line -> line.contains(text) || line.contains(REFUSED))
-                .findFirst()
-                .orElseThrow(() -> new AssertionError(brand + " has not said: " + text)));
+        return within(LONGEST, () -> {
+            brand.wakeLog(home, wholeLog());
+            return log().lines()
+                    .filter(line -> line.contains(text) || line.contains(REFUSED))
+                    .findFirst()
+                    .orElseThrow(() -> new AssertionError(brand + " has not said: " + text));
+        });
     }
 
     void undeploy() throws IOException {

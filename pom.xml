@@ -79,6 +79,8 @@
     <assertj.version>3.27.7</assertj.version>
     <archunit.version>1.5.0</archunit.version>
     <jazzer.version>0.30.0</jazzer.version>
+    <selenium.version>4.55.0</selenium.version>
+    <axe.version>4.11.1</axe.version>
     <jmh.version>1.37</jmh.version>
     <arquillian.version>1.10.2.Final</arquillian.version>
     <arquillian-payara.version>3.1</arquillian-payara.version>
@@ -89,6 +91,7 @@
     <glassfish.version>7.0.20</glassfish.version>
 
     <!-- the build's own tools -->
+    <esbuild.platform>linux-x64</esbuild.platform>
     <errorprone.version>2.42.0</errorprone.version>
     <palantir-java-format.version>2.80.0</palantir-java-format.version>
     <!-- what Error Prone finds beside its errors ends the build, too, or it is not asked for: each check costs time, and nobody
@@ -389,6 +392,16 @@
         <version>${archunit.version}</version>
       </dependency>
       <dependency>
+        <groupId>org.seleniumhq.selenium</groupId>
+        <artifactId>selenium-chrome-driver</artifactId>
+        <version>${selenium.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>com.deque.html.axe-core</groupId>
+        <artifactId>selenium</artifactId>
+        <version>${axe.version}</version>
+      </dependency>
+      <dependency>
         <groupId>com.code-intelligence</groupId>
         <artifactId>jazzer</artifactId>
         <version>${jazzer.version}</version>
@@ -518,6 +531,11 @@
         </plugin>
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
+          <artifactId>maven-antrun-plugin</artifactId>
+          <version>3.1.0</version>
+        </plugin>
+        <plugin>
+          <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-install-plugin</artifactId>
           <version>3.1.4</version>
         </plugin>
@@ -577,6 +595,7 @@
       </activation>
       <properties>
         <postgresql-binaries.architecture>arm64v8</postgresql-binaries.architecture>
+        <esbuild.platform>linux-arm64</esbuild.platform>
       </properties>
     </profile>
   </profiles>

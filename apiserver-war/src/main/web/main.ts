@@ -1,0 +1,4 @@
+import { chooseLanguage } from "./text/messages";
+
+await chooseLanguage();
+await import("./shell/app");

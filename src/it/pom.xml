@@ -75,6 +75,29 @@
       <version>${arquillian.version}</version>
       <scope>test</scope>
     </dependency>
+    <!-- drives the host's Chromium by the host's driver -->
+    <dependency>
+      <groupId>org.seleniumhq.selenium</groupId>
+      <artifactId>selenium-chrome-driver</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <!-- only for the script in it, which checks a page's accessibility -->
+    <dependency>
+      <groupId>com.deque.html.axe-core</groupId>
+      <artifactId>selenium</artifactId>
+      <scope>test</scope>
+      <exclusions>
+        <exclusion>
+          <groupId>*</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
+    <dependency>
+      <groupId>org.junit.platform</groupId>
+      <artifactId>junit-platform-suite</artifactId>
+      <scope>test</scope>
+    </dependency>
     <!-- a fuzzer that follows which branches an input takes -->
     <dependency>
       <groupId>com.code-intelligence</groupId>
@@ -148,6 +171,45 @@
   </build>
 
   <profiles>
+    <profile>
+      <!-- see Lanes; tests that are asked for by name run one after the other -->
+      <id>lanes</id>
+      <activation>
+        <property>
+          <name>!it.test</name>
+        </property>
+      </activation>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-failsafe-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>default</id>
+                <configuration>
+                  <forkCount>2</forkCount>
+                  <includes>
+                    <include>**/*Lane.java</include>
+                  </includes>
+                </configuration>
+              </execution>
+              <execution>
+                <id>alone</id>
+                <goals>
+                  <goal>integration-test</goal>
+                </goals>
+                <configuration>
+                  <includes>
+                    <include>**/Alone.java</include>
+                  </includes>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
     <profile>
       <!-- other application servers: 900 MB to download -->
       <id>servers</id>

@@ -16,7 +16,20 @@ public final class RequiredPackages {
      * @throws Failure if the user has to install something
      */
     public static void ensure(boolean ownRuntime, Path cniBinDir, Progress progress) throws Exception {
-        List<String> missing = HostPackages.missing(ownRuntime, cniBinDir);
+        install(HostPackages.missing(ownRuntime, cniBinDir), progress);
+        List<String> still = HostPackages.missing(ownRuntime, cniBinDir);
+        if (!still.isEmpty()) {
+            throw new Failure("after the installation this host still lacks " + String.join(" ", still)
+                    + "; are the CNI plugins elsewhere? See --cni-bin-dir");
+        }
+    }
+
+    /** @throws Failure if the user has to install something */
+    public static void ensureForTests(Progress progress) throws Exception {
+        install(HostPackages.missingForTests(), progress);
+    }
+
+    private static void install(List<String> missing, Progress progress) throws Exception {
         if (missing.isEmpty()) {
             return;
         }
@@ -27,11 +40,6 @@ public final class RequiredPackages {
         }
         progress.say("This host lacks " + names + "; installing with apt-get.");
         progress.step("host packages", () -> install(missing, names));
-        List<String> still = HostPackages.missing(ownRuntime, cniBinDir);
-        if (!still.isEmpty()) {
-            throw new Failure("after the installation this host still lacks " + String.join(" ", still)
-                    + "; are the CNI plugins elsewhere? See --cni-bin-dir");
-        }
     }
 
     private static String install(List<String> missing, String names) throws InterruptedException, Failure {

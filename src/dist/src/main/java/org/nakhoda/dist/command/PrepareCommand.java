@@ -24,7 +24,10 @@ final class PrepareCommand implements Callable<Integer> {
             description = "only do once what every command does, with the master of this data folder")
     private Path warmUp;
 
-    @Option(names = "--host-packages", hidden = true, description = "install what a node needs, where that is possible")
+    @Option(
+            names = "--host-packages",
+            hidden = true,
+            description = "install what a node and the tests need, where that is possible")
     private boolean hostPackages;
 
     @Override
@@ -46,6 +49,7 @@ final class PrepareCommand implements Callable<Integer> {
     private static void installHostPackages(Progress progress) throws Exception {
         try {
             RequiredPackages.ensure(true, Path.of(Setting.CNI_BIN_DIR.defaultValue()), progress);
+            RequiredPackages.ensureForTests(progress);
         } catch (Failure e) {
             progress.say(e.getMessage());
         }

@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.nakhoda.dist.image.BundledImages;
 
 /** The host's packages that a node needs, named as Debian and Ubuntu name them. */
@@ -41,6 +42,17 @@ public final class HostPackages {
     public static List<String> missing(boolean ownRuntime, Path cniBinDir) {
         return needs(cniBinDir).stream()
                 .filter(need -> ownRuntime || !need.forOwnRuntime())
+                .filter(Need::missing)
+                .map(Need::name)
+                .toList();
+    }
+
+    /** Those that are missing of what only the tests need: a browser for the console, and npm for the checks of its sources. */
+    public static List<String> missingForTests() {
+        return Stream.of(
+                        Need.command("chromium", "chromium", false),
+                        Need.command("chromium-driver", "chromedriver", false),
+                        Need.command("npm", "npm", false))
                 .filter(Need::missing)
                 .map(Need::name)
                 .toList();

@@ -84,6 +84,12 @@ public final class Machine {
                 .toList();
     }
 
+    /** Without a word to the others; the supervisor first, that it starts nothing again. */
+    public void killMaster() {
+        Stream.of("supervisor", "master")
+                .forEach(program -> process(program).orElseThrow().destroyForcibly());
+    }
+
     private Optional<ProcessHandle> process(String program) {
         try {
             String first = Files.readString(data().resolve("run").resolve(program + ".pid"))

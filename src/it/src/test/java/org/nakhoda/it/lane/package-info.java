@@ -1,0 +1,2 @@
+/** Which system tests run beside each other. */
+package org.nakhoda.it.lane;

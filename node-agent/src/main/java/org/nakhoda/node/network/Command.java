@@ -2,7 +2,8 @@ package org.nakhoda.node.network;
 
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
-import java.util.List;
+import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 
 /** Runs a host program to its end. */
@@ -20,27 +21,40 @@ public final class Command {
     }
 
     public static String runWithInput(String input, String... command) throws IOException {
+        return run(Duration.ofSeconds(LONGEST_SECONDS), input, command);
+    }
+
+    /** The limit also counts while the program does not read, or does not close its output. */
+    static String run(Duration limit, String input, String... command) throws IOException {
         Process process = new ProcessBuilder(command).redirectErrorStream(true).start();
-        try (var stdin = process.getOutputStream()) {
-            stdin.write(input.getBytes(StandardCharsets.UTF_8));
-        } catch (IOException e) {
-            // It ended without reading all: its exit status says why.
-        }
-        String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+        CompletableFuture<Void> ended = new CompletableFuture<>();
+        CompletableFuture<Void> watched = ended.orTimeout(limit.toMillis(), TimeUnit.MILLISECONDS)
+                .exceptionally(late -> {
+                    process.descendants().forEach(ProcessHandle::destroyForcibly);
+                    process.toHandle().destroyForcibly();
+                    return null;
+                });
+        String name = String.join(" ", command);
         try {
-            if (!process.waitFor(LONGEST_SECONDS, TimeUnit.SECONDS)) {
-                process.destroyForcibly();
-                throw new IOException(String.join(" ", command) + ": no end after " + LONGEST_SECONDS + " s");
+            try (var stdin = process.getOutputStream()) {
+                stdin.write(input.getBytes(StandardCharsets.UTF_8));
+            } catch (IOException e) {
+                // It ended without reading all: its exit status says why.
             }
+            String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+            int exit = process.waitFor();
+            if (!ended.complete(null)) {
+                watched.join();
+                throw new IOException(name + ": no end after " + limit.toSeconds() + " s");
+            }
+            if (exit != 0) {
+                throw new IOException(name + ": exit " + exit + ": " + output.strip());
+            }
+            return output;
         } catch (InterruptedException e) {
             process.destroyForcibly();
             Thread.currentThread().interrupt();
-            throw new IOException(String.join(" ", command) + ": interrupted", e);
+            throw new IOException(name + ": interrupted", e);
         }
-        if (process.exitValue() != 0) {
-            throw new IOException(
-                    String.join(" ", List.of(command)) + ": exit " + process.exitValue() + ": " + output.strip());
-        }
-        return output;
     }
 }

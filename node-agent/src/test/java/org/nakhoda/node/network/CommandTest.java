@@ -1,0 +1,21 @@
+package org.nakhoda.node.network;
+
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.time.Duration;
+import org.junit.jupiter.api.Test;
+
+class CommandTest {
+    @Test
+    void a_program_that_keeps_its_output_open_is_ended_at_the_limit() {
+        assertThatThrownBy(
+                        () -> Command.run(Duration.ofSeconds(1), "", "sh", "-c", "echo begun; sleep 3600; echo never"))
+                .hasMessageContaining("no end after 1 s");
+    }
+
+    @Test
+    void one_that_is_killed_by_somebody_else_is_no_time_out() {
+        assertThatThrownBy(() -> Command.run("sh", "-c", "echo begun; kill -9 $$"))
+                .hasMessageEndingWith("exit 137: begun");
+    }
+}

@@ -185,6 +185,9 @@ final class ContainerProbes {
         if (!result.success()) {
             means.events.warning(
                     pod, container.getName(), "Unhealthy", kind.title + " probe failed: " + result.message());
+        } else if (!result.message().isEmpty()) {
+            means.events.warning(
+                    pod, container.getName(), "ProbeWarning", kind.title + " probe warning: " + result.message());
         }
         ProbeState.Health health;
         boolean different;

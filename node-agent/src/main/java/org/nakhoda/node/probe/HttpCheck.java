@@ -2,10 +2,13 @@ package org.nakhoda.node.probe;
 
 import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.HTTPGetAction;
+import java.io.BufferedInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.InetSocketAddress;
 import java.net.Socket;
+import java.net.URI;
+import java.net.URISyntaxException;
 import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
 import java.security.cert.X509Certificate;
@@ -14,6 +17,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLSocket;
 import javax.net.ssl.SSLSocketFactory;
@@ -21,11 +26,14 @@ import javax.net.ssl.TrustManager;
 import javax.net.ssl.X509ExtendedTrustManager;
 
 /**
- * One GET request of which only the status counts. The server's certificate is not checked: who asks a container about
+ * A GET request of which only the status counts; redirects are followed on the same host. The server's certificate is not checked: who asks a container about
  * itself has no authority to check it against.
  */
 public final class HttpCheck {
     private static final int LONGEST_LINE = 8192;
+    private static final int MOST_HEADERS = 200;
+    private static final int MOST_REQUESTS = 10;
+    private static final Set<Integer> REDIRECTS = Set.of(301, 302, 303, 307, 308);
     private static final SSLSocketFactory TRUSTING = trusting();
 
     private HttpCheck() {}
@@ -63,11 +71,44 @@ public final class HttpCheck {
         return status >= 200 && status < 400;
     }
 
-    /**
-     * @return the status code
-     * @throws IOException if there is no answer, or none in time
-     */
-    public static int get(Target target, Duration timeout) throws IOException {
+    /** @param location of a redirect, which in the last answer is one to another host */
+    public record Answer(int status, Optional<String> location) {}
+
+    /** @throws IOException if there is no answer, or none in time, or no end of redirects */
+    public static Answer get(Target first, Duration timeout) throws IOException {
+        long deadline = System.nanoTime() + timeout.toNanos();
+        Target target = first;
+        for (int asked = 0; asked < MOST_REQUESTS; asked++) {
+            Answer answer = ask(target, Duration.ofNanos(deadline - System.nanoTime()));
+            Optional<Target> next =
+                    answer.location.isEmpty() ? Optional.empty() : follow(target, answer.location.get());
+            if (next.isEmpty()) {
+                return answer;
+            }
+            target = next.get();
+        }
+        throw new IOException("stopped after " + MOST_REQUESTS + " redirects");
+    }
+
+    private static Optional<Target> follow(Target from, String location) throws IOException {
+        URI to;
+        try {
+            URI base = new URI(from.tls ? "https" : "http", null, from.host, from.port, "/", null, null);
+            String path = from.path.replaceFirst("\\?.*", "").replace(" ", "%20");
+            to = base.resolve(path.startsWith("/") ? path : "/" + path).resolve(location.replace(" ", "%20"));
+            if (!base.getHost().equalsIgnoreCase(to.getHost())) {
+                return Optional.empty();
+            }
+        } catch (URISyntaxException | IllegalArgumentException e) {
+            throw new IOException("failed to parse Location header \"" + location + "\"", e);
+        }
+        boolean tls = "https".equalsIgnoreCase(to.getScheme());
+        int port = to.getPort() >= 0 ? to.getPort() : tls ? 443 : 80;
+        String query = to.getRawQuery() == null ? "" : "?" + to.getRawQuery();
+        return Optional.of(new Target(tls, from.host, port, to.getRawPath() + query, from.headers));
+    }
+
+    private static Answer ask(Target target, Duration timeout) throws IOException {
         int millis = (int) Math.max(1, timeout.toMillis());
         try (Socket plain = new Socket()) {
             plain.connect(new InetSocketAddress(target.host, target.port), millis);
@@ -80,7 +121,9 @@ public final class HttpCheck {
             }
             socket.getOutputStream().write(request(target).getBytes(StandardCharsets.UTF_8));
             socket.getOutputStream().flush();
-            return status(socket.getInputStream());
+            InputStream in = new BufferedInputStream(socket.getInputStream());
+            int status = status(line(in));
+            return new Answer(status, REDIRECTS.contains(status) ? location(in) : Optional.empty());
         }
     }
 
@@ -104,12 +147,28 @@ public final class HttpCheck {
         return request.append("Connection: close\r\n\r\n").toString();
     }
 
-    private static int status(InputStream in) throws IOException {
+    private static Optional<String> location(InputStream in) throws IOException {
+        String header = line(in);
+        for (int count = 0; !header.isEmpty() && count < MOST_HEADERS; count++) {
+            String[] sides = header.split(":", 2);
+            if (sides.length == 2 && sides[0].equalsIgnoreCase("location")) {
+                return Optional.of(sides[1].strip());
+            }
+            header = line(in);
+        }
+        return Optional.empty();
+    }
+
+    private static String line(InputStream in) throws IOException {
         StringBuilder line = new StringBuilder();
         for (int c = in.read(); c >= 0 && c != '\n' && line.length() < LONGEST_LINE; c = in.read()) {
             line.append((char) c);
         }
-        String[] parts = line.toString().strip().split(" ", 3);
+        return line.toString().strip();
+    }
+
+    private static int status(String line) throws IOException {
+        String[] parts = line.split(" ", 3);
         try {
             if (parts.length >= 2 && parts[0].startsWith("HTTP/")) {
                 return Integer.parseInt(parts[1]);
@@ -117,7 +176,7 @@ public final class HttpCheck {
         } catch (NumberFormatException e) {
             // said below
         }
-        throw new IOException("malformed HTTP response \"" + line.toString().strip() + "\"");
+        throw new IOException("malformed HTTP response \"" + line + "\"");
     }
 
     private static SSLSocketFactory trusting() {

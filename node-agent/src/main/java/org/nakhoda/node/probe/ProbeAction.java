@@ -32,7 +32,7 @@ final class ProbeAction {
         this.cri = cri;
     }
 
-    /** What a container answered. */
+    /** What a container answered. The message of a success is a warning. */
     record Result(boolean success, String message) {}
 
     /**
@@ -74,7 +74,7 @@ final class ProbeAction {
             ExecSyncResponse answer = cri.execSync(containerId, command, timeout);
             String output = answer.getStdout().concat(answer.getStderr()).toString(StandardCharsets.UTF_8);
             String text = output.length() > LONGEST_OUTPUT ? output.substring(0, LONGEST_OUTPUT) : output;
-            return new Result(answer.getExitCode() == 0, text);
+            return new Result(answer.getExitCode() == 0, answer.getExitCode() == 0 ? "" : text);
         } catch (CriException e) {
             if (e.kind() == CriException.Kind.TIMEOUT) {
                 return new Result(
@@ -89,9 +89,14 @@ final class ProbeAction {
     private static Result http(HTTPGetAction action, Container container, String address, Duration timeout) {
         HttpCheck.Target target = HttpCheck.Target.of(action, container, address);
         try {
-            int status = HttpCheck.get(target, timeout);
+            HttpCheck.Answer answer = HttpCheck.get(target, timeout);
+            int status = answer.status();
             return HttpCheck.good(status)
-                    ? new Result(true, "")
+                    ? new Result(
+                            true,
+                            answer.location()
+                                    .map(to -> "Probe terminated redirects, at: " + to)
+                                    .orElse(""))
                     : new Result(false, "HTTP probe failed with statuscode: " + status);
         } catch (IOException e) {
             return new Result(

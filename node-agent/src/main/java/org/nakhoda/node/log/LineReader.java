@@ -16,6 +16,11 @@ final class LineReader {
         this.file = file;
     }
 
+    /** The beginning of a line whose writer is gone; empty if the file ends with a whole one. */
+    byte[] rest() {
+        return pending.toByteArray();
+    }
+
     /** @return without the line feed; null if there is no whole line now */
     byte[] next() throws IOException {
         while (true) {

@@ -59,7 +59,11 @@ public final class LogStream {
                 boolean alive = following && running.getAsBoolean();
                 boolean more = drain(reader);
                 sink.flush();
-                if (!more || !following) {
+                if (!more) {
+                    return;
+                }
+                if (!following) {
+                    finish(reader);
                     return;
                 }
                 if (log.isRotated(path)) {
@@ -69,6 +73,7 @@ public final class LogStream {
                     log = OpenLog.of(path);
                     reader = new LineReader(log.file());
                 } else if (!alive) {
+                    finish(reader);
                     return;
                 } else {
                     Thread.sleep(POLL.toMillis());
@@ -123,6 +128,15 @@ public final class LogStream {
         @Override
         public void close() throws IOException {
             file.close();
+        }
+    }
+
+    /** A runtime that was killed has left its last line unfinished, and that is often the one that tells why. */
+    private void finish(LineReader reader) throws IOException {
+        Optional<LogLine> last = LogLine.parse(reader.rest()).filter(this::wanted);
+        if (last.isPresent() && !running.getAsBoolean()) {
+            emit(last.get());
+            sink.flush();
         }
     }
 

@@ -101,6 +101,13 @@ class LogStreamTest {
     }
 
     @Test
+    void theUnfinishedLastLineOfAContainerThatHasEndedIsGiven() throws Exception {
+        Files.writeString(log, LOG + "2026-01-01T00:00:06Z stderr P out of mem");
+
+        assertThat(read(LogOptions.ALL)).endsWith("earlier\n\nout of mem");
+    }
+
+    @Test
     void timesStandOnceBeforeEachLine() throws Exception {
         assertThat(read(options(true, null, null, null)))
                 .startsWith("2026-01-01T00:00:01.000000001Z one\n2026-01-01T00:00:02Z two\n"

@@ -25,14 +25,15 @@ public final class HostNames {
         if (PodSpecs.hostNetwork(pod)) {
             return nodeName;
         }
+        String full = fullName(pod, shortName(pod));
+        return Boolean.TRUE.equals(pod.getSpec().getSetHostnameAsFQDN()) && !full.isEmpty() ? full : shortName(pod);
+    }
+
+    private static String shortName(Pod pod) {
         String wanted = pod.getSpec().getHostname();
         String name = wanted == null || wanted.isEmpty() ? pod.getMetadata().getName() : wanted;
         String cut = name.length() <= LONGEST ? name : name.substring(0, LONGEST);
-        String trimmed = cut.replaceFirst("[-.]+$", "");
-        return Boolean.TRUE.equals(pod.getSpec().getSetHostnameAsFQDN())
-                        && !fullName(pod, trimmed).isEmpty()
-                ? fullName(pod, trimmed)
-                : trimmed;
+        return cut.replaceFirst("[-.]+$", "");
     }
 
     /** {@code HOSTNAME.SUBDOMAIN.NAMESPACE.svc.DOMAIN}; empty without a subdomain. */
@@ -57,7 +58,7 @@ public final class HostNames {
                     .append("fe00::0\tip6-mcastprefix\n")
                     .append("fe00::1\tip6-allnodes\n")
                     .append("fe00::2\tip6-allrouters\n");
-            String hostname = hostname(pod);
+            String hostname = shortName(pod);
             String full = fullName(pod, hostname);
             for (String address : addresses) {
                 text.append(address).append('\t');

@@ -142,12 +142,17 @@ public final class Volumes {
         return folder;
     }
 
-    /** Whether the pod uses a claim for reading only, whatever its containers say. */
+    /** Whatever its containers say: what the agent writes, and a claim that the pod uses for reading only. */
     public static boolean isReadOnly(Pod pod, String volume) {
         return pod.getSpec().getVolumes().stream()
-                .anyMatch(one -> one.getName().equals(volume)
-                        && one.getPersistentVolumeClaim() != null
-                        && Boolean.TRUE.equals(one.getPersistentVolumeClaim().getReadOnly()));
+                .filter(one -> one.getName().equals(volume))
+                .anyMatch(one -> one.getConfigMap() != null
+                        || one.getSecret() != null
+                        || one.getDownwardAPI() != null
+                        || one.getProjected() != null
+                        || (one.getPersistentVolumeClaim() != null
+                                && Boolean.TRUE.equals(
+                                        one.getPersistentVolumeClaim().getReadOnly())));
     }
 
     /** Unmounts and deletes everything of a pod that is gone. */

@@ -161,6 +161,8 @@
           <environmentVariables>
             <!-- these masters live for a minute or two: what their optimizing compiler makes would come too late -->
             <NAKHODA_MASTER_JAVA_OPTIONS>-XX:TieredStopAtLevel=1</NAKHODA_MASTER_JAVA_OPTIONS>
+            <!-- whatever else fills this machine's disk is not to evict the tests' pods -->
+            <NAKHODA_EVICTION_HARD>memory.available&lt;100Mi</NAKHODA_EVICTION_HARD>
           </environmentVariables>
           <systemPropertyVariables>
             <nakhoda.home>${maven.multiModuleProjectDirectory}</nakhoda.home>

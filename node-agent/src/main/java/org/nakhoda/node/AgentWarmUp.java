@@ -12,6 +12,7 @@ import java.nio.file.Path;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
@@ -61,7 +62,7 @@ final class AgentWarmUp {
                         cri,
                         new NodeRegistration.Address(name, settings.nodeAddresses(), settings.kubeletPort(), false),
                         "none://0",
-                        settings.dataDir(),
+                        new NodeRegistration.Room(settings.dataDir(), settings.node(), Set::of),
                         new EventRecorder(client, "kubelet", name, executor, clock),
                         clock);
                 NodeLease lease = new NodeLease(client, registration.register(), clock)) {

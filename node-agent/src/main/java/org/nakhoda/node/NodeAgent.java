@@ -7,7 +7,6 @@ import io.fabric8.kubernetes.api.model.Service;
 import io.fabric8.kubernetes.api.model.discovery.v1.EndpointSlice;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.time.InstantSource;
@@ -22,7 +21,6 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.function.Supplier;
 import org.nakhoda.api.settings.Settings;
 import org.nakhoda.client.certificate.CertificateFiles;
 import org.nakhoda.client.certificate.NodeCertificate;
@@ -35,36 +33,20 @@ import org.nakhoda.client.queue.ObjectName;
 import org.nakhoda.node.certificate.ApiRequests;
 import org.nakhoda.node.certificate.CertificateKeeper;
 import org.nakhoda.node.cgroup.GroupReader;
-import org.nakhoda.node.cgroup.PodCgroups;
-import org.nakhoda.node.container.ContainerConfigs;
-import org.nakhoda.node.container.ContainerStarter;
-import org.nakhoda.node.container.ContainerStops;
-import org.nakhoda.node.container.RestartBackoff;
-import org.nakhoda.node.container.SecurityContexts;
 import org.nakhoda.node.cri.Cri;
-import org.nakhoda.node.event.PodEvents;
-import org.nakhoda.node.image.ImagePuller;
+import org.nakhoda.node.eviction.Evictions;
+import org.nakhoda.node.image.ImageCollector;
 import org.nakhoda.node.log.LogRotation;
 import org.nakhoda.node.masters.KnownMasters;
 import org.nakhoda.node.network.NodeNetwork;
 import org.nakhoda.node.objects.ApiObjects;
-import org.nakhoda.node.objects.ClusterObjects;
-import org.nakhoda.node.pod.NodeAdmission;
-import org.nakhoda.node.pod.NodeIdentity;
-import org.nakhoda.node.pod.PodIsolation;
-import org.nakhoda.node.pod.PodServices;
 import org.nakhoda.node.pod.PodWorkers;
 import org.nakhoda.node.pod.StatusSink;
-import org.nakhoda.node.policy.PolicyEnforcer;
-import org.nakhoda.node.probe.Probes;
 import org.nakhoda.node.registration.Machine;
 import org.nakhoda.node.registration.NodeLease;
 import org.nakhoda.node.registration.NodeRegistration;
 import org.nakhoda.node.runtime.RuntimeReader;
 import org.nakhoda.node.runtime.RuntimeWatch;
-import org.nakhoda.node.sandbox.HostNames;
-import org.nakhoda.node.sandbox.NameResolution;
-import org.nakhoda.node.sandbox.Sandboxes;
 import org.nakhoda.node.server.AgentServer;
 import org.nakhoda.node.server.ClusterReviews;
 import org.nakhoda.node.server.ContainerLogs;
@@ -78,10 +60,9 @@ import org.nakhoda.node.source.MirrorStatuses;
 import org.nakhoda.node.source.StaticPods;
 import org.nakhoda.node.spec.PodSpecs;
 import org.nakhoda.node.stats.NodeFigures;
+import org.nakhoda.node.stats.PressureMeter;
 import org.nakhoda.node.status.StatusWriter;
 import org.nakhoda.node.volume.DirectoryRemovals;
-import org.nakhoda.node.volume.PodFiles;
-import org.nakhoda.node.volume.Volumes;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -97,7 +78,6 @@ import org.slf4j.LoggerFactory;
  */
 final class NodeAgent implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(NodeAgent.class);
-    private static final Path CGROUPS = Path.of("/sys/fs/cgroup");
 
     private final Settings settings;
     private final InstantSource clock = InstantSource.system();
@@ -153,10 +133,19 @@ final class NodeAgent implements AutoCloseable {
 
         StatusWriter writer = opened(new StatusWriter(client, executor));
         StatusSink statuses = new MirrorStatuses(client, writer, podInformer, () -> own(nodes), executor);
-        ClusterObjects objects = new ApiObjects(client, services::all, () -> allocatable(own(nodes)), clock);
+        ApiObjects objects = new ApiObjects(client, services::all, () -> allocatable(own(nodes)), clock);
         EventRecorder recorder = new EventRecorder(client, "kubelet", settings.nodeName(), executor, clock);
-        Parts parts =
-                new Parts(cri, runtime, objects, recorder, statuses, client, informers, podInformer, () -> own(nodes));
+        PodParts parts = new PodParts(
+                new PodParts.Process(settings, clock, executor, timer),
+                cri,
+                runtime,
+                objects,
+                recorder,
+                statuses,
+                client,
+                informers,
+                podInformer,
+                () -> own(nodes));
         parts.policies.ifPresent(policies -> opened(policies).start());
         PodWorkers workers = opened(parts.workers);
         writer.start();
@@ -164,10 +153,11 @@ final class NodeAgent implements AutoCloseable {
 
         StaticPods staticPods = opened(new StaticPods(
                 settings.dataDir().resolve("node/manifests"),
-                Optional.empty(),
+                settings.node().manifestUrl(),
                 settings.nodeName(),
                 client.getKubernetesSerialization(),
-                workers));
+                workers::update,
+                workers::remove));
         staticPods.start();
         RuntimeWatch watch = opened(new RuntimeWatch(cri, workers::wake, workers::compare));
         watch.start();
@@ -185,7 +175,7 @@ final class NodeAgent implements AutoCloseable {
                 new NodeRegistration.Address(
                         settings.nodeName(), settings.nodeAddresses(), settings.kubeletPort(), !settings.worker()),
                 runtime.version(),
-                settings.dataDir(),
+                new NodeRegistration.Room(settings.dataDir(), settings.node(), parts.pressure::conditions),
                 recorder,
                 clock));
         Node node = registration.register();
@@ -221,7 +211,14 @@ final class NodeAgent implements AutoCloseable {
         });
         informers.start();
         informers.synced().thenRun(network::start);
-        podInformer.synced().thenRunAsync(workers::sourcesKnown, executor);
+        Evictions evictions = opened(new Evictions(
+                settings.node(),
+                new PressureMeter(cri, GroupReader.at(PodParts.CGROUPS), parts.cgroups, parts.files, clock),
+                parts.pressure,
+                new ImageCollector(cri, clock),
+                workers,
+                daemons("evictions")));
+        podInformer.synced().thenRunAsync(workers::sourcesKnown, executor).thenRun(evictions::start);
     }
 
     private Optional<Node> own(Informer<Node> nodes) {
@@ -242,7 +239,7 @@ final class NodeAgent implements AutoCloseable {
     }
 
     private AgentServer serve(
-            Cri cri, Parts parts, StatusSink statuses, KubernetesClient client, AgentServer.Identity identity)
+            Cri cri, PodParts parts, StatusSink statuses, KubernetesClient client, AgentServer.Identity identity)
             throws IOException {
         PodWorkers workers = parts.workers;
         PodLookup pods = new PodLookup() {
@@ -259,7 +256,12 @@ final class NodeAgent implements AutoCloseable {
         RuntimeReader reader = new RuntimeReader(cri);
         NodeFigures figures = opened(new NodeFigures(
                 new NodeFigures.Sources(
-                        cri, GroupReader.at(CGROUPS), parts.cgroups, parts.files, workers::all, parts.probes.tally()),
+                        cri,
+                        GroupReader.at(PodParts.CGROUPS),
+                        parts.cgroups,
+                        parts.files,
+                        workers::all,
+                        parts.probes.tally()),
                 settings.nodeName(),
                 clock));
         figures.start();
@@ -273,72 +275,6 @@ final class NodeAgent implements AutoCloseable {
         AgentServer server = opened(new AgentServer(identity, tokens, pages, new Streams(pods, reader, cri), executor));
         server.start(settings.kubeletPort());
         return server;
-    }
-
-    /** What the loops of pods work with. Images, probes and stops wake the loops, which are made last. */
-    private final class Parts {
-        final PodFiles files = PodFiles.under(settings.dataDir());
-        final PodCgroups cgroups;
-        final Probes probes;
-        final Optional<PolicyEnforcer> policies;
-        final PodWorkers workers;
-
-        private volatile PodWorkers woken;
-
-        Parts(
-                Cri cri,
-                RuntimeFacts runtime,
-                ClusterObjects objects,
-                EventRecorder recorder,
-                StatusSink statuses,
-                KubernetesClient client,
-                Informers informers,
-                Informer<Pod> ownPods,
-                Supplier<Optional<Node>> node)
-                throws IOException {
-            Files.createDirectories(files.pods());
-            Files.createDirectories(files.logs());
-            PodEvents events = PodEvents.recordedBy(recorder);
-            cgroups = new PodCgroups(CGROUPS, settings.cgroupRoot(), runtime.systemdCgroups());
-            probes = new Probes(cri, events, timer, executor, this::wake);
-            policies = settings.networkPolicies()
-                    ? Optional.of(
-                            new PolicyEnforcer(settings.nodeName(), client, informers, ownPods, this::wake, executor))
-                    : Optional.empty();
-            SecurityContexts security = new SecurityContexts(files.node().resolve("seccomp"));
-            HostNames hostNames = new HostNames(settings.nodeName(), settings.clusterDomain());
-            NameResolution resolution = new NameResolution(
-                    settings.dnsServiceAddress(), settings.clusterDomain(), Path.of("/etc/resolv.conf"));
-            ImagePuller images = new ImagePuller(cri, objects, executor, clock, this::wake);
-            ContainerConfigs configs =
-                    new ContainerConfigs(files, objects, security, Machine.memoryBytes(), cgroups.unified());
-            NodeAdmission admission = pod -> NodeAdmission.check(pod, node.get(), woken.active());
-            PodServices shared = new PodServices(
-                    new NodeIdentity(settings.nodeName(), settings.nodeAddresses(), runtime.name()),
-                    cri,
-                    new RuntimeReader(cri),
-                    new Sandboxes(cri, files, hostNames, resolution, security),
-                    hostNames,
-                    policies.<PodIsolation>map(enforcer -> enforcer).orElse(PodIsolation.ELSEWHERE),
-                    cgroups,
-                    files,
-                    new Volumes(files, objects, node),
-                    images,
-                    new ContainerStarter(cri, images, configs, events, executor),
-                    new ContainerStops(cri, events, executor, clock, this::wake),
-                    new RestartBackoff(),
-                    probes,
-                    events,
-                    admission,
-                    statuses,
-                    clock);
-            workers = new PodWorkers(shared, executor);
-            woken = workers;
-        }
-
-        private void wake(String uid) {
-            woken.wake(uid);
-        }
     }
 
     private <T extends AutoCloseable> T opened(T part) {

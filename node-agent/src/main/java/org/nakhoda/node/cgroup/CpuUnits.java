@@ -14,7 +14,12 @@ public final class CpuUnits {
 
     /** cgroup v1's {@code cpu.shares} for a request in thousandths of a processor. */
     public static long shares(long milliCpu) {
-        return Math.min(MAX_SHARES, Math.max(MIN_SHARES, milliCpu * SHARES_PER_CPU / 1000));
+        return bounded(milliCpu * SHARES_PER_CPU / 1000);
+    }
+
+    /** As many as the kernel takes. */
+    static long bounded(long shares) {
+        return Math.min(MAX_SHARES, Math.max(MIN_SHARES, shares));
     }
 
     /** Microseconds in each {@link #PERIOD}; 0 for no limit. */

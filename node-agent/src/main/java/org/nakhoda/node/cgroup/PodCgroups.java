@@ -8,6 +8,8 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 import org.nakhoda.api.pod.QosClass;
 import org.nakhoda.node.network.Command;
@@ -27,13 +29,18 @@ public final class PodCgroups {
     private final boolean unified;
     private final boolean systemd;
     private final List<String> top;
+    private final PodLimits ofAll;
+    private final Object tiersLock = new Object();
+    private final Map<String, Long> burstableShares = new ConcurrentHashMap<>();
 
     /**
      * @param root where the control groups are mounted, {@code /sys/fs/cgroup}
      * @param below the group that has those of pods in it; empty for the root group
      * @param systemd whether the runtime leaves the groups to systemd
+     * @param ofAll what all pods together may use
      */
-    public PodCgroups(Path root, String below, boolean systemd) {
+    public PodCgroups(Path root, String below, boolean systemd, PodLimits ofAll) {
+        this.ofAll = ofAll;
         this.root = root;
         this.unified = Files.exists(root.resolve("cgroup.controllers"));
         this.systemd = systemd;
@@ -43,6 +50,15 @@ public final class PodCgroups {
         } else {
             this.top = below.isEmpty() ? List.of("kubepods") : List.of(below, "kubepods");
         }
+    }
+
+    /** For who only reads or removes them. */
+    public PodCgroups(Path root, String below, boolean systemd) {
+        this(
+                root,
+                below,
+                systemd,
+                new PodLimits(CpuUnits.shares(1000L * Runtime.getRuntime().availableProcessors()), 0, 0));
     }
 
     /** Whether the node has cgroup v2 only. */
@@ -87,7 +103,29 @@ public final class PodCgroups {
 
     /** Makes the pod's group and sets its limits. Under systemd only what systemd has made already is limited. */
     public void ensure(String podUid, QosClass qos, PodLimits limits) throws IOException {
-        List<String> path = path(podUid, qos);
+        limit(path(podUid, qos), limits);
+        if (qos == QosClass.BURSTABLE) {
+            burstableShares.put(podUid, limits.cpuShares());
+        }
+        weigh(qos);
+    }
+
+    /** Against a Guaranteed pod, which stands beside it, a tier weighs what its pods have requested together. */
+    private void weigh(QosClass qos) throws IOException {
+        synchronized (tiersLock) {
+            limit(top, ofAll);
+            if (qos != QosClass.GUARANTEED) {
+                long shares = qos == QosClass.BURSTABLE
+                        ? burstableShares.values().stream()
+                                .mapToLong(Long::longValue)
+                                .sum()
+                        : 0;
+                limit(tier(qos.text().toLowerCase(Locale.ROOT)), new PodLimits(CpuUnits.bounded(shares), 0, 0));
+            }
+        }
+    }
+
+    private void limit(List<String> path, PodLimits limits) throws IOException {
         if (unified) {
             Path group = make(root, path);
             if (group != null) {
@@ -110,9 +148,6 @@ public final class PodCgroups {
                 continue;
             }
             if (controller.startsWith("cpu")) {
-                if (qos == QosClass.BEST_EFFORT) {
-                    set(group.getParent(), "cpu.shares", Long.toString(CpuUnits.MIN_SHARES));
-                }
                 set(group, "cpu.shares", Long.toString(limits.cpuShares()));
                 set(group, "cpu.cfs_quota_us", Long.toString(limits.cpuQuota() > 0 ? limits.cpuQuota() : -1));
             } else if (controller.equals("memory")) {
@@ -126,6 +161,9 @@ public final class PodCgroups {
 
     /** Removes the pod's group from every hierarchy; whatever still runs in it keeps it, and that is an error. */
     public void remove(String podUid) throws IOException {
+        if (burstableShares.remove(podUid) != null) {
+            weigh(QosClass.BURSTABLE);
+        }
         IOException kept = null;
         for (QosClass qos : QosClass.values()) {
             List<String> path = path(podUid, qos);

@@ -13,6 +13,18 @@ import org.nakhoda.client.pod.PodNeeds;
  * @param memoryBytes 0 for no limit
  */
 public record PodLimits(long cpuShares, long cpuQuota, long memoryBytes) {
+    /** Room for both, while containers change from the one to the other. */
+    public PodLimits orMore(PodLimits other) {
+        return new PodLimits(
+                Math.max(cpuShares, other.cpuShares),
+                wider(cpuQuota, other.cpuQuota),
+                wider(memoryBytes, other.memoryBytes));
+    }
+
+    private static long wider(long one, long other) {
+        return one == 0 || other == 0 ? 0 : Math.max(one, other);
+    }
+
     /** A limit holds for the pod only if it has one itself or each of its containers has. */
     public static PodLimits of(Pod pod) {
         PodResources needs = PodNeeds.of(pod.getSpec());

@@ -41,15 +41,11 @@ public final class ContainerConfigs {
     private final LinuxResources resources;
 
     public ContainerConfigs(
-            PodFiles files,
-            ClusterObjects objects,
-            SecurityContexts securityContexts,
-            long memoryCapacity,
-            boolean unifiedCgroups) {
+            PodFiles files, ClusterObjects objects, SecurityContexts securityContexts, LinuxResources resources) {
         this.files = files;
         this.environment = new Environment(objects);
         this.securityContexts = securityContexts;
-        this.resources = new LinuxResources(memoryCapacity, unifiedCgroups);
+        this.resources = resources;
     }
 
     /**
@@ -111,11 +107,18 @@ public final class ContainerConfigs {
         Duration grace = PodSpecs.grace(in.pod);
         String policy = in.container.getTerminationMessagePolicy();
         return Map.of(
-                RuntimeLabels.HASH, PodSpecs.hash(in.container),
-                RuntimeLabels.RESTART_COUNT, Integer.toString(in.attempt),
-                RuntimeLabels.TERMINATION_MESSAGE_PATH, messagePath(in.container),
-                RuntimeLabels.TERMINATION_MESSAGE_POLICY, policy == null ? "File" : policy,
-                RuntimeLabels.POD_GRACE, Long.toString(grace.toSeconds()));
+                RuntimeLabels.HASH,
+                PodSpecs.hash(in.container),
+                RuntimeLabels.FIXED_SIZE,
+                PodSpecs.fixedSize(in.container),
+                RuntimeLabels.RESTART_COUNT,
+                Integer.toString(in.attempt),
+                RuntimeLabels.TERMINATION_MESSAGE_PATH,
+                messagePath(in.container),
+                RuntimeLabels.TERMINATION_MESSAGE_POLICY,
+                policy == null ? "File" : policy,
+                RuntimeLabels.POD_GRACE,
+                Long.toString(grace.toSeconds()));
     }
 
     private static String messagePath(Container container) {

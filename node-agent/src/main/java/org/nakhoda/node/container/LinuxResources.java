@@ -11,18 +11,18 @@ import org.nakhoda.node.cgroup.CpuUnits;
 import org.nakhoda.node.cri.v1.LinuxContainerResources;
 
 /** A container's requests and limits as the kernel enforces them. */
-final class LinuxResources {
+public final class LinuxResources {
     private final long memoryCapacity;
     private final boolean unified;
 
     /** @param unified whether the node has cgroup v2 */
-    LinuxResources(long memoryCapacity, boolean unified) {
+    public LinuxResources(long memoryCapacity, boolean unified) {
         this.memoryCapacity = memoryCapacity;
         this.unified = unified;
     }
 
     /** A container without a limit of its own may use all that its pod may. */
-    LinuxContainerResources of(Pod pod, Container container) {
+    public LinuxContainerResources of(Pod pod, Container container) {
         Requirements own = PodNeeds.requirements(container);
         ResourceList limits =
                 PodNeeds.requirements(pod.getSpec()).limits().with(own.limits().positive());

@@ -58,6 +58,8 @@ public final class SecurityContexts {
         if (!"Unmasked".equals(own.getProcMount()) && !privileged) {
             context.addAllMaskedPaths(MASKED).addAllReadonlyPaths(READ_ONLY);
         }
+        Confinement.appArmorOf(pod, container).ifPresent(context::setApparmor);
+        Confinement.seLinuxOf(pod, container).ifPresent(context::setSelinuxOptions);
         if (own.getCapabilities() != null) {
             context.setCapabilities(capabilities(own.getCapabilities()));
         }

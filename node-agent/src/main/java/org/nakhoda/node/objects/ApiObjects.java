@@ -8,6 +8,7 @@ import io.fabric8.kubernetes.api.model.Secret;
 import io.fabric8.kubernetes.api.model.Service;
 import io.fabric8.kubernetes.api.model.authentication.TokenRequest;
 import io.fabric8.kubernetes.api.model.authentication.TokenRequestBuilder;
+import io.fabric8.kubernetes.api.model.node.v1.RuntimeClass;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.time.Duration;
 import java.time.Instant;
@@ -83,6 +84,14 @@ public final class ApiObjects implements ClusterObjects {
         return recent(
                 new Key(PersistentVolume.class, "", name),
                 () -> client.persistentVolumes().withName(name).get());
+    }
+
+    /** The handler of a RuntimeClass. */
+    public Optional<String> handler(String runtimeClass) {
+        return recent(new Key(RuntimeClass.class, "", runtimeClass), () -> client.resources(RuntimeClass.class)
+                        .withName(runtimeClass)
+                        .get())
+                .map(RuntimeClass::getHandler);
     }
 
     @SuppressWarnings("unchecked")

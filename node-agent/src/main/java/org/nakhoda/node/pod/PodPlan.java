@@ -12,7 +12,6 @@ import java.util.Optional;
 import org.nakhoda.node.probe.ProbeVerdicts;
 import org.nakhoda.node.runtime.PodRuntime;
 import org.nakhoda.node.runtime.RuntimeContainer;
-import org.nakhoda.node.runtime.RuntimeLabels;
 import org.nakhoda.node.runtime.RuntimeSandbox;
 import org.nakhoda.node.spec.PodSpecs;
 
@@ -111,13 +110,7 @@ public record PodPlan(
         }
 
         private boolean restarts(Container container, RuntimeContainer ended) {
-            return changed(container, ended) || PodSpecs.restarts(pod, container, ended.exitCode());
-        }
-
-        private static boolean changed(Container container, RuntimeContainer existing) {
-            return existing.annotation(RuntimeLabels.HASH)
-                    .filter(hash -> !hash.equals(PodSpecs.hash(container)))
-                    .isPresent();
+            return ended.isOutdatedBy(container) || PodSpecs.restarts(pod, container, ended.exitCode());
         }
 
         /** Starts the next init container; true if the main containers may run. */
@@ -182,7 +175,7 @@ public record PodPlan(
 
         private void stopIfWrong(Container container, RuntimeContainer running) {
             String name = container.getName();
-            if (changed(container, running)) {
+            if (running.isOutdatedBy(container)) {
                 stops.add(new Stop(
                         running, "Container " + name + " definition changed, will be restarted", Optional.empty()));
             } else if (probes.startupFailed(running.id())) {

@@ -2,6 +2,7 @@ package org.nakhoda.node.pod;
 
 import java.time.InstantSource;
 import org.nakhoda.node.cgroup.PodCgroups;
+import org.nakhoda.node.container.Confinement;
 import org.nakhoda.node.container.ContainerStarter;
 import org.nakhoda.node.container.ContainerStops;
 import org.nakhoda.node.container.RestartBackoff;
@@ -9,6 +10,7 @@ import org.nakhoda.node.cri.Cri;
 import org.nakhoda.node.event.PodEvents;
 import org.nakhoda.node.image.ImagePuller;
 import org.nakhoda.node.probe.Probes;
+import org.nakhoda.node.resize.Resize;
 import org.nakhoda.node.runtime.RuntimeReader;
 import org.nakhoda.node.sandbox.HostNames;
 import org.nakhoda.node.sandbox.Sandboxes;
@@ -33,5 +35,7 @@ public record PodServices(
         Probes probes,
         PodEvents events,
         NodeAdmission admission,
+        Confinement confinement,
+        Resize.Means resizes,
         StatusSink statuses,
         InstantSource clock) {}

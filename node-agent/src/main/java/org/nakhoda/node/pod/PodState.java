@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.nakhoda.node.container.TerminationMessages;
+import org.nakhoda.node.resize.Resize;
 import org.nakhoda.node.runtime.PodIdentity;
 import org.nakhoda.node.runtime.RuntimeContainer;
 import org.nakhoda.node.status.PodFacts.Failure;
@@ -36,7 +37,16 @@ final class PodState {
     Instant sandboxRetryAt = Instant.MIN;
     volatile boolean tornDown;
 
-    PodState(Pod pod) {
+    /** Why the node wants the pod gone; set from outside the loop. */
+    volatile Optional<Failure> eviction = Optional.empty();
+
+    /** Completes when the pod takes nothing of the machine any more. */
+    final CompletableFuture<Void> cleared = new CompletableFuture<>();
+
+    final Resize resize;
+
+    PodState(Pod pod, Resize resize) {
+        this.resize = resize;
         this.pod = pod;
         this.identity = PodIdentity.of(pod);
     }

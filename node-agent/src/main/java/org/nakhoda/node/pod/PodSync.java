@@ -2,19 +2,16 @@ package org.nakhoda.node.pod;
 
 import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.Pod;
-import io.fabric8.kubernetes.api.model.PodStatus;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.nakhoda.client.meta.Timestamps;
 import org.nakhoda.client.pod.PodNeeds;
 import org.nakhoda.client.queue.Backoff;
-import org.nakhoda.node.cgroup.PodLimits;
 import org.nakhoda.node.container.ContainerConfigs;
 import org.nakhoda.node.container.ContainerStarter;
 import org.nakhoda.node.container.StartException;
@@ -22,9 +19,9 @@ import org.nakhoda.node.cri.CriException;
 import org.nakhoda.node.runtime.PodRuntime;
 import org.nakhoda.node.runtime.RuntimeContainer;
 import org.nakhoda.node.runtime.RuntimeSandbox;
+import org.nakhoda.node.sandbox.Sandboxes;
 import org.nakhoda.node.spec.FieldValues;
 import org.nakhoda.node.spec.PodSpecs;
-import org.nakhoda.node.status.PodFacts;
 import org.nakhoda.node.status.PodFacts.Failure;
 import org.nakhoda.node.status.PodStatuses;
 import org.nakhoda.node.status.Waiting;
@@ -47,10 +44,12 @@ final class PodSync {
 
     private final PodServices services;
     private final PodTeardown teardown;
+    private final PodReports reports;
 
     PodSync(PodServices services) {
         this.services = services;
         this.teardown = new PodTeardown(services);
+        this.reports = new PodReports(services);
     }
 
     /** How a turn ended. */
@@ -71,11 +70,23 @@ final class PodSync {
         if (!state.over && outOfTime(state, pod)) {
             return new Outcome.Again(Duration.ZERO);
         }
-        if (state.deleting() || state.removed() || state.over) {
-            services.probes().track(pod, runtime, addresses(pod, runtime));
-            return teardown.continueWith(state, pod, runtime);
+        if (!state.over && state.eviction.isPresent()) {
+            evict(state, pod);
         }
-        return run(state, pod, runtime);
+        if (state.deleting() || state.removed() || state.over) {
+            services.probes().track(pod, runtime, reports.addresses(pod, runtime));
+            return teardown.continueWith(state, services.resizes().allocations().granted(pod), runtime);
+        }
+        return run(state, state.resize.settle(pod), runtime);
+    }
+
+    /** Without its grace: the machine cannot wait. */
+    private void evict(PodState state, Pod pod) {
+        state.failure = state.eviction;
+        state.stopDeadline = Optional.of(services.clock().instant());
+        state.over = true;
+        services.events()
+                .warning(pod, "", Failure.EVICTED, state.failure.orElseThrow().message());
     }
 
     private boolean admit(PodState state, Pod pod, PodRuntime runtime) {
@@ -84,16 +95,20 @@ final class PodSync {
             // ended before the agent was restarted; its status stands
             state.over = true;
         } else if (runtime.isEmpty() && !state.deleting() && !state.removed()) {
-            state.failure = services.admission().refusal(pod);
+            state.failure = services.confinement().refusal(pod).or(() -> services.admission()
+                    .refusal(pod));
             if (state.failure.isPresent()) {
                 state.over = true;
                 Failure failure = state.failure.get();
                 services.events().warning(pod, "", failure.reason(), failure.message());
-                services.statuses().publish(pod, PodStatuses.refused(facts(state, pod, runtime, true)), false);
+                services.statuses().publish(pod, PodStatuses.refused(reports.facts(state, pod, runtime, true)), false);
                 state.tornDown = true;
+                state.cleared.complete(null);
                 state.admitted = true;
                 return false;
             }
+            services.confinement().warning(pod).ifPresent(text -> services.events()
+                    .warning(pod, "", "SELinuxUnsupported", text));
         }
         state.admitted = true;
         return true;
@@ -130,7 +145,7 @@ final class PodSync {
     private Outcome run(PodState state, Pod pod, PodRuntime found) {
         PodRuntime runtime = found;
         Instant now = services.clock().instant();
-        services.probes().track(pod, runtime, addresses(pod, runtime));
+        services.probes().track(pod, runtime, reports.addresses(pod, runtime));
         PodPlan plan = plan(state, pod, runtime, now);
         if (plan.finished()) {
             state.over = true;
@@ -139,11 +154,10 @@ final class PodSync {
         Duration again = REFRESH;
         Map<String, Path> volumes;
         try {
-            services.cgroups()
-                    .ensure(state.identity.uid(), PodNeeds.of(pod.getSpec()).qosClass(), PodLimits.of(pod));
+            boolean sized = state.resize.apply(pod, runtime);
             volumes = services.volumes().prepare(pod, placement(pod, runtime));
             if (plan.newSandbox()) {
-                publish(state, pod, runtime, false);
+                reports.publish(state, pod, runtime);
                 if (now.isBefore(state.sandboxRetryAt)) {
                     return new Outcome.Again(Duration.between(now, state.sandboxRetryAt));
                 }
@@ -155,6 +169,7 @@ final class PodSync {
                 plan = plan(state, pod, runtime, now);
             }
             again = carryOut(state, pod, runtime, plan, volumes);
+            again = sized || again.compareTo(RETRY) < 0 ? again : RETRY;
         } catch (VolumeException e) {
             services.events().warning(pod, "", "FailedMount", e.getMessage());
             again = RETRY;
@@ -164,9 +179,9 @@ final class PodSync {
             again = RETRY;
         }
         runtime = services.reader().read(state.identity.uid());
-        services.probes().track(pod, runtime, addresses(pod, runtime));
+        services.probes().track(pod, runtime, reports.addresses(pod, runtime));
         DeadContainers.remove(services, runtime);
-        publish(state, pod, runtime, false);
+        reports.publish(state, pod, runtime);
         return new Outcome.Again(sooner(again, pod, state));
     }
 
@@ -213,8 +228,8 @@ final class PodSync {
             services.sandboxes().run(pod, attempt, parent);
             state.sandboxFailures = 0;
             return Optional.empty();
-        } catch (CriException e) {
-            if (e.kind() != CriException.Kind.UNAVAILABLE) {
+        } catch (CriException | Sandboxes.NoHandlerException e) {
+            if (!(e instanceof CriException ofRuntime && ofRuntime.kind() == CriException.Kind.UNAVAILABLE)) {
                 String message = "Failed to create pod sandbox: " + e.getMessage();
                 services.events().warning(pod, "", "FailedCreatePodSandBox", message);
             }
@@ -228,16 +243,17 @@ final class PodSync {
     private Duration carryOut(PodState state, Pod pod, PodRuntime runtime, PodPlan plan, Map<String, Path> volumes)
             throws IOException {
         Instant now = services.clock().instant();
-        String address = addresses(pod, runtime).stream().findFirst().orElse("127.0.0.1");
+        String address = reports.addresses(pod, runtime).stream().findFirst().orElse("127.0.0.1");
         services.hostNames()
-                .writeHosts(pod, addresses(pod, runtime), services.files().etcHosts(state.identity.uid()));
+                .writeHosts(
+                        pod, reports.addresses(pod, runtime), services.files().etcHosts(state.identity.uid()));
         for (PodPlan.Stop stop : plan.stops()) {
             Duration grace = stop.grace().orElse(PodSpecs.grace(pod));
             services.stops().stop(pod, stop.container(), stop.reason(), grace, address);
         }
         Duration again = REFRESH;
         noteBackoffs(state, pod, plan);
-        if (!services.policies().isInForce(pod, addresses(pod, runtime))) {
+        if (!services.policies().isInForce(pod, reports.addresses(pod, runtime))) {
             return again; // woken when it is
         }
         for (Container container : plan.starts()) {
@@ -321,7 +337,7 @@ final class PodSync {
             if (outcome instanceof ContainerStarter.Outcome.Started) {
                 latest.filter(RuntimeContainer::exited).ifPresent(ended -> services.backoff()
                         .restarted(uid, ended, services.clock().instant()));
-                publish(state, pod, services.reader().read(uid), false);
+                reports.publish(state, pod, services.reader().read(uid));
             }
             return Optional.empty();
         } catch (StartException e) {
@@ -349,48 +365,8 @@ final class PodSync {
                 .orElse(0);
     }
 
-    private void publish(PodState state, Pod pod, PodRuntime runtime, boolean gone) {
-        PodStatus status = PodStatuses.of(facts(state, pod, runtime, false));
-        services.statuses().publish(pod, status, gone);
-    }
-
-    private PodFacts facts(PodState state, Pod pod, PodRuntime runtime, boolean terminal) {
-        return facts(services, state, pod, runtime, terminal);
-    }
-
-    static PodFacts facts(PodServices services, PodState state, Pod pod, PodRuntime runtime, boolean terminal) {
-        return new PodFacts(
-                withLastStatus(services, pod),
-                runtime,
-                services.probes(),
-                services.node().addresses(),
-                addresses(services, pod, runtime),
-                state.waiting,
-                state.failure,
-                terminal,
-                services.node().runtimeName(),
-                state::message,
-                services.clock().instant());
-    }
-
-    /** The status computed last is newer than the one that the API shows, but the API may have conditions of others. */
-    private static Pod withLastStatus(PodServices services, Pod pod) {
-        Optional<PodStatus> last = services.statuses().last(pod.getMetadata().getUid());
-        return last.isEmpty() ? pod : StatusMerge.withOwn(pod, last.get());
-    }
-
-    private List<String> addresses(Pod pod, PodRuntime runtime) {
-        return addresses(services, pod, runtime);
-    }
-
-    static List<String> addresses(PodServices services, Pod pod, PodRuntime runtime) {
-        if (PodSpecs.hostNetwork(pod)) {
-            return runtime.readySandbox().isPresent() ? services.node().addresses() : List.of();
-        }
-        return runtime.readySandbox().map(RuntimeSandbox::addresses).orElse(List.of());
-    }
-
     private FieldValues.Placement placement(Pod pod, PodRuntime runtime) {
-        return new FieldValues.Placement(services.node().name(), services.node().addresses(), addresses(pod, runtime));
+        return new FieldValues.Placement(
+                services.node().name(), services.node().addresses(), reports.addresses(pod, runtime));
     }
 }

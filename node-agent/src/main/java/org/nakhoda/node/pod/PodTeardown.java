@@ -2,6 +2,7 @@ package org.nakhoda.node.pod;
 
 import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.api.model.PodStatus;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
@@ -16,7 +17,6 @@ import org.nakhoda.node.runtime.RuntimeContainer;
 import org.nakhoda.node.runtime.RuntimeSandbox;
 import org.nakhoda.node.spec.PodSpecs;
 import org.nakhoda.node.status.PodFacts;
-import org.nakhoda.node.status.PodStatuses;
 import org.nakhoda.node.volume.Trees;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -29,7 +29,7 @@ import org.slf4j.LoggerFactory;
  *   --> if the pod was deleted: containers, sandboxes and logs go --> last status, and the object is deleted
  * </pre>
  *
- * A pod that has ended by itself keeps its dead containers and their logs until somebody deletes it.
+ * A pod that has ended by itself keeps its dead containers and their logs until somebody deletes it; one that was evicted does not.
  */
 final class PodTeardown {
     private static final Logger LOG = LoggerFactory.getLogger(PodTeardown.class);
@@ -38,21 +38,23 @@ final class PodTeardown {
     private static final Duration LEAST = Duration.ofSeconds(2);
 
     private final PodServices services;
+    private final PodReports reports;
 
     PodTeardown(PodServices services) {
         this.services = services;
+        this.reports = new PodReports(services);
     }
 
     PodSync.Outcome continueWith(PodState state, Pod pod, PodRuntime runtime) {
         services.probes().onlyReadiness(state.identity.uid());
         if (!runtime.alive().isEmpty()) {
             stopContainers(state, pod, runtime);
-            services.statuses().publish(pod, PodStatuses.of(facts(state, pod, runtime, false)), false);
+            reports.publish(state, pod, runtime);
             return new PodSync.Outcome.Again(LOOK_AGAIN);
         }
         boolean leave = state.deleting() || state.removed();
-        PodFacts facts = facts(state, pod, runtime, true);
-        boolean statusStands = isOver(pod) || (state.tornDown && !leave);
+        PodStatus last = reports.status(state, pod, runtime, true);
+        boolean statusStands = isOver(pod) || (state.cleared.isDone() && !leave);
         try {
             clear(state, runtime, leave);
         } catch (CriException | IOException e) {
@@ -60,7 +62,7 @@ final class PodTeardown {
             return new PodSync.Outcome.Again(RETRY);
         }
         if (!state.removed() && (leave || !statusStands)) {
-            services.statuses().publish(pod, statusStands ? pod.getStatus() : PodStatuses.of(facts), state.deleting());
+            services.statuses().publish(pod, statusStands ? pod.getStatus() : last, state.deleting());
         }
         return leave ? new PodSync.Outcome.Gone() : new PodSync.Outcome.Again(Duration.ofMinutes(5));
     }
@@ -68,10 +70,6 @@ final class PodTeardown {
     private static boolean isOver(Pod pod) {
         String phase = pod.getStatus() == null ? null : pod.getStatus().getPhase();
         return "Succeeded".equals(phase) || "Failed".equals(phase);
-    }
-
-    private PodFacts facts(PodState state, Pod pod, PodRuntime runtime, boolean terminal) {
-        return PodSync.facts(services, state, pod, runtime, terminal);
     }
 
     private void stopContainers(PodState state, Pod pod, PodRuntime runtime) {
@@ -83,8 +81,7 @@ final class PodTeardown {
         Duration grace = left.compareTo(LEAST) < 0
                 ? (PodSpecs.grace(pod).compareTo(LEAST) < 0 ? PodSpecs.grace(pod) : LEAST)
                 : left;
-        String address =
-                PodSync.addresses(services, pod, runtime).stream().findFirst().orElse("127.0.0.1");
+        String address = reports.addresses(pod, runtime).stream().findFirst().orElse("127.0.0.1");
         for (RuntimeContainer container : nextToStop(pod, runtime.alive(), left.isNegative())) {
             services.stops().stop(pod, container, "Stopping container " + container.name(), grace, address);
         }
@@ -125,11 +122,13 @@ final class PodTeardown {
             services.probes().stop(identity.uid());
             services.backoff().forget(identity.uid());
             services.images().forget(identity.uid());
+            services.resizes().allocations().release(identity.uid());
             state.tornDown = true;
         }
-        if (leave) {
+        if (leave || state.failure.filter(PodFacts.Failure::isEviction).isPresent()) {
             remove(identity, runtime);
         }
+        state.cleared.complete(null);
     }
 
     private void remove(PodIdentity identity, PodRuntime runtime) throws IOException {

@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import org.nakhoda.client.queue.Backoff;
@@ -19,7 +20,10 @@ import org.nakhoda.client.queue.WorkQueue;
 import org.nakhoda.client.reconcile.ControllerRunner;
 import org.nakhoda.client.reconcile.Result;
 import org.nakhoda.node.cri.CriException;
+import org.nakhoda.node.eviction.Evictions;
+import org.nakhoda.node.resize.Resize;
 import org.nakhoda.node.runtime.PodIdentity;
+import org.nakhoda.node.status.PodFacts;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -28,7 +32,7 @@ import org.slf4j.LoggerFactory;
  * something of its pod has changed. A pod's loop never runs twice at a time, and different pods' loops do not wait for each
  * other.
  */
-public final class PodWorkers implements AutoCloseable {
+public final class PodWorkers implements Evictions.Pods, AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(PodWorkers.class);
     private static final Backoff BACKOFF = new Backoff(Duration.ofMillis(200), Duration.ofSeconds(20));
     private static final int WORKERS = 64;
@@ -60,7 +64,7 @@ public final class PodWorkers implements AutoCloseable {
     /** The pod is to be on this node, as it is here. */
     public void update(Pod pod) {
         String uid = pod.getMetadata().getUid();
-        PodState state = pods.computeIfAbsent(uid, u -> new PodState(pod));
+        PodState state = pods.computeIfAbsent(uid, u -> new PodState(pod, new Resize(services.resizes())));
         state.update(pod);
         runner.add(uid);
     }
@@ -72,6 +76,18 @@ public final class PodWorkers implements AutoCloseable {
             state.remove();
             runner.add(uid);
         }
+    }
+
+    @Override
+    public CompletableFuture<Void> evict(String uid, String message) {
+        PodState state = pods.get(uid);
+        if (state == null) {
+            return CompletableFuture.completedFuture(null);
+        }
+        state.eviction = Optional.of(new PodFacts.Failure(PodFacts.Failure.EVICTED, message));
+        state.ending.complete(null);
+        runner.add(uid);
+        return state.cleared.copy();
     }
 
     /** Something of the pod has changed. */
@@ -156,11 +172,12 @@ public final class PodWorkers implements AutoCloseable {
     }
 
     /** Those that use the node's resources. One that is torn down does not: its successor may come before the news that it is deleted. */
+    @Override
     public List<Pod> active() {
         List<Pod> active = new ArrayList<>();
         pods.values().stream()
                 .filter(state -> state.admitted && !state.over && !state.tornDown)
-                .forEach(state -> active.add(state.pod()));
+                .forEach(state -> active.add(services.resizes().allocations().granted(state.pod())));
         return active;
     }
 

@@ -8,11 +8,18 @@ import io.fabric8.kubernetes.api.model.PodStatusBuilder;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import org.nakhoda.node.resize.Resize;
 
 /** Joins what this node knows of a pod's status with what others have added to it in the API. */
 final class StatusMerge {
-    private static final Set<String> OWN =
-            Set.of("PodReadyToStartContainers", "Initialized", "Ready", "ContainersReady", "PodScheduled");
+    private static final Set<String> OWN = Set.of(
+            "PodReadyToStartContainers",
+            "Initialized",
+            "Ready",
+            "ContainersReady",
+            "PodScheduled",
+            Resize.PENDING,
+            Resize.IN_PROGRESS);
 
     private StatusMerge() {}
 

@@ -17,6 +17,8 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import org.nakhoda.api.quantity.ResourceList;
+import org.nakhoda.api.settings.NodeSettings;
 import org.nakhoda.client.meta.ConditionKind;
 import org.nakhoda.client.meta.Timestamps;
 import org.nakhoda.node.cri.v1.Image;
@@ -27,7 +29,6 @@ final class NodeObjects {
     /** The Kubernetes release whose behaviour this agent has. */
     static final String VERSION = "v1.36.0+nakhoda";
 
-    private static final long RESERVED_MEMORY = 100L << 20;
     private static final int MOST_PODS = 110;
     private static final int MOST_IMAGES = 50;
     private static final Set<String> OWN_CONDITIONS = Set.of("MemoryPressure", "DiskPressure", "PIDPressure", "Ready");
@@ -43,27 +44,24 @@ final class NodeObjects {
     private final List<String> addresses;
     private final int port;
     private final String runtimeVersion;
+    private final NodeSettings settings;
 
     /**
      * @param addresses the first one is the one that everybody uses
      * @param port of the agent's own server
      * @param runtimeVersion such as {@code containerd://1.6.20}
      */
-    NodeObjects(String name, List<String> addresses, int port, String runtimeVersion) {
+    NodeObjects(String name, List<String> addresses, int port, String runtimeVersion, NodeSettings settings) {
+        this.settings = settings;
         this.name = name;
         this.addresses = List.copyOf(addresses);
         this.port = port;
         this.runtimeVersion = runtimeVersion;
     }
 
-    /** What is measured anew each time. */
+    /** What is measured anew each time. The pressures are the types of those conditions that hold. */
     record Measured(
-            List<RuntimeCondition> runtime,
-            List<Image> images,
-            long availableMemory,
-            long diskTotal,
-            long diskUsable,
-            Instant now) {}
+            List<RuntimeCondition> runtime, List<Image> images, Set<String> pressures, long diskTotal, Instant now) {}
 
     Map<String, String> labels() {
         Map<String, String> labels = new LinkedHashMap<>();
@@ -88,9 +86,16 @@ final class NodeObjects {
     }
 
     NodeStatus status(NodeStatus before, Measured measured) {
-        Map<String, Quantity> capacity = resources(Machine.memoryBytes(), measured.diskTotal);
-        Map<String, Quantity> allocatable =
-                resources(Math.max(0, Machine.memoryBytes() - RESERVED_MEMORY), measured.diskTotal / 10 * 9);
+        long cpu = 1000L * Machine.processors();
+        long memory = Machine.memoryBytes();
+        ResourceList reserved = settings.reserved();
+        Map<String, Quantity> capacity = resources(cpu, memory, measured.diskTotal);
+        Map<String, Quantity> allocatable = resources(
+                cpu - reserved.get("cpu").milliValue(),
+                memory - reserved.get("memory").value() - settings.threshold(NodeSettings.Signal.MEMORY, memory),
+                measured.diskTotal
+                        - reserved.get("ephemeral-storage").value()
+                        - settings.threshold(NodeSettings.Signal.NODE_BYTES, measured.diskTotal));
         return new NodeStatusBuilder()
                 .withAddresses(addresses.stream()
                         .map(address -> new NodeAddress(address, "InternalIP"))
@@ -118,13 +123,16 @@ final class NodeObjects {
                 .build();
     }
 
-    private static Map<String, Quantity> resources(long memory, long disk) {
+    private static Map<String, Quantity> resources(long milliCpu, long memory, long disk) {
         Map<String, Quantity> resources = new LinkedHashMap<>();
-        resources.put("cpu", new Quantity(Integer.toString(Machine.processors())));
-        resources.put("ephemeral-storage", new Quantity(disk / 1024 + "Ki"));
+        resources.put(
+                "cpu",
+                new Quantity(org.nakhoda.api.quantity.Quantity.ofMilli(Math.max(0, milliCpu))
+                        .toString()));
+        resources.put("ephemeral-storage", new Quantity(Math.max(0, disk) / 1024 + "Ki"));
         resources.put("hugepages-1Gi", new Quantity("0"));
         resources.put("hugepages-2Mi", new Quantity("0"));
-        resources.put("memory", new Quantity(memory / 1024 + "Ki"));
+        resources.put("memory", new Quantity(Math.max(0, memory) / 1024 + "Ki"));
         resources.put("pods", new Quantity(Integer.toString(MOST_PODS)));
         return resources;
     }
@@ -136,8 +144,9 @@ final class NodeObjects {
                 : before.getConditions().stream()
                         .filter(condition -> OWN_CONDITIONS.contains(condition.getType()))
                         .toList();
-        boolean memory = measured.availableMemory < RESERVED_MEMORY;
-        boolean disk = measured.diskUsable < Math.min(measured.diskTotal / 10, 1L << 30);
+        boolean memory = measured.pressures.contains("MemoryPressure");
+        boolean disk = measured.pressures.contains("DiskPressure");
+        boolean processes = measured.pressures.contains("PIDPressure");
         result = CONDITIONS.with(
                 result,
                 condition(
@@ -160,9 +169,9 @@ final class NodeObjects {
                 result,
                 condition(
                         "PIDPressure",
-                        false,
-                        "KubeletHasSufficientPID",
-                        "kubelet has sufficient PID available",
+                        processes,
+                        processes ? "KubeletHasInsufficientPID" : "KubeletHasSufficientPID",
+                        processes ? "kubelet has insufficient PID available" : "kubelet has sufficient PID available",
                         measured.now));
         return CONDITIONS.with(result, ready(measured));
     }

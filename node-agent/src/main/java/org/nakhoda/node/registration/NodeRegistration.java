@@ -8,7 +8,6 @@ import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.fabric8.kubernetes.client.dsl.base.PatchContext;
 import io.fabric8.kubernetes.client.dsl.base.PatchType;
 import java.io.IOException;
-import java.nio.file.FileStore;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -16,7 +15,10 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Objects;
+import java.util.Set;
+import java.util.function.Supplier;
 import org.nakhoda.api.json.Json;
+import org.nakhoda.api.settings.NodeSettings;
 import org.nakhoda.client.event.EventRecorder;
 import org.nakhoda.node.cri.Cri;
 import org.nakhoda.node.cri.CriException;
@@ -43,7 +45,7 @@ public final class NodeRegistration implements AutoCloseable {
     private final NodeObjects objects;
     private final String name;
     private final boolean lasting;
-    private final Path disk;
+    private final Room room;
     private final InstantSource clock;
     private final EventRecorder events;
     private final Thread loop = new Thread(this::run, "node-status");
@@ -62,21 +64,28 @@ public final class NodeRegistration implements AutoCloseable {
      */
     public record Address(String name, List<String> addresses, int port, boolean lasting) {}
 
-    /** @param disk a path on the file system that pods use */
+    /**
+     * What the machine has for pods.
+     *
+     * @param disk a path on the file system that they use
+     * @param pressures the types of the conditions of pressure that hold
+     */
+    public record Room(Path disk, NodeSettings settings, Supplier<Set<String>> pressures) {}
+
     public NodeRegistration(
             KubernetesClient client,
             Cri cri,
             Address address,
             String runtimeVersion,
-            Path disk,
+            Room room,
             EventRecorder events,
             InstantSource clock) {
         this.client = client;
         this.cri = cri;
-        this.objects = new NodeObjects(address.name, address.addresses, address.port, runtimeVersion);
+        this.objects = new NodeObjects(address.name, address.addresses, address.port, runtimeVersion, room.settings);
         this.name = address.name;
         this.lasting = address.lasting;
-        this.disk = disk;
+        this.room = room;
         this.events = events;
         this.clock = clock;
         loop.setDaemon(true);
@@ -227,18 +236,14 @@ public final class NodeRegistration implements AutoCloseable {
             images = List.of();
         }
         long total = 0;
-        long usable = Long.MAX_VALUE;
+
         try {
-            FileStore store = Files.getFileStore(disk);
-            total = store.getTotalSpace();
-            usable = store.getUsableSpace();
+            total = Files.getFileStore(room.disk).getTotalSpace();
         } catch (IOException e) {
-            LOG.debug("{}: {}", disk, e.toString());
+            LOG.debug("{}: {}", room.disk, e.toString());
         }
         return objects.status(
-                before,
-                new NodeObjects.Measured(
-                        conditions, images, Machine.availableMemoryBytes(), total, usable, clock.instant()));
+                before, new NodeObjects.Measured(conditions, images, room.pressures.get(), total, clock.instant()));
     }
 
     @Override

@@ -1,9 +1,11 @@
 package org.nakhoda.node.runtime;
 
+import io.fabric8.kubernetes.api.model.Container;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.Map;
 import java.util.Optional;
+import org.nakhoda.node.spec.PodSpecs;
 
 /**
  * A container as the runtime has it.
@@ -50,6 +52,16 @@ public record RuntimeContainer(
 
     public boolean succeeded() {
         return exited() && exitCode == 0;
+    }
+
+    /** Whether it was made of another specification, in a way that needs a new container. */
+    public boolean isOutdatedBy(Container wanted) {
+        return annotation(RuntimeLabels.HASH)
+                        .filter(hash -> !hash.equals(PodSpecs.hash(wanted)))
+                        .isPresent()
+                || annotation(RuntimeLabels.FIXED_SIZE)
+                        .filter(size -> !size.equals(PodSpecs.fixedSize(wanted)))
+                        .isPresent();
     }
 
     public Optional<String> annotation(String name) {

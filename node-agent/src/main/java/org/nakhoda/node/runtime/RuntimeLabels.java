@@ -10,6 +10,9 @@ public final class RuntimeLabels {
     /** Annotation: what of the container's specification cannot change without a new container. */
     public static final String HASH = "io.kubernetes.container.hash";
 
+    /** Annotation: the same for its requests and limits. */
+    public static final String FIXED_SIZE = "nakhoda.org/fixed-size";
+
     public static final String RESTART_COUNT = "io.kubernetes.container.restartCount";
     public static final String TERMINATION_MESSAGE_PATH = "io.kubernetes.container.terminationMessagePath";
     public static final String TERMINATION_MESSAGE_POLICY = "io.kubernetes.container.terminationMessagePolicy";

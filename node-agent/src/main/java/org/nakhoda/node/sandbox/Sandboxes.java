@@ -2,7 +2,10 @@ package org.nakhoda.node.sandbox;
 
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodSecurityContext;
+import io.fabric8.kubernetes.client.KubernetesClientException;
 import java.util.Optional;
+import java.util.function.Function;
+import org.nakhoda.node.container.Confinement;
 import org.nakhoda.node.container.SecurityContexts;
 import org.nakhoda.node.cri.Cri;
 import org.nakhoda.node.cri.v1.LinuxPodSandboxConfig;
@@ -21,13 +24,17 @@ public final class Sandboxes {
     private final HostNames hostNames;
     private final NameResolution resolution;
     private final SecurityContexts securityContexts;
+    private final Function<String, Optional<String>> handlers;
 
+    /** @param handlers of RuntimeClasses, by their names */
     public Sandboxes(
             Cri cri,
             PodFiles files,
             HostNames hostNames,
             NameResolution resolution,
-            SecurityContexts securityContexts) {
+            SecurityContexts securityContexts,
+            Function<String, Optional<String>> handlers) {
+        this.handlers = handlers;
         this.cri = cri;
         this.files = files;
         this.hostNames = hostNames;
@@ -46,10 +53,34 @@ public final class Sandboxes {
                 .findFirst();
     }
 
-    /** @return the new sandbox's id */
-    public String run(Pod pod, int attempt, String cgroupParent) {
-        String runtimeClass = pod.getSpec().getRuntimeClassName();
-        return cri.runPodSandbox(config(pod, attempt, cgroupParent), runtimeClass == null ? "" : runtimeClass);
+    /**
+     * @return the new sandbox's id
+     * @throws NoHandlerException if it is not known by which of the runtime's handlers
+     */
+    public String run(Pod pod, int attempt, String cgroupParent) throws NoHandlerException {
+        return cri.runPodSandbox(
+                config(pod, attempt, cgroupParent), handler(pod.getSpec().getRuntimeClassName()));
+    }
+
+    /** The pod's RuntimeClass cannot be had. */
+    public static final class NoHandlerException extends Exception {
+        private static final long serialVersionUID = 1L;
+
+        NoHandlerException(String message) {
+            super(message);
+        }
+    }
+
+    private String handler(String runtimeClass) throws NoHandlerException {
+        try {
+            return runtimeClass == null || runtimeClass.isEmpty()
+                    ? ""
+                    : handlers.apply(runtimeClass)
+                            .orElseThrow(
+                                    () -> new NoHandlerException("RuntimeClass \"" + runtimeClass + "\" not found"));
+        } catch (KubernetesClientException e) {
+            throw new NoHandlerException("RuntimeClass \"" + runtimeClass + "\" cannot be read: " + e.getMessage());
+        }
     }
 
     /**
@@ -88,8 +119,9 @@ public final class Sandboxes {
         boolean privileged = PodSpecs.allContainers(pod).stream()
                 .anyMatch(c -> c.getSecurityContext() != null
                         && Boolean.TRUE.equals(c.getSecurityContext().getPrivileged()));
-        return LinuxSandboxSecurityContext.newBuilder()
-                .setPrivileged(privileged)
+        LinuxSandboxSecurityContext.Builder security = LinuxSandboxSecurityContext.newBuilder();
+        Confinement.seLinuxOf(pod).ifPresent(security::setSelinuxOptions);
+        return security.setPrivileged(privileged)
                 .setNamespaceOptions(SecurityContexts.namespaces(pod, Optional.empty()))
                 .setSeccomp(securityContexts.seccomp(context.getSeccompProfile(), privileged))
                 .build();

@@ -1,75 +1,71 @@
 package org.nakhoda.node.source;
 
-import io.fabric8.kubernetes.api.model.ObjectMeta;
 import io.fabric8.kubernetes.api.model.Pod;
-import io.fabric8.kubernetes.api.model.PodBuilder;
 import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
 import java.io.IOException;
+import java.io.InputStream;
 import java.net.URI;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
-import java.net.http.HttpResponse;
-import java.nio.charset.StandardCharsets;
+import java.net.URLConnection;
+import java.nio.ByteBuffer;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.time.Duration;
-import java.time.Instant;
-import java.util.HashMap;
-import java.util.HexFormat;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
-import org.nakhoda.api.core.PodDefaults;
-import org.nakhoda.api.json.Json;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
 import org.nakhoda.api.json.Yaml;
-import org.nakhoda.node.pod.PodWorkers;
-import org.nakhoda.node.spec.PodSpecs;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.node.ObjectNode;
 
-/**
- * Pods of this node alone, out of a folder of manifests and, if there is one, a URL. They are named after the node, and
- * their uid is the hash of what was read: a changed manifest is another pod.
- */
+/** Pods of this node alone, out of a folder of manifests and, if there is one, a URL. What cannot be read any more keeps the pods that it had. */
 public final class StaticPods implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(StaticPods.class);
     private static final Duration EVERY = Duration.ofSeconds(2);
+    private static final Duration PATIENCE = Duration.ofSeconds(10);
     private static final int URL_EVERY = 10;
 
     private final Path folder;
     private final Optional<URI> url;
-    private final String nodeName;
-    private final KubernetesSerialization serialization;
-    private final PodWorkers workers;
+    private final Manifests manifests;
+    private final Consumer<Pod> wanted;
+    private final Consumer<String> unwanted;
     private final Thread reader = new Thread(this::run, "static-pods");
-    private final Map<Path, String> complaints = new HashMap<>();
-    private Map<String, Pod> known = Map.of();
-    private Map<String, Pod> fromUrl = Map.of();
+
+    /** By file or URL. */
+    private final Map<String, Read> read = new TreeMap<>();
+
+    private Set<String> known = Set.of();
     private volatile boolean closed;
 
+    private record Read(ByteBuffer content, List<Pod> pods) {}
+
+    /** @param unwanted gets the uid */
     public StaticPods(
             Path folder,
             Optional<URI> url,
             String nodeName,
             KubernetesSerialization serialization,
-            PodWorkers workers) {
+            Consumer<Pod> wanted,
+            Consumer<String> unwanted) {
         this.folder = folder;
         this.url = url;
-        this.nodeName = nodeName;
-        this.serialization = serialization;
-        this.workers = workers;
+        this.manifests = new Manifests(nodeName, serialization);
+        this.wanted = wanted;
+        this.unwanted = unwanted;
         reader.setDaemon(true);
     }
 
     /** Reads once and goes on looking for changes. */
     public void start() throws IOException {
         Files.createDirectories(folder);
-        fetch();
+        url.ifPresent(this::fetch);
         update();
         reader.start();
     }
@@ -79,7 +75,7 @@ public final class StaticPods implements AutoCloseable {
             try {
                 Thread.sleep(EVERY.toMillis());
                 if (turn % URL_EVERY == 0) {
-                    fetch();
+                    url.ifPresent(this::fetch);
                 }
                 update();
             } catch (InterruptedException e) {
@@ -90,109 +86,65 @@ public final class StaticPods implements AutoCloseable {
         }
     }
 
-    private void update() throws IOException {
-        Map<String, Pod> found = new TreeMap<>(fromUrl);
-        try (DirectoryStream<Path> entries = Files.newDirectoryStream(folder, "*.{yaml,yml,json}")) {
+    void update() throws IOException {
+        Set<String> origins = new HashSet<>(url.map(URI::toString).stream().toList());
+        try (DirectoryStream<Path> entries = Files.newDirectoryStream(folder, "[!.]*.{yaml,yml,json,YAML,YML,JSON}")) {
             for (Path file : entries) {
-                if (!file.getFileName().toString().startsWith(".") && Files.isRegularFile(file)) {
-                    read(file).ifPresent(pod -> found.put(pod.getMetadata().getUid(), pod));
+                if (Files.isRegularFile(file)) {
+                    origins.add(file.toString());
+                    take(Files.readAllBytes(file), "file", file.toString());
                 }
             }
         }
-        Map<String, Pod> before = known;
-        known = found;
-        before.keySet().stream().filter(uid -> !found.containsKey(uid)).forEach(workers::remove);
-        found.forEach((uid, pod) -> {
-            if (!before.containsKey(uid)) {
-                LOG.info(
-                        "static pod {}/{}",
-                        pod.getMetadata().getNamespace(),
-                        pod.getMetadata().getName());
-                workers.update(pod);
+        read.keySet().retainAll(origins);
+        Map<String, Pod> byName = new LinkedHashMap<>();
+        read.values().forEach(one -> one.pods.forEach(pod -> byName.putIfAbsent(name(pod), pod)));
+        Set<String> before = known;
+        known = byName.values().stream().map(pod -> pod.getMetadata().getUid()).collect(Collectors.toSet());
+        before.stream().filter(uid -> !known.contains(uid)).forEach(unwanted);
+        for (Pod pod : byName.values()) {
+            if (!before.contains(pod.getMetadata().getUid())) {
+                LOG.info("static pod {}", name(pod));
+                wanted.accept(pod);
             }
-        });
-    }
-
-    private Optional<Pod> read(Path file) throws IOException {
-        try {
-            Optional<Pod> pod = Optional.of(pod(Yaml.parse(Files.readString(file)), "file", file.toString()));
-            complaints.remove(file);
-            return pod;
-        } catch (RuntimeException e) {
-            if (!String.valueOf(e.getMessage()).equals(complaints.put(file, String.valueOf(e.getMessage())))) {
-                LOG.error("{} is no manifest of a pod and is left out: {}", file, e.getMessage());
-            }
-            return Optional.empty();
         }
     }
 
-    private void fetch() {
-        if (url.isEmpty()) {
+    private static String name(Pod pod) {
+        return pod.getMetadata().getNamespace() + "/" + pod.getMetadata().getName();
+    }
+
+    private void take(byte[] content, String source, String origin) {
+        Read before = read.getOrDefault(origin, new Read(null, List.of()));
+        if (ByteBuffer.wrap(content).equals(before.content)) {
             return;
         }
+        List<Pod> pods = before.pods;
         try {
-            HttpResponse<String> answer = HttpClient.newHttpClient()
-                    .send(HttpRequest.newBuilder(url.get()).build(), HttpResponse.BodyHandlers.ofString());
-            if (answer.statusCode() != 200) {
-                throw new IOException("status " + answer.statusCode());
-            }
-            JsonNode tree = Yaml.parse(answer.body());
-            Map<String, Pod> pods = new TreeMap<>();
-            Iterable<JsonNode> items = tree.has("items") ? tree.path("items") : java.util.List.of(tree);
-            for (JsonNode item : items) {
-                Pod pod = pod(item, "http", url.get().toString());
-                pods.put(pod.getMetadata().getUid(), pod);
-            }
-            fromUrl = pods;
-        } catch (IOException | RuntimeException e) {
-            LOG.warn("pods not read from {}, the last ones stay: {}", url.get(), e.toString());
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
+            pods = manifests.pods(content, source, origin);
+        } catch (IllegalArgumentException e) {
+            LOG.error("{} is no manifest of pods; those that it had before stay: {}", origin, e.getMessage());
         }
+        read.put(origin, new Read(ByteBuffer.wrap(content), pods));
+        Set<String> names = new HashSet<>();
+        read.values().stream()
+                .flatMap(one -> one.pods.stream())
+                .map(StaticPods::name)
+                .filter(name -> !names.add(name))
+                .forEach(name -> LOG.error(
+                        "the static pod {} is stated twice; the first by the names of the files counts", name));
     }
 
-    /** @throws IllegalArgumentException if it is no pod */
-    Pod pod(JsonNode tree, String source, String origin) {
-        if (!"Pod".equals(tree.path("kind").asString(""))) {
-            throw new IllegalArgumentException("kind is \"" + tree.path("kind").asString("") + "\", not Pod");
-        }
-        String hash = hash(Json.bytes(tree), origin);
-        ObjectNode complete = ((ObjectNode) tree).deepCopy();
-        PodDefaults.applyToPod(complete);
-        Pod pod = serialization.unmarshal(new String(Json.bytes(complete), StandardCharsets.UTF_8), Pod.class);
-        if (pod.getSpec() == null || pod.getSpec().getContainers().isEmpty()) {
-            throw new IllegalArgumentException("spec.containers is missing");
-        }
-        ObjectMeta meta = pod.getMetadata();
-        if (meta == null || meta.getName() == null || meta.getName().isEmpty()) {
-            throw new IllegalArgumentException("metadata.name is missing");
-        }
-        return new PodBuilder(pod)
-                .editMetadata()
-                .withName(meta.getName() + "-" + nodeName)
-                .withNamespace(meta.getNamespace() == null ? "default" : meta.getNamespace())
-                .withUid(hash)
-                .addToAnnotations(PodSpecs.CONFIG_HASH, hash)
-                .addToAnnotations(PodSpecs.CONFIG_SOURCE, source)
-                .addToAnnotations("kubernetes.io/config.seen", Instant.now().toString())
-                .endMetadata()
-                .editSpec()
-                .withNodeName(nodeName)
-                .addNewToleration()
-                .withOperator("Exists")
-                .withEffect("NoExecute")
-                .endToleration()
-                .endSpec()
-                .build();
-    }
-
-    private String hash(byte[] content, String origin) {
+    private void fetch(URI from) {
         try {
-            MessageDigest digest = MessageDigest.getInstance("SHA-256");
-            digest.update((nodeName + "\0" + origin + "\0").getBytes(StandardCharsets.UTF_8));
-            return HexFormat.of().formatHex(digest.digest(content)).substring(0, 32);
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("every Java runtime has SHA-256", e);
+            URLConnection connection = from.toURL().openConnection();
+            connection.setConnectTimeout((int) PATIENCE.toMillis());
+            connection.setReadTimeout((int) PATIENCE.toMillis());
+            try (InputStream in = connection.getInputStream()) {
+                take(in.readNBytes(4 * Yaml.MAX_CHARACTERS), "http", from.toString());
+            }
+        } catch (IOException e) {
+            LOG.warn("pods not read from {}, the last ones stay: {}", from, e.toString());
         }
     }
 

@@ -11,9 +11,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import java.util.zip.CRC32;
+import org.nakhoda.api.pod.Requirements;
 import org.nakhoda.client.pod.Containers;
+import org.nakhoda.client.pod.PodNeeds;
 
 /** Questions to a pod's specification. */
 public final class PodSpecs {
@@ -26,6 +29,7 @@ public final class PodSpecs {
     /** Annotation of a mirror: the hash of the pod that it shows. */
     public static final String CONFIG_MIRROR = "kubernetes.io/config.mirror";
 
+    private static final int CRITICAL = 2_000_000_000;
     private static final String ALWAYS = "Always";
     private static final String NEVER = "Never";
     private static final Duration DEFAULT_GRACE = Duration.ofSeconds(30);
@@ -45,6 +49,15 @@ public final class PodSpecs {
     public static Map<String, String> annotations(Pod pod) {
         Map<String, String> annotations = pod.getMetadata().getAnnotations();
         return annotations == null ? Map.of() : annotations;
+    }
+
+    public static int priority(Pod pod) {
+        return pod.getSpec().getPriority() == null ? 0 : pod.getSpec().getPriority();
+    }
+
+    /** One that the node never evicts. */
+    public static boolean isCritical(Pod pod) {
+        return isStatic(pod) || isMirror(pod) || priority(pod) >= CRITICAL;
     }
 
     public static boolean hostNetwork(Pod pod) {
@@ -140,6 +153,18 @@ public final class PodSpecs {
         CRC32 crc = new CRC32();
         crc.update((container.getName() + "\0" + container.getImage()).getBytes(StandardCharsets.UTF_8));
         return Long.toHexString(crc.getValue());
+    }
+
+    /** The requests and limits whose change, by the container's own policy, makes it anew. */
+    public static String fixedSize(Container container) {
+        Requirements size = PodNeeds.requirements(container);
+        return stream(container.getResizePolicy())
+                .filter(policy -> "RestartContainer".equals(policy.getRestartPolicy()))
+                .map(policy -> policy.getResourceName() + "="
+                        + size.requests().get(policy.getResourceName()).milliValue() + ".."
+                        + size.limits().get(policy.getResourceName()).milliValue())
+                .sorted()
+                .collect(Collectors.joining(","));
     }
 
     private static <T> Stream<T> stream(List<T> list) {

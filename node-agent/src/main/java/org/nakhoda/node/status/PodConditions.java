@@ -7,6 +7,7 @@ import io.fabric8.kubernetes.api.model.PodCondition;
 import io.fabric8.kubernetes.api.model.PodConditionBuilder;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import org.nakhoda.client.meta.ConditionKind;
 import org.nakhoda.client.meta.Timestamps;
 import org.nakhoda.node.spec.PodSpecs;
@@ -50,7 +51,16 @@ final class PodConditions {
         if (KIND.find(result, "PodScheduled").isEmpty()) {
             result = KIND.with(result, condition("PodScheduled", true, null, null));
         }
-        return result;
+        Optional<PodFacts.Failure> eviction = facts.ended().filter(PodFacts.Failure::isEviction);
+        return eviction.isEmpty()
+                ? result
+                : KIND.with(
+                        result,
+                        condition(
+                                "DisruptionTarget",
+                                true,
+                                "TerminationByKubelet",
+                                eviction.get().message()));
     }
 
     private PodCondition initialized() {

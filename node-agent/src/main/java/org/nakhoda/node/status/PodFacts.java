@@ -35,5 +35,11 @@ public record PodFacts(
         Instant now) {
 
     /** Why a pod failed that was refused, evicted or out of time. */
-    public record Failure(String reason, String message) {}
+    public record Failure(String reason, String message) {
+        public static final String EVICTED = "Evicted";
+
+        public boolean isEviction() {
+            return reason.equals(EVICTED);
+        }
+    }
 }

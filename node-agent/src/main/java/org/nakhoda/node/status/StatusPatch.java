@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import org.nakhoda.api.json.Json;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ArrayNode;
@@ -18,6 +19,9 @@ import tools.jackson.databind.node.ObjectNode;
 final class StatusPatch {
     /** Lists that are merged by a key: what is not in the patch stays. */
     private static final Map<String, String> MERGED_BY = Map.of("conditions", "type", "podIPs", "ip", "hostIPs", "ip");
+
+    /** The node's conditions that are taken away when they hold no more. */
+    private static final Set<String> PASSING = Set.of("PodResizePending", "PodResizeInProgress");
 
     private StatusPatch() {}
 
@@ -35,8 +39,11 @@ final class StatusPatch {
             if (key == null) {
                 status.set(field.getKey(), field.getValue());
             } else {
-                ArrayNode changes =
-                        merged(key, was, field.getValue(), !field.getKey().equals("conditions"));
+                ArrayNode changes = merged(
+                        key,
+                        was,
+                        field.getValue(),
+                        name -> !field.getKey().equals("conditions") || PASSING.contains(name));
                 if (!changes.isEmpty()) {
                     status.set(field.getKey(), changes);
                 }
@@ -50,7 +57,7 @@ final class StatusPatch {
         return status.isEmpty() ? Optional.empty() : Optional.of(patch);
     }
 
-    private static ArrayNode merged(String key, JsonNode before, JsonNode after, boolean removing) {
+    private static ArrayNode merged(String key, JsonNode before, JsonNode after, Predicate<String> removable) {
         Map<String, JsonNode> old = new HashMap<>();
         before.forEach(item -> old.put(item.path(key).asString(""), item));
         ArrayNode changes = Json.array();
@@ -62,11 +69,9 @@ final class StatusPatch {
                 changes.add(withRemovals(item, old.get(name)));
             }
         }
-        if (removing) {
-            old.keySet().stream()
-                    .filter(name -> !kept.contains(name))
-                    .forEach(name -> changes.addObject().put("$patch", "delete").put(key, name));
-        }
+        old.keySet().stream()
+                .filter(name -> !kept.contains(name) && removable.test(name))
+                .forEach(name -> changes.addObject().put("$patch", "delete").put(key, name));
         return changes;
     }
 

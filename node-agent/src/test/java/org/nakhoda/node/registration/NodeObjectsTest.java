@@ -7,12 +7,15 @@ import io.fabric8.kubernetes.api.model.NodeStatus;
 import io.fabric8.kubernetes.api.model.NodeStatusBuilder;
 import java.time.Instant;
 import java.util.List;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.nakhoda.node.cri.v1.RuntimeCondition;
+import org.nakhoda.node.spec.PodFixtures;
 
 /** A node whose pods another network connects. */
 class NodeObjectsTest {
-    private final NodeObjects objects = new NodeObjects("w1", List.of("10.0.0.7"), 10250, "containerd://1");
+    private final NodeObjects objects =
+            new NodeObjects("w1", List.of("10.0.0.7"), 10250, "containerd://1", PodFixtures.DEFAULTS);
 
     @Test
     void itIsNotReadyUntilTheNetworkHasItsConfigurationInPlace() {
@@ -61,7 +64,6 @@ class NodeObjectsTest {
                 .setType("RuntimeReady")
                 .setStatus(true)
                 .build();
-        return new NodeObjects.Measured(
-                List.of(runtime, network), List.of(), 8L << 30, 100L << 30, 50L << 30, Instant.EPOCH);
+        return new NodeObjects.Measured(List.of(runtime, network), List.of(), Set.of(), 100L << 30, Instant.EPOCH);
     }
 }

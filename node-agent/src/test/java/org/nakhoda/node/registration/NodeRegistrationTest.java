@@ -13,6 +13,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.InstantSource;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -23,6 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.nakhoda.api.json.Json;
 import org.nakhoda.client.event.EventRecorder;
 import org.nakhoda.node.cri.Cri;
+import org.nakhoda.node.spec.PodFixtures;
 
 /** A node that somebody has deleted while its agent runs, and one that is there. */
 class NodeRegistrationTest {
@@ -82,7 +84,7 @@ class NodeRegistrationTest {
                 cri,
                 new NodeRegistration.Address("w1", List.of("10.0.0.7", "fd00::7"), 10250, lasting),
                 "containerd://1",
-                folder,
+                new NodeRegistration.Room(folder, PodFixtures.DEFAULTS, Set::of),
                 new EventRecorder(client, "kubelet", "w1", executor, clock),
                 clock);
     }

@@ -8,9 +8,15 @@ import io.fabric8.kubernetes.api.model.Quantity;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import org.nakhoda.api.settings.NodeSettings;
+import org.nakhoda.api.settings.Settings;
 
 /** Pods for tests. */
 public final class PodFixtures {
+    public static final NodeSettings DEFAULTS = Settings.of(
+                    Map.of("data-dir", "/unused", "node-name", "n", "node-address", "10.0.0.7"))
+            .node();
+
     private PodFixtures() {}
 
     public static Container container(String name) {

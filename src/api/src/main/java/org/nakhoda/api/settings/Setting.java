@@ -58,6 +58,17 @@ public enum Setting {
             "cgroup-root",
             "",
             "the control group below which those of pods are; each of several nodes on one machine needs its own"),
+    EVICTION_HARD(
+            "eviction-hard",
+            "memory.available<100Mi,nodefs.available<10%,nodefs.inodesFree<5%,imagefs.available<15%,imagefs.inodesFree<5%",
+            "below what a node evicts pods, as the kubelet's flag; or none"),
+    RESERVED("reserved", "", "what of a node pods cannot have, such as cpu=500m,memory=1Gi,ephemeral-storage=5Gi"),
+    IMAGE_GC_HIGH(
+            "image-gc-high",
+            "85",
+            "from how many percent of the images' disk on unused images are removed; 100 for never"),
+    IMAGE_GC_LOW("image-gc-low", "80", "down to how many percent"),
+    MANIFEST_URL("manifest-url", "", "URL of static pods for this node"),
     MASTER_URL(
             "master-url",
             "",

@@ -14,7 +14,7 @@ import java.util.Optional;
  *
  * @param nodeAddresses the one that everybody uses, and an IPv6 one after it if there is one
  * @param clusterCidrs the IPv4 network of pods, and the IPv6 one after it if there is one
- * @param network {@code nakhoda}, or {@code none} for one that is installed in the cluster
+ * @param network {@code nakhoda}, or "none" for one that is installed in the cluster
  * @param nodePortAddresses the networks in which this machine takes node ports; all addresses of a family that has none here
  * @param balancerAddresses where LoadBalancer services get their addresses; an empty list stands for the nodes' own, and
  *     nothing for none
@@ -56,6 +56,7 @@ public record Settings(
         Duration historyAge,
         long historySize,
         LoginSettings login,
+        NodeSettings node,
         String logLevel,
         HostedSettings hosted) {
 

@@ -80,6 +80,7 @@ final class SettingsReader {
                 duration(Setting.HISTORY_AGE),
                 bytes(Setting.HISTORY_SIZE),
                 LoginSettings.read(this, faults),
+                NodeSettings.read(this, faults),
                 oneOf(Setting.LOG_LEVEL, Set.of("DEBUG", "INFO", "WARN", "ERROR")),
                 HostedSettings.read(this, faults));
         if (settings.worker() && settings.controlPlaneOnly()) {

@@ -140,6 +140,11 @@ public final class SettingsFile {
             case CRI_SOCKET -> text(s.criSocket());
             case CNI_BIN_DIR -> s.cniBinDir().toString();
             case CGROUP_ROOT -> s.cgroupRoot();
+            case EVICTION_HARD -> s.node().thresholdsText();
+            case RESERVED -> s.node().reservedText();
+            case IMAGE_GC_HIGH -> Integer.toString(s.node().imagesHigh());
+            case IMAGE_GC_LOW -> Integer.toString(s.node().imagesLow());
+            case MANIFEST_URL -> s.node().manifestUrl().map(Object::toString).orElse("");
             case MASTER_URL -> s.masterUrl().map(Object::toString).orElse("");
             case CONTROL_PLANE_ONLY -> Boolean.toString(s.controlPlaneOnly());
             case EMBEDDED_COMPONENTS -> Boolean.toString(s.embeddedComponents());

@@ -26,6 +26,7 @@ import org.nakhoda.client.pki.Pem;
 import org.nakhoda.client.settings.SettingsFile;
 import org.nakhoda.dist.doctor.Check;
 import org.nakhoda.dist.doctor.HostChecks;
+import org.nakhoda.dist.host.FullDisk;
 import org.nakhoda.dist.image.BundledImages;
 import org.nakhoda.dist.progress.Progress;
 import org.nakhoda.dist.runtime.Containerd;
@@ -235,6 +236,7 @@ public final class Start {
         if (!settings.ownNetwork() && !api.nodeReady(settings.nodeName())) {
             progress.say("The node is ready once its network is: apply that network's manifests.");
         }
+        FullDisk.warning(settings).ifPresent(progress::say);
     }
 
     private void importImages() {

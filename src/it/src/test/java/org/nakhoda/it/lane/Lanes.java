@@ -11,8 +11,8 @@ final class Lanes {
     /** Those of {@code ControlPlaneCluster.shared()}, and those with machines. */
     static final String API = ".*\\.(ApiOverHttps|Backup|CertificateRenewal|ClientMatrix|Machines)IT";
 
-    /** Masters that find no processor take each other for dead. */
-    static final String ALONE = ".*\\.(masters\\..*|TenMachines|ConsoleOfThreeMasters|Servers)IT";
+    /** Masters that find no processor take each other for dead, and pressure is measured on the whole machine. */
+    static final String ALONE = ".*\\.(masters\\..*|TenMachines|Pressure|ConsoleOfThreeMasters|Servers)IT";
 
     private Lanes() {}
 }

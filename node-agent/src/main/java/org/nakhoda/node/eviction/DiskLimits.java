@@ -1,0 +1,63 @@
+package org.nakhoda.node.eviction;
+
+import io.fabric8.kubernetes.api.model.Container;
+import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.api.model.Volume;
+import java.util.Optional;
+import org.nakhoda.api.quantity.Quantity;
+import org.nakhoda.client.pod.Amounts;
+import org.nakhoda.client.pod.PodNeeds;
+import org.nakhoda.node.spec.PodSpecs;
+import org.nakhoda.node.stats.PodUse;
+
+/** What a pod has promised not to exceed on the node's disk. No kernel holds it to that. */
+final class DiskLimits {
+    private static final String RESOURCE = "ephemeral-storage";
+
+    private DiskLimits() {}
+
+    static boolean areStated(Pod pod) {
+        return !ofPod(pod).isZero()
+                || pod.getSpec().getVolumes().stream()
+                        .anyMatch(volume -> !ofVolume(volume).isZero());
+    }
+
+    private static Quantity ofPod(Pod pod) {
+        return PodNeeds.of(pod.getSpec()).limits().get(RESOURCE);
+    }
+
+    /** In memory the size is that of a file system, which is full then. */
+    private static Quantity ofVolume(Volume volume) {
+        return volume.getEmptyDir() == null
+                        || volume.getEmptyDir().getSizeLimit() == null
+                        || "Memory".equals(volume.getEmptyDir().getMedium())
+                ? Quantity.ZERO
+                : Amounts.of(volume.getEmptyDir().getSizeLimit());
+    }
+
+    private static boolean exceeds(long used, Quantity limit) {
+        return !limit.isZero() && used > limit.value();
+    }
+
+    /** @return the kubelet's words for the first limit that is exceeded */
+    static Optional<String> breach(PodUse use) {
+        for (Volume volume : use.pod().getSpec().getVolumes()) {
+            if (exceeds(use.volumes().getOrDefault(volume.getName(), 0L), ofVolume(volume))) {
+                return Optional.of("Usage of EmptyDir volume \"" + volume.getName() + "\" exceeds the limit \""
+                        + ofVolume(volume) + "\". ");
+            }
+        }
+        if (exceeds(use.disk(), ofPod(use.pod()))) {
+            return Optional.of("Pod ephemeral local storage usage exceeds the total limit of containers "
+                    + ofPod(use.pod()) + ". ");
+        }
+        for (Container container : PodSpecs.allContainers(use.pod())) {
+            Quantity limit = PodNeeds.requirements(container).limits().get(RESOURCE);
+            if (exceeds(use.containerDisk().getOrDefault(container.getName(), 0L), limit)) {
+                return Optional.of("Container " + container.getName() + " exceeded its local ephemeral storage limit \""
+                        + limit + "\". ");
+            }
+        }
+        return Optional.empty();
+    }
+}

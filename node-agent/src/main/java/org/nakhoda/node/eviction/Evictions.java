@@ -1,0 +1,142 @@
+package org.nakhoda.node.eviction;
+
+import io.fabric8.kubernetes.api.model.Pod;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.ThreadFactory;
+import java.util.concurrent.TimeUnit;
+import org.nakhoda.api.settings.NodeSettings;
+import org.nakhoda.api.settings.NodeSettings.Signal;
+import org.nakhoda.node.cri.CriException;
+import org.nakhoda.node.image.ImageCollector;
+import org.nakhoda.node.runtime.PodIdentity;
+import org.nakhoda.node.spec.PodSpecs;
+import org.nakhoda.node.stats.Level;
+import org.nakhoda.node.stats.PodUse;
+import org.nakhoda.node.stats.PressureMeter;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Looks every ten seconds. While something is short it ends one pod each time, and waits until that is gone. Limits of disk have a
+ * thread of their own, for counting files may take long, and memory cannot wait.
+ */
+public final class Evictions implements AutoCloseable {
+    private static final Logger LOG = LoggerFactory.getLogger(Evictions.class);
+    private static final Duration LOOK = Duration.ofSeconds(10);
+    private static final Duration LONGEST_END = Duration.ofSeconds(30);
+    private static final Duration COLLECT = Duration.ofMinutes(5);
+
+    private final NodeSettings settings;
+    private final PressureMeter meter;
+    private final Pressure pressure;
+    private final ImageCollector images;
+    private final Pods pods;
+    private final ScheduledExecutorService threads;
+
+    /** The node's pods, as far as evictions need them. */
+    public interface Pods {
+        List<Pod> active();
+
+        /** @return completes when nothing of the pod takes anything any more */
+        CompletableFuture<Void> evict(String uid, String message);
+    }
+
+    public Evictions(
+            NodeSettings settings,
+            PressureMeter meter,
+            Pressure pressure,
+            ImageCollector images,
+            Pods pods,
+            ThreadFactory factory) {
+        this.settings = settings;
+        this.meter = meter;
+        this.pressure = pressure;
+        this.images = images;
+        this.pods = pods;
+        this.threads = Executors.newScheduledThreadPool(2, factory);
+    }
+
+    /** Once all pods of the node are known. */
+    public void start() {
+        repeat(this::relieve, LOOK);
+        repeat(this::enforceLimits, LOOK);
+        repeat(this::collectImages, COLLECT);
+    }
+
+    private void repeat(Runnable task, Duration pause) {
+        threads.scheduleWithFixedDelay(
+                () -> {
+                    try {
+                        task.run();
+                    } catch (CriException e) {
+                        LOG.debug("the runtime does not tell what pods use: {}", e.getMessage());
+                    } catch (RuntimeException e) {
+                        LOG.warn("the node's pressure is not seen to, trying again in {} s", pause.toSeconds(), e);
+                    }
+                },
+                0,
+                pause.toSeconds(),
+                TimeUnit.SECONDS);
+    }
+
+    private List<Shortage> shortages() {
+        List<Shortage> shortages = Shortage.among(meter.levels(), settings);
+        for (Shortage one : shortages) {
+            if (pressure.seen(one.condition())) {
+                LOG.warn(
+                        "{}: {} is {}, below {}. Pods are evicted; make room, or change the setting eviction-hard",
+                        one.condition(),
+                        one.signal().text(),
+                        one.available(),
+                        one.threshold());
+            }
+        }
+        return shortages;
+    }
+
+    private void relieve() {
+        List<Shortage> shortages = shortages();
+        if (!shortages.isEmpty() && shortages.get(0).isOfDisk()) {
+            images.free(Long.MAX_VALUE);
+            shortages = shortages();
+        }
+        if (!shortages.isEmpty()) {
+            Shortage worst = shortages.get(0);
+            worst.victim(meter.of(pods.active(), worst.isOfDisk())).ifPresent(use -> evict(use, worst.message(use))
+                    .completeOnTimeout(null, LONGEST_END.toSeconds(), TimeUnit.SECONDS)
+                    .join());
+        }
+    }
+
+    private void enforceLimits() {
+        List<Pod> limited = pods.active().stream()
+                .filter(pod -> !PodSpecs.isCritical(pod) && DiskLimits.areStated(pod))
+                .toList();
+        if (!limited.isEmpty()) {
+            meter.of(limited, true).forEach(use -> DiskLimits.breach(use).ifPresent(message -> evict(use, message)));
+        }
+    }
+
+    private CompletableFuture<Void> evict(PodUse use, String message) {
+        LOG.warn("{} is evicted: {}", PodIdentity.of(use.pod()), message);
+        return pods.evict(use.pod().getMetadata().getUid(), message);
+    }
+
+    private void collectImages() {
+        Level disk = meter.levels().get(Signal.IMAGE_BYTES);
+        long hundredth = disk == null ? 0 : disk.capacity() / 100;
+        boolean full = disk != null
+                && settings.imagesHigh() < 100
+                && disk.available() <= hundredth * (100 - settings.imagesHigh());
+        images.free(full ? hundredth * (100 - settings.imagesLow()) - disk.available() : 0);
+    }
+
+    @Override
+    public void close() {
+        threads.shutdownNow();
+    }
+}

@@ -1,0 +1,85 @@
+package org.nakhoda.node.image;
+
+import com.google.errorprone.annotations.concurrent.GuardedBy;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.nakhoda.node.cri.Cri;
+import org.nakhoda.node.cri.v1.Image;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Removes images that no container has, those first that were used longest ago. */
+public final class ImageCollector {
+    private static final Logger LOG = LoggerFactory.getLogger(ImageCollector.class);
+
+    /** One that was just pulled is about to be used. */
+    private static final Duration YOUNG = Duration.ofMinutes(2);
+
+    /** The sandboxes' image is among them, and no registry has them. */
+    private static final String BUNDLED = "localhost/nakhoda/";
+
+    private final Object lock = new Object();
+    private final Cri cri;
+    private final InstantSource clock;
+
+    /** By id: when it was last seen in use, or else first seen. */
+    @GuardedBy("lock")
+    private final Map<String, Instant> used = new HashMap<>();
+
+    public ImageCollector(Cri cri, InstantSource clock) {
+        this.cri = cri;
+        this.clock = clock;
+    }
+
+    /** @param bytes with 0, it only notes what is in use */
+    public void free(long bytes) {
+        List<Image> images = cri.listImages();
+        Set<String> inUse = cri.listContainers(Map.of()).stream()
+                .flatMap(container ->
+                        Stream.of(container.getImageRef(), container.getImage().getImage()))
+                .collect(Collectors.toSet());
+        long freed = 0;
+        for (Image image : unused(images, inUse)) {
+            if (freed >= bytes) {
+                return;
+            }
+            LOG.info("removing the unused image {} {}", image.getId(), image.getRepoTagsList());
+            cri.removeImage(image.getId());
+            freed += image.getSize();
+        }
+    }
+
+    /** @param inUse ids or digests; in the order in which they may go */
+    List<Image> unused(List<Image> images, Set<String> inUse) {
+        Instant now = clock.instant();
+        synchronized (lock) {
+            used.keySet().retainAll(images.stream().map(Image::getId).collect(Collectors.toSet()));
+            for (Image image : images) {
+                boolean needed =
+                        inUse.contains(image.getId()) || !Collections.disjoint(inUse, image.getRepoDigestsList());
+                used.merge(image.getId(), now, (before, again) -> needed ? again : before);
+            }
+            Map<String, Instant> times = Map.copyOf(used);
+            return images.stream()
+                    .filter(image -> !image.getPinned()
+                            && image.getRepoTagsList().stream().noneMatch(ImageCollector::isKept))
+                    .filter(image -> times.get(image.getId()).isBefore(now.minus(YOUNG)))
+                    .sorted(Comparator.comparing(image -> times.get(image.getId())))
+                    .toList();
+        }
+    }
+
+    /** Older runtimes do not pin their sandboxes' image. */
+    private static boolean isKept(String tag) {
+        return tag.startsWith(BUNDLED) || tag.contains("/pause:");
+    }
+}

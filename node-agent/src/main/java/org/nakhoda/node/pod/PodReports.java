@@ -1,0 +1,61 @@
+package org.nakhoda.node.pod;
+
+import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.api.model.PodStatus;
+import java.util.List;
+import org.nakhoda.node.runtime.PodRuntime;
+import org.nakhoda.node.runtime.RuntimeSandbox;
+import org.nakhoda.node.spec.PodSpecs;
+import org.nakhoda.node.status.PodFacts;
+import org.nakhoda.node.status.PodStatuses;
+
+/** What is said of a pod, while it runs and while it ends. */
+final class PodReports {
+    private final PodServices services;
+
+    PodReports(PodServices services) {
+        this.services = services;
+    }
+
+    /** Of a pod that is not at its end. */
+    void publish(PodState state, Pod pod, PodRuntime runtime) {
+        services.statuses().publish(pod, status(state, pod, runtime, false), false);
+    }
+
+    PodStatus status(PodState state, Pod pod, PodRuntime runtime, boolean terminal) {
+        PodFacts facts = facts(state, pod, runtime, terminal);
+        PodStatus status = PodStatuses.of(facts);
+        state.resize.report(pod, runtime, status, facts.now());
+        return status;
+    }
+
+    PodFacts facts(PodState state, Pod pod, PodRuntime runtime, boolean terminal) {
+        return new PodFacts(
+                withLastStatus(pod),
+                runtime,
+                services.probes(),
+                services.node().addresses(),
+                addresses(pod, runtime),
+                state.waiting,
+                state.failure,
+                terminal,
+                services.node().runtimeName(),
+                state::message,
+                services.clock().instant());
+    }
+
+    /** The status computed last is newer than the one that the API shows, but the API may have conditions of others. */
+    private Pod withLastStatus(Pod pod) {
+        return services.statuses()
+                .last(pod.getMetadata().getUid())
+                .map(last -> StatusMerge.withOwn(pod, last))
+                .orElse(pod);
+    }
+
+    List<String> addresses(Pod pod, PodRuntime runtime) {
+        if (PodSpecs.hostNetwork(pod)) {
+            return runtime.readySandbox().isPresent() ? services.node().addresses() : List.of();
+        }
+        return runtime.readySandbox().map(RuntimeSandbox::addresses).orElse(List.of());
+    }
+}

@@ -1,0 +1,221 @@
+package org.nakhoda.node.resize;
+
+import io.fabric8.kubernetes.api.model.Container;
+import io.fabric8.kubernetes.api.model.ContainerStatus;
+import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.api.model.PodCondition;
+import io.fabric8.kubernetes.api.model.PodConditionBuilder;
+import io.fabric8.kubernetes.api.model.PodStatus;
+import io.fabric8.kubernetes.api.model.ResourceRequirements;
+import java.io.IOException;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.BiFunction;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.nakhoda.api.pod.Requirements;
+import org.nakhoda.client.meta.ConditionKind;
+import org.nakhoda.client.meta.Timestamps;
+import org.nakhoda.client.pod.PodNeeds;
+import org.nakhoda.node.cgroup.PodCgroups;
+import org.nakhoda.node.cgroup.PodLimits;
+import org.nakhoda.node.container.LinuxResources;
+import org.nakhoda.node.cri.Cri;
+import org.nakhoda.node.cri.CriException;
+import org.nakhoda.node.event.PodEvents;
+import org.nakhoda.node.runtime.PodRuntime;
+import org.nakhoda.node.runtime.RuntimeContainer;
+
+/**
+ * One pod's way from the size that it wants, by the one that is granted, to the one that the kernel knows. It belongs to the pod's loop.
+ * What it remembers is in the pod's status, too, from which another agent takes it.
+ */
+public final class Resize {
+    public static final String PENDING = "PodResizePending";
+    public static final String IN_PROGRESS = "PodResizeInProgress";
+
+    private final Means means;
+
+    /** Of the running containers, by id. */
+    private final Map<String, ResourceRequirements> applied = new HashMap<>();
+
+    private Optional<Allocations.Pending> pending = Optional.empty();
+    private Optional<String> fault = Optional.empty();
+    private Sizes granted;
+    private boolean underWay;
+
+    /** What all pods' resizes share. */
+    public record Means(
+            Allocations allocations, Cri cri, PodCgroups cgroups, LinuxResources resources, PodEvents events) {}
+
+    public Resize(Means means) {
+        this.means = means;
+    }
+
+    /** @return the pod with the sizes that it is granted, which is the one to run */
+    public Pod settle(Pod wanted) {
+        Sizes before = granted == null ? Sizes.reportedIn(wanted) : granted;
+        Allocations.Allocation now = means.allocations.settle(wanted);
+        if (!before.areThoseOf(now.granted())) {
+            means.events.normal(wanted, "", "ResizeStarted", "Pod resize started");
+            underWay = true;
+        }
+        if (!now.pending().map(Allocations.Pending::infeasible).equals(pending.map(Allocations.Pending::infeasible))) {
+            now.pending()
+                    .ifPresent(why -> means.events.warning(
+                            wanted, "", "Resize" + reason(why), "Pod resize " + reason(why) + ": " + why.message()));
+        }
+        pending = now.pending();
+        granted = Sizes.wantedBy(now.granted());
+        return now.granted();
+    }
+
+    private static String reason(Allocations.Pending why) {
+        return why.infeasible() ? "Infeasible" : "Deferred";
+    }
+
+    /** A container that is new has the size that was granted when it started. */
+    private ResourceRequirements appliedTo(RuntimeContainer running, Container container, Pod pod) {
+        return applied.computeIfAbsent(running.id(), id -> Sizes.statuses(pod)
+                .filter(status -> status.getResources() != null
+                        && String.valueOf(status.getContainerID()).endsWith("://" + id))
+                .map(ContainerStatus::getResources)
+                .findFirst()
+                .orElse(Sizes.of(container)));
+    }
+
+    /** The sizes that the pod's containers have in the kernel, or would get. */
+    private Sizes inForce(Pod pod, PodRuntime runtime) {
+        applied.keySet()
+                .retainAll(runtime.alive().stream().map(RuntimeContainer::id).toList());
+        return new Sizes(Sizes.containers(pod)
+                .collect(Collectors.toMap(Container::getName, container -> runtime.latest(container.getName())
+                        .filter(RuntimeContainer::running)
+                        .map(running -> appliedTo(running, container, pod))
+                        .orElse(Sizes.of(container)))));
+    }
+
+    /**
+     * Brings the pod's control group and its running containers to their sizes. The group grows before its containers and shrinks
+     * after them; of those, the ones that shrink come first.
+     *
+     * @param pod as {@link #settle} gave it
+     * @return false if it is to be tried again soon
+     */
+    public boolean apply(Pod pod, PodRuntime runtime) throws IOException {
+        Sizes inForce = inForce(pod, runtime);
+        if (!inForce.areThoseOf(pod)) {
+            limit(pod, PodLimits.of(pod).orMore(PodLimits.of(inForce.givenTo(pod))));
+            Optional<String> found = update(pod, runtime, inForce);
+            if (found.isPresent() && fault.isEmpty()) {
+                means.events.warning(pod, "", "ResizeError", "Pod resize error: " + found.get());
+            }
+            fault = found;
+            if (!inForce(pod, runtime).areThoseOf(pod)) {
+                return fault.isEmpty();
+            }
+        }
+        fault = Optional.empty();
+        limit(pod, PodLimits.of(pod));
+        if (underWay) {
+            means.events.normal(pod, "", "ResizeCompleted", "Pod resize completed");
+            underWay = false;
+        }
+        return true;
+    }
+
+    private void limit(Pod pod, PodLimits limits) throws IOException {
+        means.cgroups.ensure(
+                pod.getMetadata().getUid(), PodNeeds.of(pod.getSpec()).qosClass(), limits);
+    }
+
+    private Optional<String> update(Pod pod, PodRuntime runtime, Sizes inForce) {
+        Function<Container, Requirements> had =
+                container -> Sizes.amounts(inForce.byContainer().get(container.getName()));
+        List<Container> changed = Sizes.containers(pod)
+                .filter(container -> !had.apply(container).equals(PodNeeds.requirements(container)))
+                .sorted(Comparator.comparing(container -> PodNeeds.requirements(container)
+                        .limits()
+                        .get("memory")
+                        .subtract(had.apply(container).limits().get("memory"))))
+                .toList();
+        try {
+            for (Container container : changed) {
+                RuntimeContainer running = runtime.latest(container.getName()).orElseThrow();
+                if (running.isOutdatedBy(container)) {
+                    continue;
+                }
+                long limit =
+                        PodNeeds.requirements(container).limits().get("memory").value();
+                long used = limit == 0
+                                || limit
+                                        == had.apply(container)
+                                                .limits()
+                                                .get("memory")
+                                                .value()
+                        ? 0
+                        : memoryOf(running);
+                if (used > limit) {
+                    return Optional.of(
+                            "cannot decrease memory limits: attempting to set container \"" + container.getName()
+                                    + "\" memory limit (" + limit + ") below current usage (" + used + ")");
+                }
+                means.cri.updateContainerResources(running.id(), means.resources.of(pod, container));
+                applied.put(running.id(), Sizes.of(container));
+            }
+            return Optional.empty();
+        } catch (CriException e) {
+            return Optional.of(e.getMessage());
+        }
+    }
+
+    private long memoryOf(RuntimeContainer running) {
+        return means.cri.containerStats().stream()
+                .filter(stats -> stats.getAttributes().getId().equals(running.id()))
+                .mapToLong(stats -> stats.getMemory().getWorkingSetBytes().getValue())
+                .sum();
+    }
+
+    /** Adds sizes and conditions to a status that nobody else has yet. */
+    public void report(Pod pod, PodRuntime runtime, PodStatus status, Instant now) {
+        Sizes inForce = inForce(pod, runtime);
+        Sizes wanted = Sizes.wantedBy(pod);
+        Stream.concat(status.getInitContainerStatuses().stream(), status.getContainerStatuses().stream())
+                .filter(container -> container.getContainerID() != null)
+                .forEach(container -> {
+                    container.setAllocatedResources(
+                            wanted.byContainer().get(container.getName()).getRequests());
+                    container.setResources(inForce.byContainer().get(container.getName()));
+                });
+        List<PodCondition> conditions = new ArrayList<>(status.getConditions());
+        conditions.removeIf(
+                one -> one.getType().equals(PENDING) || one.getType().equals(IN_PROGRESS));
+        BiFunction<String, Optional<String>, PodConditionBuilder> holding = (type, message) -> new PodConditionBuilder()
+                .withType(type)
+                .withStatus(ConditionKind.TRUE)
+                .withMessage(message.orElse(null))
+                .withObservedGeneration(pod.getMetadata().getGeneration())
+                .withLastTransitionTime(status.getConditions().stream()
+                        .filter(one -> one.getType().equals(type))
+                        .map(PodCondition::getLastTransitionTime)
+                        .findFirst()
+                        .orElse(Timestamps.time(now)));
+        if (!runtime.alive().isEmpty()) {
+            pending.ifPresent(why -> conditions.add(holding.apply(PENDING, Optional.of(why.message()))
+                    .withReason(reason(why))
+                    .build()));
+        }
+        if (!inForce.areThoseOf(pod)) {
+            conditions.add(holding.apply(IN_PROGRESS, fault)
+                    .withReason(fault.isPresent() ? "Error" : null)
+                    .build());
+        }
+        status.setConditions(conditions);
+    }
+}

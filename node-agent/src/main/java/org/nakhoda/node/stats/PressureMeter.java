@@ -1,0 +1,151 @@
+package org.nakhoda.node.stats;
+
+import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.api.model.Volume;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.InstantSource;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import org.nakhoda.api.settings.NodeSettings.Signal;
+import org.nakhoda.client.pod.PodNeeds;
+import org.nakhoda.node.cgroup.GroupReader;
+import org.nakhoda.node.cgroup.GroupUsage;
+import org.nakhoda.node.cgroup.PodCgroups;
+import org.nakhoda.node.cri.Cri;
+import org.nakhoda.node.cri.CriException;
+import org.nakhoda.node.cri.v1.ContainerStats;
+import org.nakhoda.node.network.Command;
+import org.nakhoda.node.registration.Machine;
+import org.nakhoda.node.runtime.PodIdentity;
+import org.nakhoda.node.runtime.RuntimeLabels;
+import org.nakhoda.node.volume.PodFiles;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** What evictions are decided by. Unlike the pages of figures it takes nothing from an earlier count. */
+public final class PressureMeter {
+    private static final Logger LOG = LoggerFactory.getLogger(PressureMeter.class);
+
+    private final Cri cri;
+    private final GroupReader groups;
+    private final PodCgroups names;
+    private final PodFiles files;
+    private final Disks disks;
+
+    public PressureMeter(Cri cri, GroupReader groups, PodCgroups names, PodFiles files, InstantSource clock) {
+        this.cri = cri;
+        this.groups = groups;
+        this.names = names;
+        this.files = files;
+        this.disks = new Disks(clock);
+    }
+
+    /** What a machine does not tell, such as the inodes of some file systems, is left out. */
+    public Map<Signal, Level> levels() {
+        Map<Signal, Level> levels = new EnumMap<>(Signal.class);
+        levels.put(Signal.MEMORY, memory());
+        disks.holding(files.node()).ifPresent(disk -> put(levels, disk, Signal.NODE_BYTES, Signal.NODE_INODES));
+        images().ifPresent(disk -> put(levels, disk, Signal.IMAGE_BYTES, Signal.IMAGE_INODES));
+        levels.put(Signal.PROCESSES, new Level(Machine.processLimit() - Machine.processes(), Machine.processLimit()));
+        levels.values().removeIf(level -> level.capacity() == 0);
+        return levels;
+    }
+
+    private static void put(Map<Signal, Level> levels, Disks.Disk disk, Signal bytes, Signal inodes) {
+        levels.put(bytes, new Level(disk.available(), disk.capacity()));
+        levels.put(inodes, new Level(disk.freeInodes(), disk.inodes()));
+    }
+
+    /** The machine's, or what is left to all pods together if that is less. */
+    private Level memory() {
+        long capacity = Machine.memoryBytes();
+        long ofMachine = groups.usage("/")
+                .map(root -> capacity - root.memory().workingSet())
+                .orElseGet(Machine::availableMemoryBytes);
+        long ofPods = groups.usage(names.tiers().get(0))
+                .map(GroupUsage::memory)
+                .filter(pods -> pods.limit() > 0)
+                .map(pods -> pods.limit() - pods.workingSet())
+                .orElse(ofMachine);
+        return new Level(Math.max(0, Math.min(ofMachine, ofPods)), capacity);
+    }
+
+    /** A runtime that does not answer must not keep the memory from being watched. */
+    private Optional<Disks.Disk> images() {
+        try {
+            return cri.imageFilesystems().stream()
+                    .findFirst()
+                    .flatMap(images -> disks.holding(Path.of(images.getFsId().getMountpoint())));
+        } catch (CriException e) {
+            return Optional.empty();
+        }
+    }
+
+    /** @param withVolumes whether their files are counted, which may take long */
+    public List<PodUse> of(List<Pod> pods, boolean withVolumes) {
+        Map<String, List<ContainerStats>> byPod = cri.containerStats().stream()
+                .collect(Collectors.groupingBy(
+                        stats -> stats.getAttributes().getLabelsOrDefault(RuntimeLabels.POD_UID, "")));
+        return pods.stream()
+                .map(pod -> of(pod, byPod.getOrDefault(pod.getMetadata().getUid(), List.of()), withVolumes))
+                .toList();
+    }
+
+    private PodUse of(Pod pod, List<ContainerStats> containers, boolean withVolumes) {
+        PodIdentity identity = PodIdentity.of(pod);
+        Path logs = files.logs(identity.namespace(), identity.name(), identity.uid());
+        Map<String, Long> memory = new TreeMap<>();
+        Map<String, Long> disk = new TreeMap<>();
+        long inodes = 0;
+        for (ContainerStats stats : containers) {
+            String name = stats.getAttributes().getLabelsOrDefault(RuntimeLabels.CONTAINER_NAME, "");
+            memory.merge(name, stats.getMemory().getWorkingSetBytes().getValue(), Long::sum);
+            // of one that has ended and one that runs, the layers are not added up
+            disk.merge(
+                    name,
+                    stats.getWritableLayer().getUsedBytes().getValue()
+                            + FileUse.in(logs.resolve(name)).bytes(),
+                    Math::max);
+            inodes += stats.getWritableLayer().getInodesUsed().getValue();
+        }
+        Map<String, Long> volumes = new TreeMap<>();
+        for (Volume volume : withVolumes ? pod.getSpec().getVolumes() : List.<Volume>of()) {
+            if (volume.getEmptyDir() != null
+                    && !"Memory".equals(volume.getEmptyDir().getMedium())) {
+                Path folder = files.volume(identity.uid(), volume.getName());
+                FileUse use = FileUse.under(folder);
+                volumes.put(volume.getName(), blocks(folder).orElse(0L));
+                inodes += use.inodes();
+            }
+        }
+        Optional<GroupUsage> whole = groups.usage(
+                names.group(identity.uid(), PodNeeds.of(pod.getSpec()).qosClass()));
+        return new PodUse(
+                pod,
+                whole.map(usage -> usage.memory().workingSet()).orElse(0L),
+                memory,
+                disk,
+                volumes,
+                inodes,
+                whole.map(usage -> usage.tasks().threads()).orElse(0L));
+    }
+
+    /** What the disk has given, which Java cannot tell: the holes of sparse files are nobody's fault. */
+    private static Optional<Long> blocks(Path folder) {
+        try {
+            // files that vanish meanwhile make du fail, but not lie
+            String counted = Command.run("sh", "-c", "du -skx \"$1\" 2>/dev/null || true", "sh", folder.toString());
+            return Optional.of(counted.split("\\s")[0])
+                    .filter(text -> text.matches("\\d+"))
+                    .map(kib -> Long.parseLong(kib) * 1024);
+        } catch (IOException e) {
+            LOG.warn("{} is not measured: {}", folder, e.getMessage());
+            return Optional.empty();
+        }
+    }
+}

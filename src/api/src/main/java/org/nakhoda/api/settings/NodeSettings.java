@@ -1,0 +1,162 @@
+package org.nakhoda.api.settings;
+
+import java.math.BigDecimal;
+import java.net.URI;
+import java.net.URISyntaxException;
+import java.util.Collections;
+import java.util.EnumMap;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.nakhoda.api.quantity.Quantity;
+import org.nakhoda.api.quantity.ResourceList;
+
+/**
+ * How a node protects its machine from pods, and where it has static pods from.
+ *
+ * @param thresholds below which pods are evicted; a signal without one is not looked at
+ * @param reserved what pods cannot have
+ * @param imagesHigh percent of the images' file system from which on unused images are removed, until {@code imagesLow}
+ */
+public record NodeSettings(
+        Map<Signal, Threshold> thresholds,
+        ResourceList reserved,
+        int imagesHigh,
+        int imagesLow,
+        Optional<URI> manifestUrl) {
+    private static final String NONE = "none";
+    private static final Set<String> RESERVABLE = Set.of("cpu", "memory", "ephemeral-storage");
+    private static final Pattern PERCENT = Pattern.compile("\\d{1,2}(\\.\\d+)?%");
+
+    /** What can run short, in the order in which it is seen to. */
+    public enum Signal {
+        MEMORY("memory.available"),
+        NODE_BYTES("nodefs.available"),
+        NODE_INODES("nodefs.inodesFree"),
+        IMAGE_BYTES("imagefs.available"),
+        IMAGE_INODES("imagefs.inodesFree"),
+        PROCESSES("pid.available");
+
+        private final String text;
+
+        Signal(String text) {
+            this.text = text;
+        }
+
+        /** As the kubelet calls it. */
+        public String text() {
+            return text;
+        }
+    }
+
+    /** @param text an amount, or percent of the capacity */
+    public record Threshold(String text) {
+        public long of(long capacity) {
+            return text.endsWith("%")
+                    ? new BigDecimal(text.substring(0, text.length() - 1))
+                            .multiply(BigDecimal.valueOf(capacity))
+                            .movePointLeft(2)
+                            .longValue()
+                    : Quantity.parse(text).value();
+        }
+    }
+
+    /** What must stay free of so much; 0 without a threshold. */
+    public long threshold(Signal signal, long capacity) {
+        return thresholds.containsKey(signal) ? thresholds.get(signal).of(capacity) : 0;
+    }
+
+    public String thresholdsText() {
+        return thresholds.isEmpty()
+                ? NONE
+                : thresholds.entrySet().stream()
+                        .map(one -> one.getKey().text + "<" + one.getValue().text)
+                        .collect(Collectors.joining(","));
+    }
+
+    public String reservedText() {
+        return reserved.asMap().entrySet().stream().map(Object::toString).collect(Collectors.joining(","));
+    }
+
+    static NodeSettings read(SettingsReader reader, List<String> faults) {
+        int high = reader.number(Setting.IMAGE_GC_HIGH, 0, 100);
+        int low = reader.number(Setting.IMAGE_GC_LOW, 0, 100);
+        if (low > high) {
+            faults.add("image-gc-low: " + low + " is above image-gc-high, " + high + ": lower it, too");
+        }
+        return new NodeSettings(
+                thresholds(reader.text(Setting.EVICTION_HARD), faults),
+                reserved(reader.text(Setting.RESERVED), faults),
+                high,
+                low,
+                url(reader.text(Setting.MANIFEST_URL), faults));
+    }
+
+    private static List<String> items(String text) {
+        return Stream.of(text.replace(" ", "").split(","))
+                .filter(item -> !item.isEmpty())
+                .toList();
+    }
+
+    private static Optional<Quantity> amount(String text) {
+        try {
+            return Optional.of(Quantity.parse(text)).filter(amount -> amount.signum() >= 0);
+        } catch (IllegalArgumentException e) {
+            return Optional.empty();
+        }
+    }
+
+    private static Map<Signal, Threshold> thresholds(String text, List<String> faults) {
+        Map<Signal, Threshold> thresholds = new EnumMap<>(Signal.class);
+        for (String item : items(text.equals(NONE) ? "" : text)) {
+            String[] sides = item.split("<", 2);
+            Optional<Signal> signal = Stream.of(Signal.values())
+                    .filter(one -> one.text.equals(sides[0]))
+                    .findFirst();
+            if (signal.isPresent()
+                    && sides.length == 2
+                    && (PERCENT.matcher(sides[1]).matches() || amount(sides[1]).isPresent())) {
+                thresholds.put(signal.get(), new Threshold(sides[1]));
+            } else {
+                faults.add("eviction-hard: \"" + item + "\" is not SIGNAL<AMOUNT or SIGNAL<PERCENT%; the signals are "
+                        + Stream.of(Signal.values()).map(Signal::text).collect(Collectors.joining(", ")));
+            }
+        }
+        return Collections.unmodifiableMap(thresholds);
+    }
+
+    private static ResourceList reserved(String text, List<String> faults) {
+        Map<String, Quantity> reserved = new HashMap<>();
+        for (String item : items(text)) {
+            String[] sides = item.split("=", 2);
+            Optional<Quantity> amount =
+                    sides.length == 2 && RESERVABLE.contains(sides[0]) ? amount(sides[1]) : Optional.empty();
+            amount.ifPresentOrElse(
+                    known -> reserved.put(sides[0], known),
+                    () -> faults.add("reserved: \"" + item
+                            + "\" is none of cpu=AMOUNT, memory=AMOUNT, ephemeral-storage=AMOUNT"));
+        }
+        return ResourceList.of(reserved);
+    }
+
+    private static Optional<URI> url(String text, List<String> faults) {
+        if (text.isEmpty()) {
+            return Optional.empty();
+        }
+        Optional<URI> url;
+        try {
+            url = Optional.of(new URI(text)).filter(one -> one.getHost() != null && text.matches("https?://.*"));
+        } catch (URISyntaxException e) {
+            url = Optional.empty();
+        }
+        if (url.isEmpty()) {
+            faults.add("manifest-url: \"" + text + "\" is no http or https URL");
+        }
+        return url;
+    }
+}

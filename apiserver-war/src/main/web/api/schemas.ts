@@ -1,5 +1,5 @@
 /** The server's own descriptions of its kinds, by OpenAPI v3. */
-import { get } from "./http";
+import { Fault, get } from "./http";
 import { apiVersionOf, type Kind } from "./kinds";
 
 export interface Schema {
@@ -55,7 +55,11 @@ export async function shapeOf(kind: Kind): Promise<Shape | undefined> {
   const asked =
     documents.get(path) ?? get<{ components: { schemas: Named } }>(path).then((all) => all.components.schemas);
   documents.set(path, asked);
-  const named = await asked.catch((): Named => ({}));
+  const named = await asked.catch((thrown: unknown): Named => {
+    documents.delete(path);
+    if (Fault.of(thrown).passing) throw thrown;
+    return {};
+  });
   const schema = Object.values(named).find((one) =>
     one["x-kubernetes-group-version-kind"]?.some((is) => is.kind === kind.kind && is.group === kind.group),
   );

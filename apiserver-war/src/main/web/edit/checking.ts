@@ -56,7 +56,7 @@ export async function faultsIn(text: string): Promise<Diagnostic[]> {
     );
     if (errors.length || !isMap(contents)) continue;
     const kind = kindOf({ apiVersion: String(contents.get("apiVersion")), kind: String(contents.get("kind")) });
-    const shape = kind && (await shapeOf(kind));
+    const shape = kind && (await shapeOf(kind).catch(() => undefined));
     if (shape) faults.push(...faultsOf(contents, shape));
   }
   return faults.map((fault) => ({

@@ -70,7 +70,10 @@ export async function complete(context: CompletionContext): Promise<CompletionRe
     return offer((fitting.length ? fitting : listableKinds()).map(apiVersionOf));
   }
   const kind = kindOf({ apiVersion: top("apiVersion"), kind: top("kind") });
-  const shape = steps.reduce((outer: Shape | undefined, step) => outer?.at(step), kind && (await shapeOf(kind)));
+  const shape = steps.reduce(
+    (outer: Shape | undefined, step) => outer?.at(step),
+    kind && (await shapeOf(kind).catch(() => undefined)),
+  );
   if (!shape) return steps.length || value !== undefined ? null : offer(["apiVersion", "kind"]);
   return value === undefined ? { from: word.from, options: fieldsOf(shape) } : offer(valuesOf(shape.at(key)));
 }

@@ -7,6 +7,7 @@ import { Live, once, watched } from "../api/live";
 import { shapeOf } from "../api/schemas";
 import type { KubeEvent, List, Texts } from "../api/types";
 import "../list/rows";
+import { later } from "../part/later";
 import { AgeingPart, card, type Markup } from "../part/part";
 import { t } from "../text/messages";
 import { ago, moment } from "../text/units";
@@ -56,7 +57,7 @@ export class Summary extends AgeingPart {
       ${pod ? containers(thing) : nothing} ${this.pods()}
       ${related ? family(this.subject, related) : nothing}
       ${measured ? html`<nk-usage .of=${measured}></nk-usage>` : nothing}
-      ${data(this.subject)}
+      ${inWords(kind, thing) ? data(this.subject) : later("nk-fields", () => import("./fields"), html`<nk-fields .thing=${thing}></nk-fields>`)}
       <div class="pair">${ports(this.subject)}${relations(related)}${marks(thing)}</div>
       ${thing.spec?.nodeName ? placement : nothing}
       ${conditions(thing)} ${events(this.events.value?.items)}`;

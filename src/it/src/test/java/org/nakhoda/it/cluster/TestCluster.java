@@ -20,6 +20,7 @@ import org.nakhoda.it.cluster.Shell.Result;
 public final class TestCluster implements AutoCloseable {
     public static final Path HOME = Path.of(System.getProperty("nakhoda.home"));
 
+    private static final String BESIDE = "-beside";
     private static final AtomicInteger NAMESPACES = new AtomicInteger();
 
     private static TestCluster shared;
@@ -82,6 +83,7 @@ public final class TestCluster implements AutoCloseable {
         if (down.exit() != 0) {
             System.err.println(down.all());
         }
+        outside().run("ip", "netns", "delete", name + BESIDE);
         outside().run("ip", "netns", "delete", name);
     }
 
@@ -119,6 +121,24 @@ public final class TestCluster implements AutoCloseable {
     /** A shell in the node's network namespace. */
     public Shell onNode() {
         return inside;
+    }
+
+    /** A shell on another machine of the node's link, where no pod's interface comes and goes. It is made anew by each call. */
+    public Shell besideNode() {
+        String beside = name + BESIDE;
+        inside.run("ip", "link", "delete", "beside");
+        outside().run("ip", "netns", "delete", beside);
+        outside().run("ip", "netns", "add", beside).orFail();
+        inside.run(
+                        "ip", "link", "add", "beside", "up", "master", "uplink", "type", "veth", "peer", "name", "eth0",
+                        "netns", beside)
+                .orFail();
+        Shell shell = new Shell(List.of("nsenter", "--net=/run/netns/" + beside), Map.of(), HOME);
+        shell.run("ip", "link", "set", "eth0", "addrgenmode", "none").orFail();
+        shell.run("ip", "address", "add", address.replaceFirst("\\d+$", "254/24"), "dev", "eth0")
+                .orFail();
+        shell.run("ip", "link", "set", "dev", "eth0", "up").orFail();
+        return shell;
     }
 
     public String nodeAddress() {

@@ -28,8 +28,8 @@ import org.openqa.selenium.logging.LogEntry;
 import org.openqa.selenium.logging.LogType;
 
 /**
- * A person at Chromium, who finds things by the words on them and waits until they are there. The browser is in the network
- * namespace of a cluster, which nothing leaves; its driver is outside and reaches it by a pipe.
+ * A person at Chromium, who finds things by the words on them and waits until they are there. The browser is in a network
+ * namespace of the test, which nothing leaves; its driver is outside and reaches it by a pipe.
  */
 final class Browser implements AutoCloseable {
     private final ChromeDriver driver;

@@ -50,7 +50,8 @@ class ConsoleIT {
     void aBrowser(@TempDir Path temporary) throws IOException {
         folder = temporary;
         cluster = TestCluster.shared();
-        browser = new Browser(cluster.onNode(), folder);
+        // Chromium breaks off its requests whenever an address of its machine changes
+        browser = new Browser(cluster.besideNode(), folder);
     }
 
     @AfterAll

@@ -136,7 +136,7 @@ class ConsoleOfThreeMastersIT {
         lost.killMaster();
 
         eventually(
-                () -> kubectl(masters.get(0)).apply("{apiVersion: v1, kind: ConfigMap, metadata: {name: afterwards}}"));
+                () -> kubectl(masters.get(0)).apply("apiVersion: v1\nkind: ConfigMap\nmetadata: {name: afterwards}"));
         browser.sees("afterwards")
                 .press("afterwards")
                 .press("Delete")

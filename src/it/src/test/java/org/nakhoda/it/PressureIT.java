@@ -130,7 +130,7 @@ class PressureIT {
     @Test
     @Order(4)
     void short_of_processes_the_pod_with_the_most_goes() {
-        kubectl.ok("exec bystander -- pkill dd");
+        begin("bystander", "kill $(pidof dd)");
         begin("forking", "for i in $(seq 1200); do sleep 100000 & done");
 
         goesAlone("forking", "pids", "PIDPressure");

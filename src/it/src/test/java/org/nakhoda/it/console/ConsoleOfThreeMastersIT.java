@@ -10,16 +10,12 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.regex.Pattern;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.MethodOrderer;
-import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.TestInstance;
-import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
 import org.nakhoda.it.cluster.Kubectl;
 import org.nakhoda.it.cluster.Shell;
@@ -27,18 +23,16 @@ import org.nakhoda.it.cluster.TestCluster;
 import org.nakhoda.it.machines.Machine;
 import org.nakhoda.it.wire.Network;
 
-/** The console on localhost, in front of three masters with ten thousand pods. */
+/** The console on localhost, in front of a master that gets ten thousand pods, or two others beside it. */
 @Tag("long")
-@TestInstance(TestInstance.Lifecycle.PER_CLASS)
-@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class ConsoleOfThreeMastersIT {
     private Network network;
     private List<Machine> masters = List.of();
     private Process console;
     private Browser browser;
 
-    @BeforeAll
-    void threeMastersAndABrowser(@TempDir Path folder) throws IOException {
+    @BeforeEach
+    void aMasterAndABrowser(@TempDir Path folder) throws IOException {
         assumeTrue("root".equals(System.getProperty("user.name")), "network namespaces need root");
         network = Network.make(3);
         masters = IntStream.rangeClosed(1, 3)
@@ -47,30 +41,26 @@ class ConsoleOfThreeMastersIT {
         masters.forEach(Machine::purge);
         Machine first = masters.get(0);
         first.start(List.of("up", "--control-plane-only")).orFail();
-        for (Machine other : masters.subList(1, 3)) {
-            String join = first.nakhoda(List.of("token")).orFail().strip() + " --control-plane-only";
-            other.start(Stream.of(join.split(" ")).skip(1).toList()).orFail();
-        }
-        Machine seat = masters.get(1);
-        console = seat.shell()
+
+        console = first.shell()
                 .start(List.of(
                         TestCluster.HOME.resolve("nakhoda").toString(),
                         "console",
                         "--port",
                         "0",
                         "--data-dir",
-                        seat.data().toString()));
+                        first.data().toString()));
         String link = console.inputReader()
                 .lines()
                 .filter(line -> line.contains("ticket="))
                 .findFirst()
                 .orElseThrow();
-        browser = new Browser(seat.shell(), folder)
+        browser = new Browser(first.shell(), folder)
                 .open(link.substring(link.indexOf("http")))
                 .sees("Overview");
     }
 
-    @AfterAll
+    @AfterEach
     void allEnd() {
         if (browser != null) {
             browser.close();
@@ -94,21 +84,40 @@ class ConsoleOfThreeMastersIT {
     }
 
     @Test
-    @Order(1)
     void ten_thousand_pods_are_paged_sorted_and_filtered_by_the_server() {
-        browser.press("Run an image")
-                .fill("Image", "many")
-                .fill("Number of pods", "10000")
-                .confirm("Run");
-        within(Duration.ofMinutes(10), () -> browser.go("list/core/pods").sees("1–100 of 10,000", "10,000 failing"));
+        browser.drop("many.yaml", """
+                apiVersion: apps/v1
+                kind: Deployment
+                metadata: {name: many}
+                spec:
+                  replicas: 10000
+                  selector: {matchLabels: {app: many}}
+                  template:
+                    metadata: {labels: {app: many}}
+                    spec: {schedulerName: nobody, containers: [{name: many, image: many}]}
+                """);
+        browser.sees("nobody").press("Review and apply…").confirm("Apply").go("kinds");
+        within(Duration.ofMinutes(10), () -> assertThat(
+                        kubectl(masters.get(0)).ok("get deployment many -o jsonpath={.status.replicas}"))
+                .isEqualTo("10000"));
+        browser.go("list/core/pods").sees("1–100 of 10,000", "10,000 in progress");
 
         assertThat(browser.count("tbody tr")).isEqualTo(100);
         timed("the last page", () -> browser.press("Last page"), "9,901–10,000 of 10,000");
         timed("sorted by age", () -> browser.press("Age"), "1–100 of 10,000");
         String name = (String) browser.script("return document.querySelector('[data-row]').textContent");
-        browser.fill("Filter", name).sees("1 failing", name).seesNo("of 10,000");
-        timed("the overview", () -> browser.press("Overview"), "Needs attention");
+        browser.fill("Filter", name).sees("1 in progress", name).seesNo("of 10,000");
+        timed("the overview", () -> browser.press("Overview"), "10,000 pods");
         Inspection.of(browser, "many-pods");
+    }
+
+    /** One whose database is being copied anew would not count for a majority. */
+    private void allHaveCaughtUp() {
+        eventually(() -> assertThat(Pattern.compile("Follower (confirms|follows) \\d+ 0 B \\S+ s \\S+ –")
+                        .matcher(browser.text())
+                        .results())
+                .as(browser::text)
+                .hasSize(2));
     }
 
     /** For who reads the output; nothing is asserted of it. */
@@ -124,19 +133,29 @@ class ConsoleOfThreeMastersIT {
     }
 
     @Test
-    @Order(2)
     void the_console_goes_on_when_the_master_that_leads_and_answers_it_is_lost() {
-        Machine lost = masters.get(1);
-        browser.press("Masters").sees("Leader", lost.name() + " answers you");
-        if (!browser.text().contains("answers you Leader")) {
-            browser.pressInRow(lost.name(), "Hand over").confirm("Hand over");
+        Machine lost = masters.get(0);
+        browser.press("Masters");
+        for (Machine other : masters.subList(1, 3)) {
+            browser.press("Add a master…").sees("nakhoda join");
+            String join =
+                    browser.text().replaceFirst(".*nakhoda (join .* --control-plane) .*", "$1 --control-plane-only");
+            other.start(List.of(join.split(" "))).orFail();
+            browser.press("Close");
         }
-        browser.sees("answers you Leader").go("list/core/configmaps?ns=default").sees("kube-root-ca.crt");
+        for (Machine next : List.of(masters.get(1), lost)) {
+            allHaveCaughtUp();
+            browser.pressInRow(next.name(), "Hand over").confirm("Hand over");
+        }
+        allHaveCaughtUp();
+        browser.sees(lost.name() + " answers you Leader")
+                .go("list/core/configmaps?ns=default")
+                .sees("kube-root-ca.crt");
 
         lost.killMaster();
 
         eventually(
-                () -> kubectl(masters.get(0)).apply("apiVersion: v1\nkind: ConfigMap\nmetadata: {name: afterwards}"));
+                () -> kubectl(masters.get(1)).apply("apiVersion: v1\nkind: ConfigMap\nmetadata: {name: afterwards}"));
         browser.sees("afterwards")
                 .press("afterwards")
                 .press("Delete")

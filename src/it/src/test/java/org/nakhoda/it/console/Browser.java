@@ -208,6 +208,7 @@ final class Browser implements AutoCloseable {
     }
 
     Browser drop(String name, String content) {
+        eventually(() -> driver.findElement(By.cssSelector("main h1")));
         script(
                 "const data = new DataTransfer(); data.items.add(new File([arguments[1]], arguments[0]));"
                         + "document.querySelector('main h1').dispatchEvent(new DragEvent('drop', {dataTransfer: data, bubbles: true, cancelable: true}))",

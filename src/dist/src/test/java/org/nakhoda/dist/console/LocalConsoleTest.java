@@ -49,10 +49,11 @@ class LocalConsoleTest {
 
     LocalConsoleTest() throws IOException {}
 
-    private final class Master implements AutoCloseable {
+    private final class Master {
         final SSLServerSocket port = (SSLServerSocket)
                 tls.getServerSocketFactory().createServerSocket(0, 10, InetAddress.getByName("127.0.0.1"));
         final String name;
+        final Thread listener;
         volatile boolean ready = true;
         volatile Head last;
         volatile boolean sawCertificate;
@@ -60,7 +61,7 @@ class LocalConsoleTest {
         Master(String name) throws IOException {
             this.name = name;
             port.setWantClientAuth(true);
-            thread(() -> {
+            listener = thread(() -> {
                 while (true) {
                     SSLSocket socket = (SSLSocket) port.accept();
                     thread(() -> serve(socket));
@@ -100,9 +101,10 @@ class LocalConsoleTest {
             };
         }
 
-        @Override
-        public void close() throws IOException {
+        /** The kernel lets a port take connections for as long as a thread waits at it, also after it was closed. */
+        void close() throws IOException, InterruptedException {
             port.close();
+            listener.join();
         }
     }
 
@@ -119,10 +121,11 @@ class LocalConsoleTest {
     }
 
     /** Ends with its socket. */
-    private static void thread(Callable<Void> task) {
+    private static Thread thread(Callable<Void> task) {
         Thread thread = new Thread(new FutureTask<>(task));
         thread.setDaemon(true);
         thread.start();
+        return thread;
     }
 
     @BeforeAll
@@ -148,7 +151,7 @@ class LocalConsoleTest {
     }
 
     @AfterEach
-    void close() throws IOException {
+    void close() throws IOException, InterruptedException {
         console.close();
         first.close();
         second.close();

@@ -62,7 +62,7 @@ final class AgentWarmUp {
                         cri,
                         new NodeRegistration.Address(name, settings.nodeAddresses(), settings.kubeletPort(), false),
                         "none://0",
-                        new NodeRegistration.Room(settings.dataDir(), settings.node(), Set::of),
+                        new NodeRegistration.Room(settings.dataDir(), settings.node(), Set::of, status -> {}),
                         new EventRecorder(client, "kubelet", name, executor, clock),
                         clock);
                 NodeLease lease = new NodeLease(client, registration.register(), clock)) {

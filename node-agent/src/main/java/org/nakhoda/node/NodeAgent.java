@@ -34,6 +34,7 @@ import org.nakhoda.node.certificate.ApiRequests;
 import org.nakhoda.node.certificate.CertificateKeeper;
 import org.nakhoda.node.cgroup.GroupReader;
 import org.nakhoda.node.cri.Cri;
+import org.nakhoda.node.event.PodEvents;
 import org.nakhoda.node.eviction.Evictions;
 import org.nakhoda.node.image.ImageCollector;
 import org.nakhoda.node.log.LogRotation;
@@ -63,6 +64,7 @@ import org.nakhoda.node.stats.NodeFigures;
 import org.nakhoda.node.stats.PressureMeter;
 import org.nakhoda.node.status.StatusWriter;
 import org.nakhoda.node.volume.DirectoryRemovals;
+import org.nakhoda.node.volume.PodFiles;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -84,6 +86,11 @@ final class NodeAgent implements AutoCloseable {
     private final ExecutorService executor = Executors.newCachedThreadPool(daemons("agent"));
     private final ScheduledExecutorService timer = Executors.newScheduledThreadPool(1, daemons("timer"));
     private final Deque<AutoCloseable> started = new ArrayDeque<>();
+
+    /** Empty at first, for the parts that call on them are made before. */
+    private volatile Optional<PodWorkers> loops = Optional.empty();
+
+    private volatile Optional<NodeRegistration> status = Optional.empty();
 
     NodeAgent(Settings settings) {
         this.settings = settings;
@@ -135,17 +142,25 @@ final class NodeAgent implements AutoCloseable {
         StatusSink statuses = new MirrorStatuses(client, writer, podInformer, () -> own(nodes), executor);
         ApiObjects objects = new ApiObjects(client, services::all, () -> allocatable(own(nodes)), clock);
         EventRecorder recorder = new EventRecorder(client, "kubelet", settings.nodeName(), executor, clock);
-        PodParts parts = new PodParts(
-                new PodParts.Process(settings, clock, executor, timer),
+        Surroundings around = new Surroundings(
+                settings,
+                clock,
+                executor,
+                timer,
+                client,
+                informers,
                 cri,
                 runtime,
                 objects,
-                recorder,
-                statuses,
-                client,
-                informers,
-                podInformer,
-                () -> own(nodes));
+                PodFiles.under(settings.dataDir()),
+                PodEvents.recordedBy(recorder),
+                () -> own(nodes),
+                () -> loops.map(PodWorkers::active).orElse(List.of()),
+                uid -> loops.ifPresent(all -> all.wake(uid)),
+                () -> status.ifPresent(NodeRegistration::lookNow),
+                this::opened);
+        PodParts parts = new PodParts(around, statuses, podInformer);
+        loops = Optional.of(parts.workers);
         parts.policies.ifPresent(policies -> opened(policies).start());
         PodWorkers workers = opened(parts.workers);
         writer.start();
@@ -175,9 +190,11 @@ final class NodeAgent implements AutoCloseable {
                 new NodeRegistration.Address(
                         settings.nodeName(), settings.nodeAddresses(), settings.kubeletPort(), !settings.worker()),
                 runtime.version(),
-                new NodeRegistration.Room(settings.dataDir(), settings.node(), parts.pressure::conditions),
+                new NodeRegistration.Room(
+                        settings.dataDir(), settings.node(), parts.pressure::conditions, parts.equipment::report),
                 recorder,
                 clock));
+        status = Optional.of(registration);
         Node node = registration.register();
         opened(new NodeLease(client, node, clock)).start();
         keepCertificates(

@@ -20,6 +20,8 @@ import org.nakhoda.node.cri.v1.KeyValue;
 import org.nakhoda.node.cri.v1.LinuxContainerConfig;
 import org.nakhoda.node.cri.v1.Mount;
 import org.nakhoda.node.cri.v1.MountPropagation;
+import org.nakhoda.node.equipment.Equipment;
+import org.nakhoda.node.equipment.EquipmentException;
 import org.nakhoda.node.objects.ClusterObjects;
 import org.nakhoda.node.runtime.RuntimeLabels;
 import org.nakhoda.node.spec.FieldValues;
@@ -39,13 +41,19 @@ public final class ContainerConfigs {
     private final Environment environment;
     private final SecurityContexts securityContexts;
     private final LinuxResources resources;
+    private final Equipment equipment;
 
     public ContainerConfigs(
-            PodFiles files, ClusterObjects objects, SecurityContexts securityContexts, LinuxResources resources) {
+            PodFiles files,
+            ClusterObjects objects,
+            SecurityContexts securityContexts,
+            LinuxResources resources,
+            Equipment equipment) {
         this.files = files;
         this.environment = new Environment(objects);
         this.securityContexts = securityContexts;
         this.resources = resources;
+        this.equipment = equipment;
     }
 
     /**
@@ -86,6 +94,11 @@ public final class ContainerConfigs {
         variables.forEach((name, value) ->
                 config.addEnvs(KeyValue.newBuilder().setKey(name).setValue(value)));
         addMounts(in, variables, config);
+        try {
+            equipment.equip(in.pod, container, config);
+        } catch (EquipmentException e) {
+            throw StartException.config(e.getMessage());
+        }
         return config.build();
     }
 

@@ -19,6 +19,7 @@ import org.nakhoda.node.cri.containerd.EventsGrpc;
 import org.nakhoda.node.cri.containerd.SubscribeRequest;
 import org.nakhoda.node.cri.containerd.TaskExit;
 import org.nakhoda.node.cri.v1.*;
+import org.nakhoda.node.grpc.UnixChannel;
 
 /**
  * The runtime's calls that the agent uses, blocking, each with its own limit of time.
@@ -30,13 +31,13 @@ public final class Cri implements AutoCloseable {
     private static final Duration SANDBOX = Duration.ofMinutes(4);
     private static final Duration PULL = Duration.ofHours(1);
 
-    private final CriChannel channel;
+    private final UnixChannel channel;
     private final RuntimeServiceGrpc.RuntimeServiceBlockingStub runtime;
     private final ImageServiceGrpc.ImageServiceBlockingStub images;
 
     /** @param executor runs what answers to calls; it must have a free thread at any time */
     public Cri(Path socket, ExecutorService executor) {
-        channel = new CriChannel(socket, executor);
+        channel = new UnixChannel(socket, executor);
         runtime = RuntimeServiceGrpc.newBlockingStub(channel.channel());
         images = ImageServiceGrpc.newBlockingStub(channel.channel());
     }

@@ -26,6 +26,7 @@ final class PodReports {
         PodFacts facts = facts(state, pod, runtime, terminal);
         PodStatus status = PodStatuses.of(facts);
         state.resize.report(pod, runtime, status, facts.now());
+        services.equipment().report(pod, status);
         return status;
     }
 

@@ -7,6 +7,7 @@ import org.nakhoda.node.container.ContainerStarter;
 import org.nakhoda.node.container.ContainerStops;
 import org.nakhoda.node.container.RestartBackoff;
 import org.nakhoda.node.cri.Cri;
+import org.nakhoda.node.equipment.Equipment;
 import org.nakhoda.node.event.PodEvents;
 import org.nakhoda.node.image.ImagePuller;
 import org.nakhoda.node.probe.Probes;
@@ -36,6 +37,7 @@ public record PodServices(
         PodEvents events,
         NodeAdmission admission,
         Confinement confinement,
+        Equipment equipment,
         Resize.Means resizes,
         StatusSink statuses,
         InstantSource clock) {}

@@ -95,14 +95,15 @@ final class PodSync {
             // ended before the agent was restarted; its status stands
             state.over = true;
         } else if (runtime.isEmpty() && !state.deleting() && !state.removed()) {
-            state.failure = services.confinement().refusal(pod).or(() -> services.admission()
-                    .refusal(pod));
+            state.failure = services.confinement()
+                    .refusal(pod)
+                    .or(() -> services.admission().refusal(pod))
+                    .or(() -> services.equipment().allot(pod).map(no -> new Failure(no.reason(), no.message())));
             if (state.failure.isPresent()) {
                 state.over = true;
                 Failure failure = state.failure.get();
                 services.events().warning(pod, "", failure.reason(), failure.message());
                 services.statuses().publish(pod, PodStatuses.refused(reports.facts(state, pod, runtime, true)), false);
-                state.tornDown = true;
                 state.cleared.complete(null);
                 state.admitted = true;
                 return false;
@@ -119,7 +120,8 @@ final class PodSync {
                 "{} is refused: {}",
                 state.identity,
                 state.failure.map(Failure::message).orElse(""));
-        return new Outcome.Again(REFRESH);
+        // the next turn gives back what some equipment had allotted before other refused
+        return new Outcome.Again(Duration.ZERO);
     }
 
     private boolean outOfTime(PodState state, Pod pod) {
@@ -155,6 +157,10 @@ final class PodSync {
         Map<String, Path> volumes;
         try {
             boolean sized = state.resize.apply(pod, runtime);
+            if (!services.equipment().prepare(pod)) {
+                reports.publish(state, pod, runtime);
+                return new Outcome.Again(RETRY);
+            }
             volumes = services.volumes().prepare(pod, placement(pod, runtime));
             if (plan.newSandbox()) {
                 reports.publish(state, pod, runtime);

@@ -118,6 +118,7 @@ final class PodTeardown {
         if (!state.tornDown) {
             services.policies().forget(identity.uid());
             services.volumes().remove(identity.uid());
+            services.equipment().release(identity.uid());
             services.cgroups().remove(identity.uid());
             services.probes().stop(identity.uid());
             services.backoff().forget(identity.uid());
@@ -148,6 +149,7 @@ final class PodTeardown {
         }
         remove(identity, runtime);
         services.volumes().remove(identity.uid());
+        services.equipment().release(identity.uid());
         services.cgroups().remove(identity.uid());
     }
 }

@@ -100,6 +100,7 @@ public final class PodWorkers implements Evictions.Pods, AutoCloseable {
     /** All sources have said which pods there are: what belongs to none of them can be removed from now on. */
     public void sourcesKnown() {
         sourcesKnown = true;
+        services.equipment().keepOnly(pods.keySet());
         removeForgottenFiles();
     }
 
@@ -139,6 +140,7 @@ public final class PodWorkers implements Evictions.Pods, AutoCloseable {
                 String uid = entry.getFileName().toString();
                 if (!pods.containsKey(uid) && services.reader().read(uid).isEmpty()) {
                     services.volumes().remove(uid);
+                    services.equipment().release(uid);
                     services.cgroups().remove(uid);
                 }
             }

@@ -16,6 +16,9 @@ import java.time.InstantSource;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.nakhoda.api.json.Json;
 import org.nakhoda.api.settings.NodeSettings;
@@ -49,6 +52,7 @@ public final class NodeRegistration implements AutoCloseable {
     private final InstantSource clock;
     private final EventRecorder events;
     private final Thread loop = new Thread(this::run, "node-status");
+    private final Semaphore looks = new Semaphore(0);
     private volatile boolean closed;
     private NodeStatus written;
     private Instant writtenAt = Instant.MIN;
@@ -69,8 +73,10 @@ public final class NodeRegistration implements AutoCloseable {
      *
      * @param disk a path on the file system that they use
      * @param pressures the types of the conditions of pressure that hold
+     * @param equipment adds what it has to a status
      */
-    public record Room(Path disk, NodeSettings settings, Supplier<Set<String>> pressures) {}
+    public record Room(
+            Path disk, NodeSettings settings, Supplier<Set<String>> pressures, Consumer<NodeStatus> equipment) {}
 
     public NodeRegistration(
             KubernetesClient client,
@@ -152,11 +158,18 @@ public final class NodeRegistration implements AutoCloseable {
                 LOG.error("status of node {} not written", name, e);
             }
             try {
-                Thread.sleep(pause.toMillis());
+                if (looks.tryAcquire(pause.toMillis(), TimeUnit.MILLISECONDS)) {
+                    looks.drainPermits();
+                }
             } catch (InterruptedException e) {
                 return;
             }
         }
+    }
+
+    /** Something has changed that the status tells of. */
+    public void lookNow() {
+        looks.release();
     }
 
     /** @return whether there is nothing to wait for: the node is ready, or was taken out of the cluster */
@@ -242,8 +255,10 @@ public final class NodeRegistration implements AutoCloseable {
         } catch (IOException e) {
             LOG.debug("{}: {}", room.disk, e.toString());
         }
-        return objects.status(
+        NodeStatus status = objects.status(
                 before, new NodeObjects.Measured(conditions, images, room.pressures.get(), total, clock.instant()));
+        room.equipment.accept(status);
+        return status;
     }
 
     @Override

@@ -84,7 +84,7 @@ class NodeRegistrationTest {
                 cri,
                 new NodeRegistration.Address("w1", List.of("10.0.0.7", "fd00::7"), 10250, lasting),
                 "containerd://1",
-                new NodeRegistration.Room(folder, PodFixtures.DEFAULTS, Set::of),
+                new NodeRegistration.Room(folder, PodFixtures.DEFAULTS, Set::of, status -> {}),
                 new EventRecorder(client, "kubelet", "w1", executor, clock),
                 clock);
     }

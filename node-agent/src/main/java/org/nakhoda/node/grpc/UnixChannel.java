@@ -1,4 +1,4 @@
-package org.nakhoda.node.cri;
+package org.nakhoda.node.grpc;
 
 import io.grpc.ManagedChannel;
 import io.grpc.netty.NettyChannelBuilder;
@@ -13,18 +13,18 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.TimeUnit;
 
 /**
- * The connection to the runtime's socket. It may be opened before the runtime is there and outlives the runtime's restarts:
+ * The connection to the socket of the runtime or of a driver. It may be opened before that is there and outlives its restarts:
  * a call while there is nobody fails as unavailable.
  */
-final class CriChannel implements AutoCloseable {
+public final class UnixChannel implements AutoCloseable {
     /** Answers about many containers, and the output of ExecSync, are large. */
     private static final int MAX_MESSAGE = 32 * 1024 * 1024;
 
     private final EventLoopGroup loop =
-            new MultiThreadIoEventLoopGroup(1, new DefaultThreadFactory("cri", true), EpollIoHandler.newFactory());
+            new MultiThreadIoEventLoopGroup(1, new DefaultThreadFactory("grpc", true), EpollIoHandler.newFactory());
     private final ManagedChannel channel;
 
-    CriChannel(Path socket, ExecutorService executor) {
+    public UnixChannel(Path socket, ExecutorService executor) {
         channel = NettyChannelBuilder.forAddress(new DomainSocketAddress(socket.toString()))
                 .eventLoopGroup(loop)
                 .channelType(EpollDomainSocketChannel.class)
@@ -36,12 +36,12 @@ final class CriChannel implements AutoCloseable {
                 .build();
     }
 
-    ManagedChannel channel() {
+    public ManagedChannel channel() {
         return channel;
     }
 
     /** Tries to connect now instead of when the back-off after the last failure is over. */
-    void retryNow() {
+    public void retryNow() {
         channel.resetConnectBackoff();
     }
 

@@ -1,0 +1,63 @@
+package org.nakhoda.node.equipment;
+
+import io.fabric8.kubernetes.api.model.Container;
+import io.fabric8.kubernetes.api.model.NodeStatus;
+import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.api.model.PodStatus;
+import java.io.IOException;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import org.nakhoda.node.cri.v1.ContainerConfig;
+
+/** Several kinds as one, in their order. */
+public record AllEquipment(List<Equipment> kinds) implements Equipment {
+    @Override
+    public Optional<Refusal> allot(Pod pod) {
+        for (Equipment kind : kinds) {
+            Optional<Refusal> refusal = kind.allot(pod);
+            if (refusal.isPresent()) {
+                return refusal;
+            }
+        }
+        return Optional.empty();
+    }
+
+    @Override
+    public boolean prepare(Pod pod) {
+        boolean ready = true;
+        for (Equipment kind : kinds) {
+            ready &= kind.prepare(pod);
+        }
+        return ready;
+    }
+
+    @Override
+    public void equip(Pod pod, Container container, ContainerConfig.Builder config) throws EquipmentException {
+        for (Equipment kind : kinds) {
+            kind.equip(pod, container, config);
+        }
+    }
+
+    @Override
+    public void report(Pod pod, PodStatus status) {
+        kinds.forEach(kind -> kind.report(pod, status));
+    }
+
+    @Override
+    public void report(NodeStatus status) {
+        kinds.forEach(kind -> kind.report(status));
+    }
+
+    @Override
+    public void release(String uid) throws IOException {
+        for (Equipment kind : kinds) {
+            kind.release(uid);
+        }
+    }
+
+    @Override
+    public void keepOnly(Set<String> uids) {
+        kinds.forEach(kind -> kind.keepOnly(uids));
+    }
+}

@@ -1,0 +1,53 @@
+package org.nakhoda.node.equipment;
+
+import io.fabric8.kubernetes.api.model.Container;
+import io.fabric8.kubernetes.api.model.NodeStatus;
+import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.api.model.PodStatus;
+import java.io.IOException;
+import java.util.Optional;
+import java.util.Set;
+import org.nakhoda.node.cri.v1.ContainerConfig;
+
+/** One kind of thing that the node gives to pods. Different pods' loops call it at the same time, and every call may come again. */
+public interface Equipment {
+    /** @param reason and message are those of the pod's status */
+    record Refusal(String reason, String message) {}
+
+    /** Sets aside what a pod needs that the node has just taken. It is not asked again for a pod that ran before the agent started. */
+    default Optional<Refusal> allot(Pod pod) {
+        return Optional.empty();
+    }
+
+    /**
+     * At each turn of a pod that is to run, before its sandbox is made. What takes long goes on elsewhere, and wakes the pod.
+     *
+     * @return whether the pod may go on
+     */
+    default boolean prepare(Pod pod) {
+        return true;
+    }
+
+    /**
+     * Has the last word on a container that is about to be made.
+     *
+     * @throws EquipmentException if it cannot be made now
+     */
+    default void equip(Pod pod, Container container, ContainerConfig.Builder config) throws EquipmentException {}
+
+    /** Adds to what is said of a pod. */
+    default void report(Pod pod, PodStatus status) {}
+
+    /** Adds to what is said of the node. */
+    default void report(NodeStatus status) {}
+
+    /**
+     * The pod's containers have ended for good, or it was refused. It may never have had anything.
+     *
+     * @throws IOException if that is to be tried again; the pod stays meanwhile
+     */
+    default void release(String uid) throws IOException {}
+
+    /** All sources of pods have been heard: what is held for other pods than these is free. */
+    default void keepOnly(Set<String> uids) {}
+}

@@ -4,8 +4,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
+import org.nakhoda.api.masters.MasterKind;
 import org.nakhoda.api.metrics.MetricsKinds;
 import org.nakhoda.api.scheduling.PodSchedulingKind;
 import org.nakhoda.api.status.ApiException;
@@ -33,6 +35,7 @@ public final class ForwardedWrites implements Forwarding {
     private static final String NOT_DONE = "X-Nakhoda-Not-Done";
 
     private static final long LONGEST_WAIT_NANOS = TimeUnit.SECONDS.toNanos(2);
+    private static final long HAND_OVER_NANOS = TimeUnit.SECONDS.toNanos(20);
     private static final long PAUSE_MILLIS = 20;
 
     /** The API's port has 128 workers: some have to stay for reads. */
@@ -75,7 +78,7 @@ public final class ForwardedWrites implements Forwarding {
         if (masters.isEmpty()) {
             return Optional.empty();
         }
-        return isForwarded(request) ? Optional.of(notDone(request)) : send(request, masters.get());
+        return isForwarded(request) ? Optional.of(notDone(request)) : send(request, target, masters.get());
     }
 
     @Override
@@ -88,7 +91,7 @@ public final class ForwardedWrites implements Forwarding {
         }
         return isForwarded(request)
                 ? Optional.of(notDone(request))
-                : send(request, store.masters().get());
+                : send(request, target, store.masters().get());
     }
 
     /** What is asked and forgotten is answered from memory anywhere; connections begin at the master that the client has. */
@@ -134,7 +137,7 @@ public final class ForwardedWrites implements Forwarding {
         return ApiException.tryAgain(Reason.SERVICE_UNAVAILABLE, message, FlowControl.RETRY_AFTER_SECONDS, "");
     }
 
-    private Optional<ApiResponse> send(ApiRequest request, Masters masters) {
+    private Optional<ApiResponse> send(ApiRequest request, RequestTarget target, Masters masters) {
         if (!underWay.tryAcquire()) {
             observer.accept(ForwardingOutcome.REFUSED);
             throw ApiException.tryAgain(
@@ -152,8 +155,8 @@ public final class ForwardedWrites implements Forwarding {
                 }
                 Optional<Member> leader = masters.leader().filter(member -> !isSelf(member, masters));
                 if (leader.isPresent()) {
-                    Delegated sent = masters.delegate(
-                            leader.get(), work, () -> masters.leader().equals(leader));
+                    Delegated sent =
+                            masters.delegate(leader.get(), work, answerIsWanted(target, masters, leader.get()));
                     if (sent instanceof Delegated.Lost lost) {
                         throw unknown(leader.get(), lost.fault());
                     }
@@ -180,6 +183,15 @@ public final class ForwardedWrites implements Forwarding {
         } finally {
             underWay.release();
         }
+    }
+
+    /** Of one who still leads; but who is asked to hand over answers when he no longer does. */
+    private static BooleanSupplier answerIsWanted(RequestTarget target, Masters masters, Member asked) {
+        boolean handsOver =
+                target.group().equals(MasterKind.GROUP) && target.subresource().equals(MasterKind.TRANSFER);
+        long begin = System.nanoTime();
+        return () ->
+                masters.leader().equals(Optional.of(asked)) || handsOver && System.nanoTime() - begin < HAND_OVER_NANOS;
     }
 
     private static StoreException unknown(Member leader, Exception fault) {

@@ -24,7 +24,6 @@ import tools.jackson.databind.node.ObjectNode;
 
 /** {@code masters}: seen as they are at the moment of asking; taken out by a deletion, made to lead by {@code transfer}. */
 public final class MasterObjects implements SubresourceHandler {
-    private static final String TRANSFER = "transfer";
 
     private final ClusterStore store;
 
@@ -34,7 +33,8 @@ public final class MasterObjects implements SubresourceHandler {
 
     @Override
     public boolean handles(ResourceType type, String subresource) {
-        return type.resource().equals(MasterKind.RESOURCE) && (subresource.isEmpty() || subresource.equals(TRANSFER));
+        return type.resource().equals(MasterKind.RESOURCE)
+                && (subresource.isEmpty() || subresource.equals(MasterKind.TRANSFER));
     }
 
     @Override
@@ -45,7 +45,7 @@ public final class MasterObjects implements SubresourceHandler {
             case "get" -> Responses.object(call, 200, encoded(type, object(status(call))));
             case "list" -> list(call);
             case "delete" -> change(call, 200, DeleteOptions.of(call).dryRun(), masters -> masters.remove(call.name()));
-            case "create/" + TRANSFER ->
+            case "create/" + MasterKind.TRANSFER ->
                 change(call, 201, call.options().dryRun(), masters -> masters.transfer(call.name()));
             default -> throw Refusals.methodNotAllowed();
         };

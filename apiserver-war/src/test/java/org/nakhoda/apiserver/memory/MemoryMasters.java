@@ -25,6 +25,7 @@ public final class MemoryMasters {
     private final List<Consumer<Masters.Happening>> observers = new CopyOnWriteArrayList<>();
     private final Map<String, Delegate> delegates = new TreeMap<>();
     private final List<String> orders = new CopyOnWriteArrayList<>();
+    private volatile BooleanSupplier answerWanted = () -> true;
     private String leader;
 
     public synchronized void add(Member member) {
@@ -130,6 +131,12 @@ public final class MemoryMasters {
             public void transfer(String to) throws MastersException {
                 requireLeading();
                 orders.add("transfer " + member(to).name());
+                // as with real ones, nobody leads for a while before the answer goes
+                MemoryMasters.this.leader(null);
+                if (!answerWanted.getAsBoolean()) {
+                    orders.add("the answer is given up");
+                }
+                MemoryMasters.this.leader(name);
             }
 
             @Override
@@ -145,6 +152,7 @@ public final class MemoryMasters {
 
             @Override
             public Delegated delegate(Member member, byte[] work, BooleanSupplier wanted) {
+                answerWanted = wanted;
                 return delegations.send(member, work, wanted);
             }
 

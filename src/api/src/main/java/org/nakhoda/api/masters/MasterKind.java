@@ -18,6 +18,7 @@ import tools.jackson.databind.node.ObjectNode;
 /** The masters of the cluster: asked, never stored. Deleting one takes it out of the others' agreement. */
 public final class MasterKind {
     public static final String GROUP = "nakhoda.org";
+    public static final String TRANSFER = "transfer";
     public static final GroupResource RESOURCE = new GroupResource(GROUP, "masters");
 
     private MasterKind() {}
@@ -27,7 +28,7 @@ public final class MasterKind {
                 .plural(RESOURCE.resource())
                 .clusterScoped()
                 .verbs("delete", "get", "list")
-                .subresources("join", "transfer")
+                .subresources("join", TRANSFER)
                 .schema(OwnSchema.kind(
                         "org.nakhoda.v1.Master",
                         "A process that keeps the cluster's state and serves its API, alone or with others.",

@@ -2,6 +2,7 @@ package org.nakhoda.node.grpc;
 
 import io.grpc.ManagedChannel;
 import io.grpc.netty.NettyChannelBuilder;
+import io.netty.channel.ChannelOption;
 import io.netty.channel.EventLoopGroup;
 import io.netty.channel.MultiThreadIoEventLoopGroup;
 import io.netty.channel.epoll.EpollDomainSocketChannel;
@@ -28,6 +29,8 @@ public final class UnixChannel implements AutoCloseable {
         channel = NettyChannelBuilder.forAddress(new DomainSocketAddress(socket.toString()))
                 .eventLoopGroup(loop)
                 .channelType(EpollDomainSocketChannel.class)
+                // gRPC sets it by default, and Netty warns at each connection that unix sockets lack it
+                .withOption(ChannelOption.SO_KEEPALIVE, null)
                 .executor(executor)
                 .usePlaintext()
                 // a socket's path is no host name

@@ -178,6 +178,21 @@ public final class Cri implements AutoCloseable {
                         .build()));
     }
 
+    /**
+     * Has the runtime write the state of a running container into an archive.
+     *
+     * @param timeout zero for the usual limit
+     */
+    public void checkpointContainer(String id, Path location, Duration timeout) {
+        Duration limit = timeout.isZero() ? QUICK : timeout;
+        call(() -> within(limit)
+                .checkpointContainer(CheckpointContainerRequest.newBuilder()
+                        .setContainerId(id)
+                        .setLocation(location.toString())
+                        .setTimeout(limit.toSeconds())
+                        .build()));
+    }
+
     public void reopenContainerLog(String id) {
         call(() -> within(QUICK)
                 .reopenContainerLog(ReopenContainerLogRequest.newBuilder()

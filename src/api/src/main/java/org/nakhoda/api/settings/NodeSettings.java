@@ -2,7 +2,8 @@ package org.nakhoda.api.settings;
 
 import java.math.BigDecimal;
 import java.net.URI;
-import java.net.URISyntaxException;
+import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Collections;
 import java.util.EnumMap;
 import java.util.HashMap;
@@ -17,18 +18,29 @@ import org.nakhoda.api.quantity.Quantity;
 import org.nakhoda.api.quantity.ResourceList;
 
 /**
- * How a node protects its machine from pods, and where it has static pods from.
+ * How a node protects its machine from pods, what it gives them, and where it has static pods and images from.
  *
  * @param thresholds below which pods are evicted; a signal without one is not looked at
  * @param reserved what pods cannot have
  * @param imagesHigh percent of the images' file system from which on unused images are removed, until {@code imagesLow}
+ * @param kubeletDir where drivers look for the kubelet's sockets and the pods' volumes
+ * @param shutdownGrace how long pods have to end when the machine shuts down; zero if they are not waited for
+ * @param shutdownGraceCritical the last part of that time, which is for critical pods
+ * @param systemLogs whether {@code /logs/} answers queries
  */
 public record NodeSettings(
         Map<Signal, Threshold> thresholds,
         ResourceList reserved,
         int imagesHigh,
         int imagesLow,
-        Optional<URI> manifestUrl) {
+        Optional<URI> manifestUrl,
+        Path kubeletDir,
+        HardwareSettings hardware,
+        Duration shutdownGrace,
+        Duration shutdownGraceCritical,
+        boolean systemLogs,
+        IsolationSettings isolation,
+        ImageSettings images) {
     private static final String NONE = "none";
     private static final Set<String> RESERVABLE = Set.of("cpu", "memory", "ephemeral-storage");
     private static final Pattern PERCENT = Pattern.compile("\\d{1,2}(\\.\\d+)?%");
@@ -89,18 +101,35 @@ public record NodeSettings(
         if (low > high) {
             faults.add("image-gc-low: " + low + " is above image-gc-high, " + high + ": lower it, too");
         }
+        Duration grace = reader.durationOrZero(Setting.SHUTDOWN_GRACE);
+        Duration critical = reader.durationOrZero(Setting.SHUTDOWN_GRACE_CRITICAL);
+        if (!grace.isZero() && critical.compareTo(grace) > 0) {
+            faults.add("shutdown-grace-critical: " + reader.text(Setting.SHUTDOWN_GRACE_CRITICAL)
+                    + " is more than shutdown-grace, of which it is a part: lower it, too");
+        }
+        ResourceList reserved = reserved(reader.items(Setting.RESERVED), faults);
         return new NodeSettings(
-                thresholds(reader.text(Setting.EVICTION_HARD), faults),
-                reserved(reader.text(Setting.RESERVED), faults),
+                thresholds(reader.items(Setting.EVICTION_HARD), faults),
+                reserved,
                 high,
                 low,
-                url(reader.text(Setting.MANIFEST_URL), faults));
+                url(reader.text(Setting.MANIFEST_URL), faults),
+                reader.file(Setting.KUBELET_DIR)
+                        .map(Path::normalize)
+                        .orElse(defaultKubeletDir(Path.of(reader.text(Setting.DATA_DIR)))),
+                HardwareSettings.read(reader, reserved, faults),
+                grace,
+                grace.isZero() ? Duration.ZERO : critical,
+                reader.flag(Setting.SYSTEM_LOGS),
+                IsolationSettings.read(reader, faults),
+                ImageSettings.read(reader, faults));
     }
 
-    private static List<String> items(String text) {
-        return Stream.of(text.replace(" ", "").split(","))
-                .filter(item -> !item.isEmpty())
-                .toList();
+    /** The kubelet's own for the machine's one cluster, so that drivers' charts work as they are. */
+    public static Path defaultKubeletDir(Path dataDir) {
+        return dataDir.equals(Path.of("/var/lib/nakhoda"))
+                ? Path.of("/var/lib/kubelet")
+                : dataDir.resolve("node/kubelet");
     }
 
     private static Optional<Quantity> amount(String text) {
@@ -111,9 +140,9 @@ public record NodeSettings(
         }
     }
 
-    private static Map<Signal, Threshold> thresholds(String text, List<String> faults) {
+    private static Map<Signal, Threshold> thresholds(List<String> items, List<String> faults) {
         Map<Signal, Threshold> thresholds = new EnumMap<>(Signal.class);
-        for (String item : items(text.equals(NONE) ? "" : text)) {
+        for (String item : items.equals(List.of(NONE)) ? List.<String>of() : items) {
             String[] sides = item.split("<", 2);
             Optional<Signal> signal = Stream.of(Signal.values())
                     .filter(one -> one.text.equals(sides[0]))
@@ -130,9 +159,9 @@ public record NodeSettings(
         return Collections.unmodifiableMap(thresholds);
     }
 
-    private static ResourceList reserved(String text, List<String> faults) {
+    private static ResourceList reserved(List<String> items, List<String> faults) {
         Map<String, Quantity> reserved = new HashMap<>();
-        for (String item : items(text)) {
+        for (String item : items) {
             String[] sides = item.split("=", 2);
             Optional<Quantity> amount =
                     sides.length == 2 && RESERVABLE.contains(sides[0]) ? amount(sides[1]) : Optional.empty();
@@ -148,12 +177,7 @@ public record NodeSettings(
         if (text.isEmpty()) {
             return Optional.empty();
         }
-        Optional<URI> url;
-        try {
-            url = Optional.of(new URI(text)).filter(one -> one.getHost() != null && text.matches("https?://.*"));
-        } catch (URISyntaxException e) {
-            url = Optional.empty();
-        }
+        Optional<URI> url = SettingsReader.webUrl(text);
         if (url.isEmpty()) {
             faults.add("manifest-url: \"" + text + "\" is no http or https URL");
         }

@@ -69,6 +69,59 @@ public enum Setting {
             "from how many percent of the images' disk on unused images are removed; 100 for never"),
     IMAGE_GC_LOW("image-gc-low", "80", "down to how many percent"),
     MANIFEST_URL("manifest-url", "", "URL of static pods for this node"),
+    KUBELET_DIR(
+            "kubelet-dir",
+            "",
+            "where drivers look for the kubelet; /var/lib/kubelet with the data-dir /var/lib/nakhoda, else node/kubelet in it"),
+    CPU_MANAGER("cpu-manager", "none", "static gives Guaranteed pods with whole CPUs processors of their own; or none"),
+    CPU_MANAGER_OPTIONS(
+            "cpu-manager-options",
+            "",
+            "some of full-pcpus-only, strict-cpu-reservation, distribute-cpus-across-numa, prefer-align-cpus-by-uncorecache"),
+    RESERVED_CPUS("reserved-cpus", "", "the processors that no pod gets for itself, such as 0,2-3"),
+    MEMORY_MANAGER(
+            "memory-manager",
+            "none",
+            "static gives Guaranteed pods their memory from as few NUMA nodes as can be; or none"),
+    TOPOLOGY_MANAGER(
+            "topology-manager",
+            "none",
+            "how processors, memory and devices must lie: none, best-effort, restricted or single-numa-node"),
+    TOPOLOGY_SCOPE("topology-scope", "container", "what is aligned as one: each container, or the pod"),
+    SHUTDOWN_GRACE("shutdown-grace", "30s", "how long pods have to end when the machine shuts down; 0 for not at all"),
+    SHUTDOWN_GRACE_CRITICAL("shutdown-grace-critical", "10s", "the last part of that time, which is for critical pods"),
+    SYSTEM_LOGS("system-logs", "false", "let the node's /logs/ answer queries for the machine's logs"),
+    SWAP_BEHAVIOR(
+            "swap-behavior",
+            "NoSwap",
+            "NoSwap, or LimitedSwap for Burstable pods to swap by their share of the memory"),
+    ALLOWED_UNSAFE_SYSCTLS(
+            "allowed-unsafe-sysctls",
+            "",
+            "sysctls that pods may set beside the safe ones, such as net.core.somaxconn,kernel.msg*"),
+    REGISTRY_MIRRORS(
+            "registry-mirrors",
+            "",
+            "what is asked before a registry, as REGISTRY=URL, separated by commas; * for all registries"),
+    REGISTRY_CA_FILE("registry-ca-file", "", "file with authorities of registries and mirrors, beside the machine's"),
+    REGISTRY_PROXY("registry-proxy", "", "URL of the HTTP proxy through which images are pulled"),
+    REGISTRY_NO_PROXY(
+            "registry-no-proxy", "", "hosts, domains and networks that are reached without it, separated by commas"),
+    IMAGE_ARCHIVES("image-archives", "", "folder with archives of images, which are imported and kept"),
+    IMAGE_PULLS("image-pulls", "5", "how many images a node pulls at once"),
+    IMAGE_CREDENTIAL_PROVIDER_CONFIG(
+            "image-credential-provider-config",
+            "",
+            "file or folder with a CredentialProviderConfig: programs that know the passwords of registries"),
+    IMAGE_CREDENTIAL_PROVIDER_BIN_DIR("image-credential-provider-bin-dir", "", "where those programs are"),
+    IMAGE_VERIFICATION(
+            "image-verification",
+            "NeverVerifyPreloadedImages",
+            "which images on a node a pod may use without credentials; also NeverVerify, NeverVerifyAllowlistedImages, AlwaysVerify"),
+    IMAGE_VERIFICATION_ALLOWLIST(
+            "image-verification-allowlist",
+            "",
+            "the images of NeverVerifyAllowlistedImages, such as example.com/team/*"),
     MASTER_URL(
             "master-url",
             "",

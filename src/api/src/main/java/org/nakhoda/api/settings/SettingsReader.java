@@ -10,7 +10,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Function;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.nakhoda.api.apiextensions.FormattedDuration;
 import org.nakhoda.api.quantity.Quantity;
 import org.nakhoda.api.settings.Settings.Database;
@@ -172,6 +175,42 @@ final class SettingsReader {
             faults.add(setting.key() + ": \"" + value + "\" is none of " + String.join(", ", allowed));
         }
         return value;
+    }
+
+    /** The first of the values stands in for one that is at fault. */
+    <T> T choice(Setting setting, T[] values, Function<T, String> spelling) {
+        return choice(setting, text(setting), values, spelling).orElse(values[0]);
+    }
+
+    <T> Optional<T> choice(Setting setting, String text, T[] values, Function<T, String> spelling) {
+        Optional<T> found = Stream.of(values)
+                .filter(value -> spelling.apply(value).equals(text))
+                .findFirst();
+        if (found.isEmpty()) {
+            faults.add(setting.key() + ": \"" + text + "\" is none of "
+                    + Stream.of(values).map(spelling).collect(Collectors.joining(", ")));
+        }
+        return found;
+    }
+
+    /** What is separated by commas. */
+    List<String> items(Setting setting) {
+        return Stream.of(text(setting).replace(" ", "").split(","))
+                .filter(item -> !item.isEmpty())
+                .toList();
+    }
+
+    /** Empty if it is no http or https URL. */
+    static Optional<URI> webUrl(String text) {
+        try {
+            return Optional.of(new URI(text)).filter(one -> one.getHost() != null && text.matches("https?://.*"));
+        } catch (URISyntaxException e) {
+            return Optional.empty();
+        }
+    }
+
+    Duration durationOrZero(Setting setting) {
+        return text(setting).matches("0+[smh]?") ? Duration.ZERO : duration(setting);
     }
 
     boolean flag(Setting setting) {

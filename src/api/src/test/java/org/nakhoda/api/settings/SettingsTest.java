@@ -53,6 +53,31 @@ class SettingsTest {
         assertThat(settings.nodeAddress()).isEqualTo("10.0.0.1");
     }
 
+    @Test
+    void aNodesHardwareAndShutdownAreRead() {
+        NodeSettings node = settings(Map.of(
+                        "cpu-manager",
+                        "static",
+                        "reserved-cpus",
+                        "0, 2-4",
+                        "topology-manager",
+                        "single-numa-node",
+                        "shutdown-grace",
+                        "0"))
+                .node();
+
+        assertThat(node.hardware().reservedCpus()).containsExactly(0, 2, 3, 4);
+        assertThat(node.hardware().topologyManager()).isEqualTo(HardwareSettings.TopologyPolicy.SINGLE_NUMA_NODE);
+        assertThat(node.shutdownGraceCritical()).isZero();
+    }
+
+    @Test
+    void onlyTheMachinesOwnClusterHasTheKubeletsFolder() {
+        assertThat(settings(Map.of("data-dir", "/var/lib/nakhoda")).node().kubeletDir())
+                .hasToString("/var/lib/kubelet");
+        assertThat(settings(Map.of("data-dir", "/srv/a")).node().kubeletDir()).hasToString("/srv/a/node/kubelet");
+    }
+
     @ParameterizedTest
     @CsvSource(
             delimiter = '|',
@@ -75,6 +100,17 @@ class SettingsTest {
                 "reserved | memory=much | reserved: \"memory=much\" is none of",
                 "image-gc-high | 70 | image-gc-low: 80 is above image-gc-high",
                 "manifest-url | /etc/pods | manifest-url: \"/etc/pods\" is no http",
+                "cpu-manager | static | set reserved-cpus, such as 0, or reserved",
+                "cpu-manager | dynamic | cpu-manager: \"dynamic\" is none of none, static",
+                "cpu-manager-options | full-pcpus-only | are those of the cpu-manager static",
+                "reserved-cpus | 0,3-2 | reserved-cpus: \"3-2\" is no processor",
+                "shutdown-grace | 5s | shutdown-grace-critical: 10s is more than shutdown-grace",
+                "allowed-unsafe-sysctls | net.*,vm.swappiness | \"vm.swappiness\" would change the whole machine",
+                "registry-mirrors | https://mirror.example.com | is not REGISTRY=URL",
+                "registry-mirrors | ../a=https://mirror.example.com | is not REGISTRY=URL",
+                "registry-proxy | proxy:3128 | registry-proxy: is no http or https URL",
+                "image-credential-provider-config | providers.yaml | set both or neither",
+                "image-verification-allowlist | example.com/* | needs the image-verification NeverVerifyAllowlistedImages",
                 "history-age | 7 | history-age: \"7\" is not a duration",
                 "history-size | lots | history-size: \"lots\" is not a size",
                 "history-size | 2 | history-size: \"2\" is not a size of 1Mi or more",

@@ -7,21 +7,28 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Properties;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import org.nakhoda.api.quantity.Quantity;
 import org.nakhoda.api.settings.AuditSettings;
+import org.nakhoda.api.settings.HardwareSettings;
+import org.nakhoda.api.settings.ImageSettings;
 import org.nakhoda.api.settings.LoginSettings;
+import org.nakhoda.api.settings.NodeSettings;
 import org.nakhoda.api.settings.Setting;
 import org.nakhoda.api.settings.Settings;
 import org.nakhoda.client.host.PrivateFiles;
 
 /** {@code DATA/run/settings.properties}: the resolved settings, for the other processes of this machine. */
 public final class SettingsFile {
+    private static final Set<Setting> SECRET = Set.of(Setting.DATABASE_PASSWORD, Setting.REGISTRY_PROXY);
+
     private SettingsFile() {}
 
     public static void write(Path file, Settings settings) throws IOException {
@@ -90,7 +97,7 @@ public final class SettingsFile {
         List<String> lines = new ArrayList<>();
         toMap(to).forEach((setting, value) -> {
             if (!value.equals(before.get(setting))) {
-                lines.add(setting.key() + (setting == Setting.DATABASE_PASSWORD ? "" : "=" + value));
+                lines.add(setting.key() + (SECRET.contains(setting) ? "" : "=" + value));
             }
         });
         return lines;
@@ -109,6 +116,8 @@ public final class SettingsFile {
         AuditSettings.Log log = s.audit().log();
         AuditSettings.Webhook webhook = s.audit().webhook();
         LoginSettings.Oidc oidc = s.login().oidc();
+        HardwareSettings hardware = s.node().hardware();
+        ImageSettings images = s.node().images();
         return switch (setting) {
             case DATA_DIR -> s.dataDir().toString();
             case NODE_NAME -> s.nodeName();
@@ -145,6 +154,34 @@ public final class SettingsFile {
             case IMAGE_GC_HIGH -> Integer.toString(s.node().imagesHigh());
             case IMAGE_GC_LOW -> Integer.toString(s.node().imagesLow());
             case MANIFEST_URL -> s.node().manifestUrl().map(Object::toString).orElse("");
+            case KUBELET_DIR ->
+                s.node().kubeletDir().equals(NodeSettings.defaultKubeletDir(s.dataDir()))
+                        ? ""
+                        : s.node().kubeletDir().toString();
+            case CPU_MANAGER -> HardwareSettings.text(hardware.cpuManager());
+            case CPU_MANAGER_OPTIONS ->
+                joined(hardware.cpuManagerOptions().stream()
+                        .map(HardwareSettings::text)
+                        .toList());
+            case RESERVED_CPUS -> joined(hardware.reservedCpus());
+            case MEMORY_MANAGER -> HardwareSettings.text(hardware.memoryManager());
+            case TOPOLOGY_MANAGER -> HardwareSettings.text(hardware.topologyManager());
+            case TOPOLOGY_SCOPE -> HardwareSettings.text(hardware.topologyScope());
+            case SHUTDOWN_GRACE -> text(s.node().shutdownGrace());
+            case SHUTDOWN_GRACE_CRITICAL -> text(s.node().shutdownGraceCritical());
+            case SYSTEM_LOGS -> Boolean.toString(s.node().systemLogs());
+            case SWAP_BEHAVIOR -> s.node().isolation().swap().text();
+            case ALLOWED_UNSAFE_SYSCTLS -> joined(s.node().isolation().unsafeSysctls());
+            case REGISTRY_MIRRORS -> joined(images.mirrors());
+            case REGISTRY_CA_FILE -> text(images.caFile());
+            case REGISTRY_PROXY -> images.proxy().map(Object::toString).orElse("");
+            case REGISTRY_NO_PROXY -> joined(images.noProxy());
+            case IMAGE_ARCHIVES -> text(images.archives());
+            case IMAGE_PULLS -> Integer.toString(images.parallelPulls());
+            case IMAGE_CREDENTIAL_PROVIDER_CONFIG -> text(images.providerConfig());
+            case IMAGE_CREDENTIAL_PROVIDER_BIN_DIR -> text(images.providerFolder());
+            case IMAGE_VERIFICATION -> images.verification().text();
+            case IMAGE_VERIFICATION_ALLOWLIST -> joined(images.allowlist());
             case MASTER_URL -> s.masterUrl().map(Object::toString).orElse("");
             case CONTROL_PLANE_ONLY -> Boolean.toString(s.controlPlaneOnly());
             case EMBEDDED_COMPONENTS -> Boolean.toString(s.embeddedComponents());
@@ -188,6 +225,10 @@ public final class SettingsFile {
             case SCHEDULER_KUBECONFIG -> text(s.hosted().schedulerKubeconfig());
             case CONTROLLERS_KUBECONFIG -> text(s.hosted().controllersKubeconfig());
         };
+    }
+
+    private static String joined(Collection<?> items) {
+        return items.stream().map(Object::toString).collect(Collectors.joining(","));
     }
 
     private static String text(Optional<Path> file) {

@@ -1,5 +1,6 @@
 package org.nakhoda.node.cgroup;
 
+import org.nakhoda.client.host.Command;
 import java.io.IOException;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
@@ -12,7 +13,6 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 import org.nakhoda.api.pod.QosClass;
-import org.nakhoda.node.network.Command;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 

@@ -1,5 +1,6 @@
 package org.nakhoda.node.network;
 
+import org.nakhoda.client.host.Command;
 import java.io.IOException;
 import java.net.NetworkInterface;
 import java.nio.file.Files;

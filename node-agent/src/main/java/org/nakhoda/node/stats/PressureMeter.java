@@ -1,5 +1,6 @@
 package org.nakhoda.node.stats;
 
+import org.nakhoda.client.host.Command;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.Volume;
 import java.io.IOException;
@@ -19,7 +20,6 @@ import org.nakhoda.node.cgroup.PodCgroups;
 import org.nakhoda.node.cri.Cri;
 import org.nakhoda.node.cri.CriException;
 import org.nakhoda.node.cri.v1.ContainerStats;
-import org.nakhoda.node.network.Command;
 import org.nakhoda.node.registration.Machine;
 import org.nakhoda.node.runtime.PodIdentity;
 import org.nakhoda.node.runtime.RuntimeLabels;

@@ -3,6 +3,7 @@ package org.nakhoda.node.firewall;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import org.nakhoda.client.host.Command;
 import java.io.IOException;
 import java.util.List;
 import java.util.Random;
@@ -13,7 +14,6 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.nakhoda.node.firewall.Table.Chain;
 import org.nakhoda.node.firewall.Table.Elements;
-import org.nakhoda.node.network.Command;
 
 /** Tables, loaded by the real nft into a network namespace of the test's own. */
 class TableTest {

@@ -1,5 +1,6 @@
 package org.nakhoda.node.policy;
 
+import org.nakhoda.client.host.Command;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -10,7 +11,6 @@ import java.util.TreeSet;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.nakhoda.node.firewall.Table;
-import org.nakhoda.node.network.Command;
 
 /**
  * A node and its pods as network namespaces of the test's own, linked as the CNI plugin {@code ptp} does it. Nothing listens

@@ -2,6 +2,7 @@ package org.nakhoda.node.server;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.nakhoda.client.host.Command;
 import java.io.FileInputStream;
 import java.io.IOException;
 import java.io.RandomAccessFile;
@@ -9,7 +10,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.nakhoda.node.network.Command;
 
 /** With real pipes, laid out as containerd does. */
 class ExecPipesTest {

@@ -42,7 +42,8 @@ public record NodeSettings(
         IsolationSettings isolation,
         ImageSettings images) {
     private static final String NONE = "none";
-    private static final Set<String> RESERVABLE = Set.of("cpu", "memory", "ephemeral-storage");
+    private static final Duration LONGEST_SHUTDOWN = Duration.ofMinutes(4);
+private static final Set<String> RESERVABLE = Set.of("cpu", "memory", "ephemeral-storage");
     private static final Pattern PERCENT = Pattern.compile("\\d{1,2}(\\.\\d+)?%");
 
     /** What can run short, in the order in which it is seen to. */
@@ -103,9 +104,10 @@ public record NodeSettings(
         }
         Duration grace = reader.durationOrZero(Setting.SHUTDOWN_GRACE);
         Duration critical = reader.durationOrZero(Setting.SHUTDOWN_GRACE_CRITICAL);
-        if (!grace.isZero() && critical.compareTo(grace) > 0) {
+        if (grace.compareTo(LONGEST_SHUTDOWN) > 0) { faults.add("shutdown-grace: " + reader.text(Setting.SHUTDOWN_GRACE) + " is more than 4m, after which systemd would not wait much longer"); }
+if (critical.compareTo(grace) > 0) {
             faults.add("shutdown-grace-critical: " + reader.text(Setting.SHUTDOWN_GRACE_CRITICAL)
-                    + " is more than shutdown-grace, of which it is a part: lower it, too");
+                    + " is more than shutdown-grace, of which it is a part");
         }
         ResourceList reserved = reserved(reader.items(Setting.RESERVED), faults);
         return new NodeSettings(
@@ -119,7 +121,7 @@ public record NodeSettings(
                         .orElse(defaultKubeletDir(Path.of(reader.text(Setting.DATA_DIR)))),
                 HardwareSettings.read(reader, reserved, faults),
                 grace,
-                grace.isZero() ? Duration.ZERO : critical,
+                critical,
                 reader.flag(Setting.SYSTEM_LOGS),
                 IsolationSettings.read(reader, faults),
                 ImageSettings.read(reader, faults));

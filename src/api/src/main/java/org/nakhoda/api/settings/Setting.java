@@ -88,8 +88,8 @@ public enum Setting {
             "none",
             "how processors, memory and devices must lie: none, best-effort, restricted or single-numa-node"),
     TOPOLOGY_SCOPE("topology-scope", "container", "what is aligned as one: each container, or the pod"),
-    SHUTDOWN_GRACE("shutdown-grace", "30s", "how long pods have to end when the machine shuts down; 0 for not at all"),
-    SHUTDOWN_GRACE_CRITICAL("shutdown-grace-critical", "10s", "the last part of that time, which is for critical pods"),
+    SHUTDOWN_GRACE("shutdown-grace", "0s", "how long pods have to end when the machine shuts down; 4m at most"),
+    SHUTDOWN_GRACE_CRITICAL("shutdown-grace-critical", "0s", "the last part of that time, which is for critical pods"),
     SYSTEM_LOGS("system-logs", "false", "let the node's /logs/ answer queries for the machine's logs"),
     SWAP_BEHAVIOR(
             "swap-behavior",

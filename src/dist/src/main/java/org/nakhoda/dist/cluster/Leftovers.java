@@ -1,5 +1,6 @@
 package org.nakhoda.dist.cluster;
 
+import org.nakhoda.client.host.Command;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.FileVisitResult;
@@ -18,7 +19,6 @@ import java.util.TreeSet;
 import java.util.stream.Stream;
 import org.nakhoda.client.host.Layout;
 import org.nakhoda.client.host.ProcessRef;
-import org.nakhoda.dist.host.Command;
 
 /**
  * What a node may leave on its host when something died in the wrong moment: shims with their containers, mounts under the
@@ -107,7 +107,7 @@ public final class Leftovers {
                 .sorted(Comparator.reverseOrder())
                 .toList();
         for (String mount : mounts) {
-            if (Command.run("umount", "--lazy", mount).ok()) {
+            if (Command.attempt("umount", "--lazy", mount).ok()) {
                 removed.add("unmounted " + mount);
             }
         }
@@ -116,7 +116,7 @@ public final class Leftovers {
     private static void deleteNamespaces(Set<Path> namespaces, List<String> removed)
             throws IOException, InterruptedException {
         for (Path namespace : namespaces) {
-            if (Command.run("umount", "--lazy", namespace.toString()).ok()) {
+            if (Command.attempt("umount", "--lazy", namespace.toString()).ok()) {
                 Files.deleteIfExists(namespace);
                 removed.add("removed the network namespace " + namespace);
             }
@@ -125,26 +125,26 @@ public final class Leftovers {
 
     private static void deleteNetwork(List<String> removed) throws IOException, InterruptedException {
         for (String family : List.of("-4", "-6")) {
-            if (!Command.run("ip", family, "route", "show", "proto", ROUTES)
+            if (!Command.attempt("ip", family, "route", "show", "proto", ROUTES)
                             .lines()
                             .isEmpty()
-                    && Command.run("ip", family, "route", "flush", "proto", ROUTES)
+                    && Command.attempt("ip", family, "route", "flush", "proto", ROUTES)
                             .ok()) {
                 removed.add("removed the " + (family.equals("-6") ? "IPv6 " : "") + "routes to other nodes' pods");
             }
         }
         for (String device : DEVICES) {
             if (Files.exists(Path.of("/sys/class/net", device))
-                    && Command.run("ip", "link", "delete", device).ok()) {
+                    && Command.attempt("ip", "link", "delete", device).ok()) {
                 removed.add("removed the network device " + device);
             }
         }
-        List<String> tables = Command.run("nft", "list", "tables").lines();
+        List<String> tables = Command.attempt("nft", "list", "tables").lines();
         for (String table : TABLES) {
             if (tables.contains("table " + table)) {
                 List<String> delete = new ArrayList<>(List.of("nft", "delete", "table"));
                 delete.addAll(List.of(table.split(" ")));
-                if (Command.run(Duration.ofSeconds(10), delete).ok()) {
+                if (Command.attempt(Duration.ofSeconds(10), delete).ok()) {
                     removed.add("removed the firewall table " + table);
                 }
             }

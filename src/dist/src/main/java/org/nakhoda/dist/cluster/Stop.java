@@ -1,5 +1,6 @@
 package org.nakhoda.dist.cluster;
 
+import org.nakhoda.client.host.Command;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -14,7 +15,6 @@ import org.nakhoda.client.host.Layout;
 import org.nakhoda.client.host.PidFile;
 import org.nakhoda.client.host.ProcessRef;
 import org.nakhoda.client.settings.SettingsFile;
-import org.nakhoda.dist.host.Command;
 import org.nakhoda.dist.masters.Departure;
 import org.nakhoda.dist.progress.Progress;
 import org.nakhoda.dist.runtime.Containerd;
@@ -105,9 +105,12 @@ public final class Stop {
 
     /** As {@link #runKeepingPods}, for who has the lock. */
     List<String> keepPods() throws Exception {
-        handLeadershipOver(SettingsFile.readIfThere(layout.settingsFile()));
+        Optional<Settings> settings = SettingsFile.readIfThere(layout.settingsFile());
+// while the machine shuts down, the agent ends its pods first
+Duration grace = settings.map(known -> known.node().shutdownGrace()).orElse(Duration.ZERO);
+handLeadershipOver(settings);
         attempt("supervisor", () -> stop(Supervisor.COMPONENT));
-        attempt("node agent", () -> stop(ClusterProcesses.NODE));
+        attempt("node agent", () -> stop(ClusterProcesses.NODE, PATIENCE.plus(grace)));
         attempt("master and database", this::stopMaster);
         return List.copyOf(troubles);
     }
@@ -139,11 +142,13 @@ public final class Stop {
         }
     }
 
-    private void stop(String component) throws IOException, InterruptedException {
+    private void stop(String component) throws IOException, InterruptedException { stop(component, PATIENCE); }
+
+private void stop(String component, Duration patience) throws IOException, InterruptedException {
         PidFile file = new PidFile(layout.run(), component);
         Optional<ProcessRef> running = file.running();
         if (running.isPresent()) {
-            running.get().stop(PATIENCE);
+            running.get().stop(patience);
             if (running.get().alive()) {
                 throw new IOException("process " + running.get().pid() + " cannot be stopped");
             }
@@ -188,7 +193,7 @@ public final class Stop {
 
     private void cleanUpNode(Settings settings) throws IOException, InterruptedException {
         Command.Result result =
-                Command.run(Duration.ofMinutes(2), ClusterProcesses.agentCommand(settings, distribution, "cleanup"));
+                Command.attempt(Duration.ofMinutes(2), ClusterProcesses.agentCommand(settings, distribution, "cleanup"));
         if (!result.ok()) {
             List<String> lines = result.lines();
             throw new IOException("cleaning up did not succeed: "

@@ -1,5 +1,6 @@
 package org.nakhoda.dist.host;
 
+import org.nakhoda.client.host.Command;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
@@ -25,7 +26,7 @@ public final class HostName {
 
     /** Empty if the name has an address, or the remedy works. */
     public static Optional<String> fault() throws IOException, InterruptedException {
-        if (hasAddress() || Command.run(Duration.ofSeconds(30), RENAMED).ok()) {
+        if (hasAddress() || Command.attempt(Duration.ofSeconds(30), RENAMED).ok()) {
             return Optional.empty();
         }
         return Optional.of(

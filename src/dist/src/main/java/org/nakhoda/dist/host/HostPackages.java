@@ -1,5 +1,6 @@
 package org.nakhoda.dist.host;
 
+import org.nakhoda.client.host.Command;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -109,10 +110,10 @@ public final class HostPackages {
         command.addAll(packages);
         Optional<Path> policy = forbidServiceStarts();
         try {
-            Command.Result result = Command.run(Duration.ofMinutes(10), command);
+            Command.Result result = Command.attempt(Duration.ofMinutes(10), command);
             if (!result.ok()) {
-                Command.run(Duration.ofMinutes(5), List.of("apt-get", "update", "--quiet"));
-                result = Command.run(Duration.ofMinutes(10), command);
+                Command.attempt(Duration.ofMinutes(5), List.of("apt-get", "update", "--quiet"));
+                result = Command.attempt(Duration.ofMinutes(10), command);
             }
             if (!result.ok()) {
                 List<String> lines = result.lines();

@@ -1,5 +1,6 @@
 package org.nakhoda.dist.host;
 
+import org.nakhoda.client.host.Command;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -44,14 +45,14 @@ public final class Kernel {
     }
 
     static List<String> lacks(List<Feature> features) throws IOException, InterruptedException {
-        Command.Result allowed = Command.run("unshare", "--net", "--mount", "true");
+        Command.Result allowed = Command.attempt("unshare", "--net", "--mount", "true");
         if (!allowed.ok()) {
             return List.of("this process may not make namespaces, which containers live in (" + firstLine(allowed)
                     + "); run it on the machine itself, or in a privileged container");
         }
         List<String> faults = new ArrayList<>();
         for (Feature feature : features) {
-            Command.Result result = Command.run("unshare", "--net", "--mount", "sh", "-c", feature.attempt());
+            Command.Result result = Command.attempt("unshare", "--net", "--mount", "sh", "-c", feature.attempt());
             if (!result.ok()) {
                 faults.add("the kernel lacks " + feature.name() + ", or refuses it here (" + firstLine(result)
                         + "); load its module, or use a kernel that has it");

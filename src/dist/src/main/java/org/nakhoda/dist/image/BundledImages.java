@@ -1,5 +1,6 @@
 package org.nakhoda.dist.image;
 
+import org.nakhoda.client.host.Command;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
@@ -10,7 +11,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Stream;
-import org.nakhoda.dist.host.Command;
 
 /** The images that every node has: pause, and the demo application in two versions. All are made of a static busybox. */
 public final class BundledImages {
@@ -57,7 +57,7 @@ public final class BundledImages {
     static Map<String, ImageSpec.Entry> base(Path busybox) throws IOException, InterruptedException {
         Map<String, ImageSpec.Entry> entries = new TreeMap<>();
         entries.put("bin/busybox", new ImageSpec.Entry.RegularFile(Files.readAllBytes(busybox), 0755));
-        for (String applet : Command.run(busybox.toString(), "--list").lines()) {
+        for (String applet : Command.attempt(busybox.toString(), "--list").lines()) {
             if (!applet.equals("busybox")) {
                 entries.put("bin/" + applet, new ImageSpec.Entry.Link("busybox"));
             }

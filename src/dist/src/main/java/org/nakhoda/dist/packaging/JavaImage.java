@@ -1,12 +1,12 @@
 package org.nakhoda.dist.packaging;
 
+import org.nakhoda.client.host.Command;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import org.nakhoda.client.host.Failure;
-import org.nakhoda.dist.host.Command;
 
 /** A Java runtime with no more than the cluster's processes use. */
 record JavaImage(Path jdk) {
@@ -47,7 +47,7 @@ record JavaImage(Path jdk) {
             throw new Failure(jdk + " has no jlink, which makes the package's Java; install a whole JDK and name it by"
                     + " JAVA_HOME (the newest one that is found is taken)");
         }
-        Command.Result result = Command.run(
+        Command.Result result = Command.attempt(
                 Duration.ofMinutes(10),
                 List.of(
                         jlink.toString(),

@@ -1,5 +1,6 @@
 package org.nakhoda.dist.packaging;
 
+import org.nakhoda.client.host.Command;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -9,7 +10,6 @@ import org.nakhoda.client.host.FileTree;
 import org.nakhoda.client.join.ServerVersion;
 import org.nakhoda.dist.cluster.Distribution;
 import org.nakhoda.dist.cluster.Preparation;
-import org.nakhoda.dist.host.Command;
 import org.nakhoda.dist.payara.PayaraServer;
 import org.nakhoda.dist.payara.WebApplication;
 import org.nakhoda.dist.progress.Progress;
@@ -134,7 +134,7 @@ public final class Packaging {
 
     /** @return what it printed */
     static String run(List<String> command) throws IOException, InterruptedException {
-        Command.Result result = Command.run(PATIENCE, command);
+        Command.Result result = Command.attempt(PATIENCE, command);
         if (!result.ok()) {
             throw new IOException(
                     String.join(" ", command) + " failed: " + result.output().strip());

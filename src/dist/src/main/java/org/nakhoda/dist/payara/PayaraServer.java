@@ -1,5 +1,6 @@
 package org.nakhoda.dist.payara;
 
+import org.nakhoda.client.host.Command;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -8,7 +9,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
-import org.nakhoda.dist.host.Command;
 
 /**
  * The unpacked application server. Unpacked, its libraries are on the JVM's own class path: it starts in half the time,
@@ -50,7 +50,7 @@ public record PayaraServer(Path directory) {
     /** @param java the java command */
     public void unpack(String java, Path microJar) throws IOException, InterruptedException {
         Files.createDirectories(directory);
-        Command.Result result = Command.run(
+        Command.Result result = Command.attempt(
                 Duration.ofMinutes(2),
                 List.of(java, "-jar", microJar.toString(), "--rootdir", directory.toString(), "--outputlauncher"));
         if (!result.ok() || !unpacked()) {

@@ -1,5 +1,6 @@
 package org.nakhoda.dist.runtime;
 
+import org.nakhoda.client.host.Command;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -10,7 +11,6 @@ import org.nakhoda.api.settings.Settings;
 import org.nakhoda.client.host.Layout;
 import org.nakhoda.client.host.PrivateFiles;
 import org.nakhoda.dist.host.Capabilities;
-import org.nakhoda.dist.host.Command;
 import org.nakhoda.dist.image.BundledImages;
 
 /** The cluster's own containerd: its root, state, socket and configuration are in the data folder. */
@@ -141,6 +141,6 @@ public final class Containerd {
         var command =
                 new java.util.ArrayList<>(List.of("ctr", "--address", socket().toString(), "--namespace", NAMESPACE));
         command.addAll(List.of(arguments));
-        return Command.run(java.time.Duration.ofMinutes(2), command);
+        return Command.attempt(java.time.Duration.ofMinutes(2), command);
     }
 }

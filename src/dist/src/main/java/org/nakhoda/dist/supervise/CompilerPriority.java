@@ -1,5 +1,6 @@
 package org.nakhoda.dist.supervise;
 
+import org.nakhoda.client.host.Command;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -7,7 +8,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 import org.nakhoda.client.host.ProcessRef;
-import org.nakhoda.dist.host.Command;
 
 /**
  * Lets a booting JVM's optimizing compiler work only with the time that nobody else wants. On a small machine it otherwise
@@ -39,6 +39,6 @@ final class CompilerPriority {
             }
         }
         return command.size() > 4
-                && Command.run(java.time.Duration.ofSeconds(5), command).ok();
+                && Command.attempt(java.time.Duration.ofSeconds(5), command).ok();
     }
 }

@@ -3,6 +3,7 @@ package org.nakhoda.dist.packaging;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import org.nakhoda.client.host.Command;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
@@ -20,7 +21,6 @@ import org.junit.jupiter.api.io.TempDir;
 import org.nakhoda.client.host.Layout;
 import org.nakhoda.client.host.PidFile;
 import org.nakhoda.client.host.ProcessRef;
-import org.nakhoda.dist.host.Command;
 import org.nakhoda.dist.host.HostPackages;
 import org.nakhoda.dist.supervise.Supervisor;
 
@@ -58,7 +58,7 @@ class PackagesTest {
         Path home = content.toRealPath();
         Path link = Files.createSymbolicLink(folder.resolve("link"), content.resolve("nakhoda"));
 
-        Command.Result result = Command.run(link.toString(), "up", "--api-port", "7443");
+        Command.Result result = Command.attempt(link.toString(), "up", "--api-port", "7443");
 
         assertThat(result.output())
                 .startsWith(home.resolve("runtime/bin/java") + " ")
@@ -100,10 +100,10 @@ class PackagesTest {
         Path made = DEBIAN.make(content, folder.resolve("work"), folder);
 
         assertThat(made).hasFileName("nakhoda_0.1.0_amd64.deb");
-        assertThat(Command.run("dpkg-deb", "--field", made.toString(), "Architecture", "Depends")
+        assertThat(Command.attempt("dpkg-deb", "--field", made.toString(), "Architecture", "Depends")
                         .lines())
                 .containsExactly("Architecture: amd64", "Depends: libc6, " + String.join(", ", HostPackages.names()));
-        assertThat(Command.run("dpkg-deb", "--contents", made.toString()).lines())
+        assertThat(Command.attempt("dpkg-deb", "--contents", made.toString()).lines())
                 .anyMatch(line -> line.matches("-rwxr-xr-x root/root .* ./usr/lib/nakhoda/nakhoda"))
                 .anyMatch(line -> line.matches("l.* ./usr/bin/nakhoda -> ../lib/nakhoda/nakhoda"))
                 .anyMatch(line -> line.matches("l.* ./usr/bin/kubectl-history -> ../lib/nakhoda/kubectl-history"))

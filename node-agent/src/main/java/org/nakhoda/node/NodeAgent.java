@@ -130,7 +130,7 @@ final class NodeAgent implements AutoCloseable {
                         .open());
         Cri cri = opened(new Cri(criSocket(settings), executor));
         Informers informers = opened(new Informers(client, executor));
-        NodeNetwork network = opened(new NodeNetwork(settings, informers));
+        NodeNetwork network = opened(new NodeNetwork(settings, informers, executor));
         Informer<Pod> podInformer = informers.selected(Pod.class, Map.of("spec.nodeName", settings.nodeName()));
         Informer<Service> services = informers.of(Service.class);
         Informer<Node> nodes = informers.of(Node.class);

@@ -13,11 +13,16 @@ import java.util.Collection;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.concurrent.Executor;
 import org.nakhoda.api.settings.IpRange;
 import org.nakhoda.api.settings.IpRange.Family;
 import org.nakhoda.api.settings.Settings;
 import org.nakhoda.client.informer.Informers;
+import org.nakhoda.client.queue.Backoff;
 import org.nakhoda.client.queue.ObjectName;
+import org.nakhoda.client.queue.WorkQueue;
+import org.nakhoda.client.reconcile.ControllerRunner;
+import org.nakhoda.client.reconcile.Result;
 import org.nakhoda.node.balancer.PoolAnnouncer;
 import org.nakhoda.node.dns.DnsAddresses;
 import org.nakhoda.node.dns.DnsServer;
@@ -40,18 +45,15 @@ import org.slf4j.LoggerFactory;
  */
 public final class NodeNetwork implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(NodeNetwork.class);
-    private static final Duration RETRY = Duration.ofSeconds(2);
+    private static final Backoff RETRY = new Backoff(Duration.ofMillis(500), Duration.ofSeconds(2));
     private static final int DNS_PORT = 53;
 
     private final Settings settings;
     private final Informers informers;
     private final ServiceProxy proxy;
     private final PoolAnnouncer announcer;
-    private final Thread worker = new Thread(this::work, "node-network");
+    private final ControllerRunner<String> runner;
     private final Object lock = new Object();
-
-    @GuardedBy("lock")
-    private boolean dirty = true;
 
     @GuardedBy("lock")
     private boolean closed;
@@ -63,10 +65,19 @@ public final class NodeNetwork implements AutoCloseable {
     private List<String> dnsAddresses = List.of();
 
     /** @param informers not started yet: this asks for nodes, services, endpoint slices and namespaces */
-    public NodeNetwork(Settings settings, Informers informers) {
+    public NodeNetwork(Settings settings, Informers informers, Executor executor) {
         this.settings = settings;
         this.informers = informers;
-        this.proxy = new ServiceProxy(settings, informers);
+        this.runner = ControllerRunner.<String>named(
+                        "node-network",
+                        node -> {
+                            update();
+                            return Result.done();
+                        },
+                        executor)
+                .queue(() -> new WorkQueue<>(RETRY))
+                .build();
+        this.proxy = new ServiceProxy(settings, informers, executor);
         this.announcer = new PoolAnnouncer(settings, informers);
         informers.of(Node.class).onChange(change -> nodesChanged());
         informers.of(Service.class).onChange(change -> {
@@ -77,7 +88,6 @@ public final class NodeNetwork implements AutoCloseable {
         });
         informers.of(EndpointSlice.class).onChange(change -> namesChanged());
         informers.of(Namespace.class).onChange(change -> namesChanged());
-        worker.setDaemon(true);
     }
 
     private Collection<Service> services() {
@@ -90,7 +100,8 @@ public final class NodeNetwork implements AutoCloseable {
 
     /** To be called once the informers are synced: rules made of half a cluster would refuse the other half. */
     public void start() {
-        worker.start();
+        runner.start();
+        nodesChanged();
         proxy.start();
         announcer.start();
     }
@@ -102,37 +113,7 @@ public final class NodeNetwork implements AutoCloseable {
     }
 
     private void nodesChanged() {
-        synchronized (lock) {
-            dirty = true;
-            lock.notifyAll();
-        }
-    }
-
-    private void work() {
-        try {
-            while (awaitChange()) {
-                try {
-                    update();
-                } catch (IOException | RuntimeException e) {
-                    LOG.warn("The node's network is not set up, will be tried again: {}", e.getMessage());
-                    LOG.debug("The cause", e);
-                    Thread.sleep(RETRY.toMillis());
-                    nodesChanged();
-                }
-            }
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-        }
-    }
-
-    private boolean awaitChange() throws InterruptedException {
-        synchronized (lock) {
-            while (!dirty && !closed) {
-                lock.wait();
-            }
-            dirty = false;
-            return !closed;
-        }
+        runner.add(settings.nodeName());
     }
 
     private void update() throws IOException {
@@ -220,11 +201,12 @@ public final class NodeNetwork implements AutoCloseable {
 
     @Override
     public void close() throws IOException {
+        runner.stop();
         proxy.close();
         announcer.close();
         synchronized (lock) {
             closed = true;
-            lock.notifyAll();
+
             for (DnsServer server : dns.values()) {
                 server.close();
             }

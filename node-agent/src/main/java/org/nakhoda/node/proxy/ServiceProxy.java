@@ -17,6 +17,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -27,19 +28,23 @@ import org.nakhoda.api.validation.Addresses;
 import org.nakhoda.client.informer.Change;
 import org.nakhoda.client.informer.Informer;
 import org.nakhoda.client.informer.Informers;
+import org.nakhoda.client.queue.Backoff;
 import org.nakhoda.client.queue.ObjectName;
+import org.nakhoda.client.queue.WorkQueue;
+import org.nakhoda.client.reconcile.ControllerRunner;
+import org.nakhoda.client.reconcile.Result;
 import org.nakhoda.node.dns.DnsAddresses;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
  * Keeps the node's service rules, host ports and health ports in line with the cluster. Changes are only noted by name; one
- * thread looks at what was noted, so that a burst costs one transaction, and a change the price of its own service. A
+ * loop looks at what was noted, so that a burst costs one transaction, and a change the price of its own service. A
  * transaction that fails is tried again, and everything is written anew each hour, lest somebody else has changed it.
  */
 public final class ServiceProxy implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(ServiceProxy.class);
-    private static final Duration RETRY = Duration.ofSeconds(2);
+    private static final Backoff RETRY = new Backoff(Duration.ofMillis(500), Duration.ofSeconds(2));
     private static final Duration TRUST = Duration.ofHours(1);
     private static final String BY_SERVICE = "service";
     private static final String BY_NODE = "node";
@@ -58,17 +63,13 @@ public final class ServiceProxy implements AutoCloseable {
     @GuardedBy("lock")
     private Optional<NodeHealth> nodeHealth = Optional.empty();
 
-    private final Thread worker = new Thread(this::work, "service-proxy");
+    private final ControllerRunner<String> runner;
     private final Object lock = new Object();
 
     @GuardedBy("lock")
     private Noted noted = Noted.nothing();
 
-    @GuardedBy("lock")
-    private boolean dirty = true;
-
-    @GuardedBy("lock")
-    private boolean closed;
+    private long trustedUntil = System.nanoTime() + TRUST.toNanos();
 
     private volatile boolean failing;
 
@@ -84,8 +85,11 @@ public final class ServiceProxy implements AutoCloseable {
     }
 
     /** @param informers not started yet */
-    public ServiceProxy(Settings settings, Informers informers) {
+    public ServiceProxy(Settings settings, Informers informers, Executor executor) {
         this.settings = settings;
+        this.runner = ControllerRunner.<String>named("service-proxy", node -> turn(), executor)
+                .queue(() -> new WorkQueue<>(RETRY))
+                .build();
         this.nodes = informers.of(Node.class);
         this.services = informers.of(Service.class);
         this.slices = informers.of(EndpointSlice.class);
@@ -126,7 +130,6 @@ public final class ServiceProxy implements AutoCloseable {
                 note(seen -> {});
             }
         });
-        worker.setDaemon(true);
     }
 
     private static ObjectName name(Change<? extends HasMetadata> change) {
@@ -164,7 +167,9 @@ public final class ServiceProxy implements AutoCloseable {
 
     /** To be called once the informers are synced: rules made of half a cluster would refuse the other half. */
     public void start() {
-        worker.start();
+        ConnectionTracking.prepare();
+        runner.start();
+        runner.add(settings.nodeName());
         calls.start();
         openNodeHealth();
     }
@@ -184,52 +189,33 @@ public final class ServiceProxy implements AutoCloseable {
     private void note(Consumer<Noted> change) {
         synchronized (lock) {
             change.accept(noted);
-            dirty = true;
-            lock.notifyAll();
         }
+        runner.add(settings.nodeName());
     }
 
-    private void work() {
-        ConnectionTracking.prepare();
-        try {
-            for (Optional<Noted> changes = awaitChange(); changes.isPresent(); changes = awaitChange()) {
-                try {
-                    update(changes.get());
-                    failing = false;
-                } catch (IOException | RuntimeException e) {
-                    LOG.warn("service rules not updated, will be tried again", e);
-                    failing = true;
-                    Noted again = changes.get();
-                    Thread.sleep(RETRY.toMillis());
-                    note(seen -> {
-                        seen.services().addAll(again.services());
-                        seen.pods().addAll(again.pods());
-                        seen.nodes().addAll(again.nodes());
-                    });
-                }
-            }
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
+    private Result turn() throws IOException {
+        if (System.nanoTime() - trustedUntil >= 0) {
+            families.forEach(FamilyRules::doubt);
+            trustedUntil = System.nanoTime() + TRUST.toNanos();
         }
-    }
-
-    /** @return empty when there is nothing more to do */
-    private Optional<Noted> awaitChange() throws InterruptedException {
+        Noted changes;
         synchronized (lock) {
-            long end = System.nanoTime() + TRUST.toNanos();
-            while (!dirty && !closed) {
-                long left = Duration.ofNanos(end - System.nanoTime()).toMillis();
-                if (left <= 0) {
-                    families.forEach(FamilyRules::doubt);
-                    break;
-                }
-                lock.wait(left);
-            }
-            Noted changes = noted;
+            changes = noted;
             noted = Noted.nothing();
-            dirty = false;
-            return closed ? Optional.empty() : Optional.of(changes);
         }
+        try {
+            update(changes);
+            failing = false;
+        } catch (IOException | RuntimeException e) {
+            failing = true;
+            synchronized (lock) {
+                noted.services().addAll(changes.services());
+                noted.pods().addAll(changes.pods());
+                noted.nodes().addAll(changes.nodes());
+            }
+            throw e;
+        }
+        return Result.after(TRUST);
     }
 
     private void update(Noted changes) throws IOException {
@@ -322,9 +308,8 @@ public final class ServiceProxy implements AutoCloseable {
     /** Stops following the cluster. The rules stay, so that a restart of the agent interrupts nothing. */
     @Override
     public void close() {
+        runner.stop();
         synchronized (lock) {
-            closed = true;
-            lock.notifyAll();
             nodeHealth.ifPresent(NodeHealth::close);
         }
         calls.close();

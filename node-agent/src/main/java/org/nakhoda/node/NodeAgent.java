@@ -41,6 +41,7 @@ import org.nakhoda.node.log.LogRotation;
 import org.nakhoda.node.masters.KnownMasters;
 import org.nakhoda.node.network.NodeNetwork;
 import org.nakhoda.node.objects.ApiObjects;
+import org.nakhoda.node.plugin.PluginRegistry;
 import org.nakhoda.node.pod.PodWorkers;
 import org.nakhoda.node.pod.StatusSink;
 import org.nakhoda.node.registration.Machine;
@@ -153,6 +154,7 @@ final class NodeAgent implements AutoCloseable {
                 runtime,
                 objects,
                 PodFiles.under(settings.dataDir()),
+                opened(new PluginRegistry(settings.node().kubeletDir(), executor, timer)),
                 PodEvents.recordedBy(recorder),
                 () -> own(nodes),
                 () -> loops.map(PodWorkers::active).orElse(List.of()),
@@ -228,6 +230,7 @@ final class NodeAgent implements AutoCloseable {
         });
         informers.start();
         informers.synced().thenRun(network::start);
+        informers.synced().thenRunAsync(around.plugins()::start, executor);
         Evictions evictions = opened(new Evictions(
                 settings.node(),
                 new PressureMeter(cri, GroupReader.at(PodParts.CGROUPS), parts.cgroups, parts.files, clock),

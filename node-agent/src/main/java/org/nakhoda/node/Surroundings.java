@@ -15,12 +15,14 @@ import org.nakhoda.client.informer.Informers;
 import org.nakhoda.node.cri.Cri;
 import org.nakhoda.node.event.PodEvents;
 import org.nakhoda.node.objects.ApiObjects;
+import org.nakhoda.node.plugin.PluginRegistry;
 import org.nakhoda.node.volume.PodFiles;
 
 /**
  * What the agent has for all its parts.
  *
  * @param informers they start when all parts are made
+ * @param plugins it starts when the node is registered and the informers are synced
  * @param node this one; empty while the API has not shown it
  * @param activePods those that use the node's resources
  * @param wake gives the pod with this uid a turn
@@ -38,6 +40,7 @@ record Surroundings(
         RuntimeFacts runtime,
         ApiObjects objects,
         PodFiles files,
+        PluginRegistry plugins,
         PodEvents events,
         Supplier<Optional<Node>> node,
         Supplier<List<Pod>> activePods,

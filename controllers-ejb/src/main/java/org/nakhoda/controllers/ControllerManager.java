@@ -1,5 +1,6 @@
 package org.nakhoda.controllers;
 
+import org.nakhoda.controllers.attachment.AttachmentController;
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.time.InstantSource;
@@ -204,6 +205,7 @@ public final class ControllerManager implements AutoCloseable {
         all.add(VolumeController.runner(context));
         all.add(ExpansionController.runner(context));
         all.add(EphemeralClaimController.runner(context));
+        all.add(AttachmentController.runner(context));
         all.add(ClaimProtection.runner(context));
         all.add(VolumeProtection.runner(context));
         all.add(AttributesClassProtection.runner(context));

@@ -44,6 +44,9 @@ public final class Volumes {
     public Map<String, Path> prepare(Pod pod, FieldValues.Placement placement) throws VolumeException {
         Map<String, Path> paths = new LinkedHashMap<>();
         for (Volume volume : pod.getSpec().getVolumes()) {
+            if (volume.getImage() != null) {
+                continue; // the runtime mounts it
+            }
             try {
                 paths.put(volume.getName(), prepare(pod, placement, volume));
             } catch (KubernetesClientException e) {
@@ -100,8 +103,9 @@ public final class Volumes {
         if (volume.getPersistentVolumeClaim() != null || volume.getEphemeral() != null) {
             return claimed.prepare(pod, volume, group);
         }
-        throw new VolumeException("this node supports volumes of the types emptyDir, hostPath, configMap, secret,"
-                + " downwardAPI, projected, ephemeral and persistentVolumeClaim (of hostPath and local volumes)");
+        throw new VolumeException(
+                "this node supports volumes of the types emptyDir, hostPath, configMap, secret,"
+                        + " downwardAPI, projected, image, ephemeral and persistentVolumeClaim (of hostPath and local volumes)");
     }
 
     private static Path emptyDir(Pod pod, Path folder, EmptyDirVolumeSource source, Optional<Long> group)

@@ -7,36 +7,23 @@ import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.nio.file.SimpleFileVisitor;
 import java.nio.file.attribute.BasicFileAttributes;
+import org.nakhoda.client.host.FileTree;
+import org.nakhoda.client.host.Mount;
 
 /** Folders with everything in them. */
 public final class Trees {
     private Trees() {}
 
-    /** Deletes without ever following a link. */
+    /** Deletes without ever following a link, and refuses a folder that is mounted or has a mount inside. */
     public static void delete(Path root) throws IOException {
-        if (!Files.exists(root, LinkOption.NOFOLLOW_LINKS)) {
-            return;
+        if (Files.isDirectory(root, LinkOption.NOFOLLOW_LINKS) && Mount.isAt(root)) {
+            throw new IOException(root + " is not deleted, because it is still mounted; unmount it first");
         }
-        Files.walkFileTree(root, new SimpleFileVisitor<>() {
-            @Override
-            public FileVisitResult visitFile(Path file, BasicFileAttributes attributes) throws IOException {
-                Files.deleteIfExists(file);
-                return FileVisitResult.CONTINUE;
-            }
-
-            @Override
-            public FileVisitResult postVisitDirectory(Path folder, IOException failure) throws IOException {
-                if (failure != null) {
-                    throw failure;
-                }
-                Files.deleteIfExists(folder);
-                return FileVisitResult.CONTINUE;
-            }
-        });
+        FileTree.delete(root);
     }
 
     /** Gives everything below to a group that may read and write it, as {@code fsGroup} asks; new files inherit it. */
-    static void giveToGroup(Path root, long group) throws IOException {
+    public static void giveToGroup(Path root, long group) throws IOException {
         Files.walkFileTree(root, new SimpleFileVisitor<>() {
             @Override
             public FileVisitResult preVisitDirectory(Path folder, BasicFileAttributes attributes) throws IOException {

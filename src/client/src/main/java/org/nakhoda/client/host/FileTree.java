@@ -3,6 +3,7 @@ package org.nakhoda.client.host;
 import java.io.IOException;
 import java.nio.file.FileVisitResult;
 import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.nio.file.SimpleFileVisitor;
 import java.nio.file.attribute.BasicFileAttributes;
@@ -25,10 +26,23 @@ public final class FileTree {
         Files.setPosixFilePermissions(folder, PosixFilePermissions.fromString("rwxr-xr-x"));
     }
 
-    /** Deletes a folder with everything in it, if it is there. Links are deleted, not followed. */
+    /**
+     * Deletes a folder with everything in it, if it is there. Links are deleted, not followed.
+     *
+     * @throws IOException before anything is deleted, if something is mounted inside: that would be somebody else's data
+     */
     public static void delete(Path tree) throws IOException {
-        if (!Files.exists(tree)) {
+        if (!Files.exists(tree, LinkOption.NOFOLLOW_LINKS)) {
             return;
+        }
+        if (Files.isDirectory(tree, LinkOption.NOFOLLOW_LINKS)) {
+            Path real = tree.toRealPath();
+            for (Path point : Mount.pointsUnder(real)) {
+                if (!point.equals(real)) {
+                    throw new IOException(
+                            tree + " is not deleted, because " + point + " is still mounted; unmount it first");
+                }
+            }
         }
         Files.walkFileTree(tree, new SimpleFileVisitor<>() {
             @Override

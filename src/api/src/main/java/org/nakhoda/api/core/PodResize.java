@@ -13,7 +13,7 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * What the {@code resize} subresource may change in a pod: the CPU time and memory of its containers and sidecars, as
+ * What the {@code resize} subresource may change in a pod: the CPU time and memory of its containers and its own, as
  * long as the pod's class of service stays and nothing that was asked for is taken away.
  */
 public final class PodResize {
@@ -41,24 +41,41 @@ public final class PodResize {
                 return;
             }
             for (int i = 0; i < containers.size(); i++) {
-                boolean sidecar = Tree.text(containers.get(i), "restartPolicy").equals("Always");
+
                 if (containers.get(i) instanceof ObjectNode container
-                        && before.path(list).get(i) instanceof ObjectNode was
-                        && (list.equals("containers") || sidecar)) {
-                    container(container, was, SPEC.child(list).index(i).child("resources"), errors);
+                        && before.path(list).get(i) instanceof ObjectNode was) {
+                    if (list.equals("initContainers") && wouldRunAgain(container, was)) {
+                        errors.forbidden(
+                                SPEC.child(list).index(i),
+                                "non-sidecar init containers with a resize policy of RestartContainer cannot be resized");
+                    }
+                    resources(container, was, SPEC.child(list).index(i).child("resources"), errors);
                 }
             }
         }
+        if (before.has("resources") && !rest.has("resources")) {
+            errors.forbidden(SPEC.child("resources"), "pod-level resources cannot be removed");
+            return;
+        }
+        resources(rest, (ObjectNode) before, SPEC.child("resources"), errors);
         if (!Values.same(rest, before)) {
             errors.forbidden(SPEC, "only cpu and memory resources are mutable");
         }
     }
 
-    /** Takes the resources that may differ back, so that what is left can be compared. */
-    private static void container(ObjectNode container, ObjectNode was, FieldPath path, FieldErrors errors) {
+    private static boolean wouldRunAgain(ObjectNode initContainer, ObjectNode was) {
+        return !Tree.text(initContainer, "restartPolicy").equals("Always")
+                && !Values.same(initContainer.path("resources"), was.path("resources"))
+                && initContainer.path("resizePolicy").valueStream().anyMatch(policy -> Tree.text(
+                                policy, "restartPolicy")
+                        .equals("RestartContainer"));
+    }
+
+    /** Takes the resources of a container or a pod, which may differ, back, so that what is left can be compared. */
+    private static void resources(ObjectNode owner, ObjectNode was, FieldPath path, FieldErrors errors) {
         for (String amounts : List.of("limits", "requests")) {
             JsonNode before = was.path("resources").path(amounts);
-            JsonNode now = container.path("resources").path(amounts);
+            JsonNode now = owner.path("resources").path(amounts);
             for (Map.Entry<String, JsonNode> amount : before.properties()) {
                 if (RESIZABLE.contains(amount.getKey()) && !now.has(amount.getKey())) {
                     errors.forbidden(path.child(amounts), "resource " + amounts + " cannot be removed");
@@ -76,6 +93,10 @@ public final class PodResize {
                         .ifPresent(name -> errors.forbidden(SPEC, "only cpu and memory resources are mutable"));
             }
         }
-        Tree.carry(was, container, "resources");
+        if (!Values.same(
+                owner.path("resources").path("claims"), was.path("resources").path("claims"))) {
+            errors.forbidden(SPEC, "only cpu and memory resources are mutable");
+        }
+        Tree.carry(was, owner, "resources");
     }
 }

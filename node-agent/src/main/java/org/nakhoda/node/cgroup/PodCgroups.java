@@ -1,6 +1,5 @@
 package org.nakhoda.node.cgroup;
 
-import org.nakhoda.client.host.Command;
 import java.io.IOException;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
@@ -13,6 +12,7 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 import org.nakhoda.api.pod.QosClass;
+import org.nakhoda.client.host.Command;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -75,6 +75,14 @@ public final class PodCgroups {
     /** The path that a pod's group has from the root group, if the pod is of this quality. */
     public String group(String podUid, QosClass qos) {
         return "/" + String.join("/", path(podUid, qos));
+    }
+
+    /** The bytes that the kernel cannot take from a pod, with those of its volumes in memory; 0 if it has no group. */
+    public long workingSet(String podUid, QosClass qos) {
+        return GroupReader.at(root)
+                .usage(group(podUid, qos))
+                .map(usage -> usage.memory().workingSet())
+                .orElse(0L);
     }
 
     /** The group of all pods, and below it those of the qualities of service that have one. */

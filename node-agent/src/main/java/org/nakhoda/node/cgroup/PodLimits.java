@@ -21,6 +21,10 @@ public record PodLimits(long cpuShares, long cpuQuota, long memoryBytes) {
                 wider(memoryBytes, other.memoryBytes));
     }
 
+    public PodLimits unthrottled() {
+        return new PodLimits(cpuShares, 0, memoryBytes);
+    }
+
     private static long wider(long one, long other) {
         return one == 0 || other == 0 ? 0 : Math.max(one, other);
     }

@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 import org.nakhoda.node.cri.v1.ContainerConfig;
 
 /** Several kinds as one, in their order. */
@@ -37,6 +38,20 @@ public record AllEquipment(List<Equipment> kinds) implements Equipment {
         for (Equipment kind : kinds) {
             kind.equip(pod, container, config);
         }
+    }
+
+    @Override
+    public Set<String> withOwnProcessors(Pod pod) {
+        return kinds.stream()
+                .flatMap(kind -> kind.withOwnProcessors(pod).stream())
+                .collect(Collectors.toSet());
+    }
+
+    @Override
+    public Optional<String> againstResize(Pod granted, Pod wanted) {
+        return kinds.stream()
+                .flatMap(kind -> kind.againstResize(granted, wanted).stream())
+                .findFirst();
     }
 
     @Override

@@ -35,6 +35,20 @@ public interface Equipment {
      */
     default void equip(Pod pod, Container container, ContainerConfig.Builder config) throws EquipmentException {}
 
+    /** The names of the pod's containers that share their processors with nobody. They are not throttled, nor is their pod. */
+    default Set<String> withOwnProcessors(Pod pod) {
+        return Set.of();
+    }
+
+    /**
+     * Is asked under a lock, and so does nothing but compare.
+     *
+     * @return why this node will never give the one pod the sizes of the other
+     */
+    default Optional<String> againstResize(Pod granted, Pod wanted) {
+        return Optional.empty();
+    }
+
     /** Adds to what is said of a pod. */
     default void report(Pod pod, PodStatus status) {}
 

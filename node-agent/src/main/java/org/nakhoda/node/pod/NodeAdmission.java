@@ -7,12 +7,14 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import org.nakhoda.api.quantity.Quantity;
 import org.nakhoda.api.quantity.ResourceList;
 import org.nakhoda.client.pod.Amounts;
 import org.nakhoda.client.pod.HostPort;
 import org.nakhoda.client.pod.NodeChoice;
 import org.nakhoda.client.pod.PodNeeds;
+import org.nakhoda.node.equipment.ExtendedResources;
 import org.nakhoda.node.spec.PodSpecs;
 import org.nakhoda.node.status.PodFacts.Failure;
 
@@ -63,10 +65,9 @@ public interface NodeAdmission {
         if (podsAllowed > 0 && others.size() + 1 > podsAllowed) {
             return Optional.of(exceeded("pods", 1, others.size(), podsAllowed));
         }
-        ResourceList requests = PodNeeds.of(pod).requests().positive();
-        ResourceList used = others.stream()
-                .map(other -> PodNeeds.of(other).requests())
-                .reduce(ResourceList.EMPTY, ResourceList::plus);
+        ResourceList requests = ofTheNode(pod).positive();
+        ResourceList used =
+                others.stream().map(NodeAdmission::ofTheNode).reduce(ResourceList.EMPTY, ResourceList::plus);
         for (String resource : inOrder(requests)) {
             boolean ofSomeDriver = resource.indexOf('/') > 0 && !allocatable.has(resource);
             if (!ofSomeDriver
@@ -79,6 +80,12 @@ public interface NodeAdmission {
             }
         }
         return Optional.empty();
+    }
+
+    /** An extended resource that a claim serves is none of those that the node counts. */
+    private static ResourceList ofTheNode(Pod pod) {
+        Set<String> claimed = ExtendedResources.servedByClaim(pod);
+        return PodNeeds.of(pod).requests().only(name -> !claimed.contains(name));
     }
 
     /** The first that is short is the one that the pod's owner reads of. */

@@ -1,6 +1,7 @@
 package org.nakhoda.node.resize;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
+import io.fabric8.kubernetes.api.model.ContainerResizePolicy;
 import io.fabric8.kubernetes.api.model.Pod;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -8,11 +9,14 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.nakhoda.api.pod.QosClass;
 import org.nakhoda.api.quantity.ResourceList;
+import org.nakhoda.client.pod.Containers;
 import org.nakhoda.client.pod.PodNeeds;
+import org.nakhoda.node.equipment.Equipment;
 import org.nakhoda.node.spec.PodSpecs;
 
 /**
@@ -25,6 +29,7 @@ public final class Allocations {
     private final Object lock = new Object();
     private final Supplier<ResourceList> allocatable;
     private final Consumer<String> wake;
+    private final Equipment equipment;
 
     /** In the order in which the pods came, or last began to wait. */
     @GuardedBy("lock")
@@ -38,8 +43,18 @@ public final class Allocations {
 
     /** @param wake gets the uid of a pod that is granted what it has waited for */
     public Allocations(Supplier<ResourceList> allocatable, Consumer<String> wake) {
+        this(allocatable, wake, new Equipment() {});
+    }
+
+    /** @param equipment which may stand against a resize */
+    public Allocations(Supplier<ResourceList> allocatable, Consumer<String> wake, Equipment equipment) {
+        this.equipment = equipment;
         this.allocatable = allocatable;
         this.wake = wake;
+    }
+
+    Set<String> withOwnProcessors(Pod pod) {
+        return equipment.withOwnProcessors(pod);
     }
 
     /** Takes note of what a pod wants now. */
@@ -94,13 +109,42 @@ public final class Allocations {
         List<String> changed = new ArrayList<>();
         for (Allocation one : waiting) {
             String uid = one.wanted.getMetadata().getUid();
-            Optional<Pending> pending = grows(one) ? obstacleLocked(one) : Optional.empty();
+            Optional<Pending> pending = equipment
+                    .againstResize(one.granted, one.wanted)
+                    .or(() -> restartByThePodsLimit(one))
+                    .map(why -> new Pending(true, why));
+            if (pending.isEmpty() && grows(one)) {
+                pending = obstacleLocked(one);
+            }
             byUid.put(uid, new Allocation(one.wanted, pending.isEmpty() ? one.wanted : one.granted, pending));
             if (pending.isEmpty()) {
                 changed.add(uid);
             }
         }
         return changed;
+    }
+
+    /** Only a change of its own specification makes a container anew. */
+    private static Optional<String> restartByThePodsLimit(Allocation one) {
+        Sizes has = Sizes.wantedBy(one.granted);
+        Sizes wants = Sizes.wantedBy(one.wanted);
+        return Containers.lasting(one.wanted.getSpec())
+                .flatMap(
+                        container -> container.getResizePolicy().stream()
+                                .filter(policy -> "RestartContainer".equals(policy.getRestartPolicy()))
+                                .map(ContainerResizePolicy::getResourceName)
+                                .filter(name -> PodNeeds.requirements(container)
+                                        .limits()
+                                        .get(name)
+                                        .isZero())
+                                .filter(name -> !has.limits(container)
+                                        .get(name)
+                                        .equals(wants.limits(container).get(name)))
+                                .map(
+                                        name -> "container \"" + container.getName() + "\" has the pod's limit of "
+                                                + name
+                                                + " and is to be restarted when that changes; give it a limit of its own in the same resize"))
+                .findFirst();
     }
 
     private static ResourceList requests(Pod pod) {

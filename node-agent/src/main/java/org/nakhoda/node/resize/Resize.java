@@ -28,6 +28,7 @@ import org.nakhoda.node.cgroup.PodLimits;
 import org.nakhoda.node.container.LinuxResources;
 import org.nakhoda.node.cri.Cri;
 import org.nakhoda.node.cri.CriException;
+import org.nakhoda.node.cri.v1.LinuxContainerResources;
 import org.nakhoda.node.event.PodEvents;
 import org.nakhoda.node.runtime.PodRuntime;
 import org.nakhoda.node.runtime.RuntimeContainer;
@@ -45,6 +46,7 @@ public final class Resize {
     /** Of the running containers, by id. */
     private final Map<String, ResourceRequirements> applied = new HashMap<>();
 
+    private Optional<ResourceRequirements> appliedToPod = Optional.empty();
     private Optional<Allocations.Pending> pending = Optional.empty();
     private Optional<String> fault = Optional.empty();
     private Sizes granted;
@@ -63,13 +65,17 @@ public final class Resize {
         Sizes before = granted == null ? Sizes.reportedIn(wanted) : granted;
         Allocations.Allocation now = means.allocations.settle(wanted);
         if (!before.areThoseOf(now.granted())) {
-            means.events.normal(wanted, "", "ResizeStarted", "Pod resize started");
+            means.events.normal(
+                    wanted, "", "ResizeStarted", ResizeTexts.of("started", now.granted(), Optional.empty()));
             underWay = true;
         }
         if (!now.pending().map(Allocations.Pending::infeasible).equals(pending.map(Allocations.Pending::infeasible))) {
             now.pending()
                     .ifPresent(why -> means.events.warning(
-                            wanted, "", "Resize" + reason(why), "Pod resize " + reason(why) + ": " + why.message()));
+                            wanted,
+                            "",
+                            "Resize" + reason(why),
+                            ResizeTexts.of(reason(why), wanted, Optional.of(why.message()))));
         }
         pending = now.pending();
         granted = Sizes.wantedBy(now.granted());
@@ -94,11 +100,18 @@ public final class Resize {
     private Sizes inForce(Pod pod, PodRuntime runtime) {
         applied.keySet()
                 .retainAll(runtime.alive().stream().map(RuntimeContainer::id).toList());
-        return new Sizes(Sizes.containers(pod)
-                .collect(Collectors.toMap(Container::getName, container -> runtime.latest(container.getName())
-                        .filter(RuntimeContainer::running)
-                        .map(running -> appliedTo(running, container, pod))
-                        .orElse(Sizes.of(container)))));
+        if (runtime.alive().isEmpty()) {
+            appliedToPod = Optional.of(Sizes.own(pod));
+        } else if (appliedToPod.isEmpty()) {
+            appliedToPod = Optional.of(Sizes.reportedIn(pod).ofPod());
+        }
+        return new Sizes(
+                Sizes.containers(pod)
+                        .collect(Collectors.toMap(Container::getName, container -> runtime.latest(container.getName())
+                                .filter(RuntimeContainer::running)
+                                .map(running -> appliedTo(running, container, pod))
+                                .orElse(Sizes.of(container)))),
+                appliedToPod.orElseThrow());
     }
 
     /**
@@ -112,9 +125,9 @@ public final class Resize {
         Sizes inForce = inForce(pod, runtime);
         if (!inForce.areThoseOf(pod)) {
             limit(pod, PodLimits.of(pod).orMore(PodLimits.of(inForce.givenTo(pod))));
-            Optional<String> found = update(pod, runtime, inForce);
+            Optional<String> found = podUsesMore(pod, inForce).or(() -> update(pod, runtime, inForce));
             if (found.isPresent() && fault.isEmpty()) {
-                means.events.warning(pod, "", "ResizeError", "Pod resize error: " + found.get());
+                means.events.warning(pod, "", "ResizeError", ResizeTexts.of("error", pod, found));
             }
             fault = found;
             if (!inForce(pod, runtime).areThoseOf(pod)) {
@@ -124,7 +137,7 @@ public final class Resize {
         fault = Optional.empty();
         limit(pod, PodLimits.of(pod));
         if (underWay) {
-            means.events.normal(pod, "", "ResizeCompleted", "Pod resize completed");
+            means.events.normal(pod, "", "ResizeCompleted", ResizeTexts.of("completed", pod, Optional.empty()));
             underWay = false;
         }
         return true;
@@ -132,47 +145,67 @@ public final class Resize {
 
     private void limit(Pod pod, PodLimits limits) throws IOException {
         means.cgroups.ensure(
-                pod.getMetadata().getUid(), PodNeeds.of(pod.getSpec()).qosClass(), limits);
+                pod.getMetadata().getUid(),
+                PodNeeds.of(pod.getSpec()).qosClass(),
+                means.allocations.withOwnProcessors(pod).isEmpty() ? limits : limits.unthrottled());
     }
 
+    /** @return what has kept a container from its size */
     private Optional<String> update(Pod pod, PodRuntime runtime, Sizes inForce) {
-        Function<Container, Requirements> had =
-                container -> Sizes.amounts(inForce.byContainer().get(container.getName()));
+        Sizes wanted = Sizes.wantedBy(pod);
+        Function<Container, Long> growth = container -> memory(wanted, container) - memory(inForce, container);
         List<Container> changed = Sizes.containers(pod)
-                .filter(container -> !had.apply(container).equals(PodNeeds.requirements(container)))
-                .sorted(Comparator.comparing(container -> PodNeeds.requirements(container)
-                        .limits()
-                        .get("memory")
-                        .subtract(had.apply(container).limits().get("memory"))))
+                .filter(container -> !inForce.limits(container).equals(wanted.limits(container))
+                        || !Sizes.amounts(inForce.byContainer().get(container.getName()))
+                                .equals(PodNeeds.requirements(container)))
+                .sorted(Comparator.comparing(growth))
                 .toList();
         try {
             for (Container container : changed) {
-                RuntimeContainer running = runtime.latest(container.getName()).orElseThrow();
-                if (running.isOutdatedBy(container)) {
+                Optional<RuntimeContainer> running = runtime.latest(container.getName())
+                        .filter(one -> one.running() && !one.isOutdatedBy(container));
+                if (running.isEmpty()) {
                     continue;
                 }
-                long limit =
-                        PodNeeds.requirements(container).limits().get("memory").value();
-                long used = limit == 0
-                                || limit
-                                        == had.apply(container)
-                                                .limits()
-                                                .get("memory")
-                                                .value()
-                        ? 0
-                        : memoryOf(running);
+                long limit = memory(wanted, container);
+                long used = limit == 0 || growth.apply(container) == 0 ? 0 : memoryOf(running.get());
                 if (used > limit) {
-                    return Optional.of(
-                            "cannot decrease memory limits: attempting to set container \"" + container.getName()
-                                    + "\" memory limit (" + limit + ") below current usage (" + used + ")");
+                    return Optional.of(belowUse("container \"" + container.getName() + "\"", limit, used));
                 }
-                means.cri.updateContainerResources(running.id(), means.resources.of(pod, container));
-                applied.put(running.id(), Sizes.of(container));
+                LinuxContainerResources.Builder resources = means.resources.of(pod, container).toBuilder();
+                if (means.allocations.withOwnProcessors(pod).contains(container.getName())) {
+                    resources.clearCpuQuota();
+                }
+                means.cri.updateContainerResources(running.get().id(), resources.build());
+                applied.put(running.get().id(), Sizes.of(container));
             }
+            appliedToPod = Optional.of(wanted.ofPod());
             return Optional.empty();
         } catch (CriException e) {
             return Optional.of(e.getMessage());
         }
+    }
+
+    private static long memory(Sizes sizes, Container container) {
+        return sizes.limits(container).get("memory").value();
+    }
+
+    /** Control groups v2 would take such a limit, and kill for it. */
+    private Optional<String> podUsesMore(Pod pod, Sizes inForce) {
+        long limit = Sizes.amounts(Sizes.own(pod)).limits().get("memory").value();
+        if (limit == 0
+                || limit
+                        == Sizes.amounts(inForce.ofPod()).limits().get("memory").value()) {
+            return Optional.empty();
+        }
+        long used = means.cgroups.workingSet(
+                pod.getMetadata().getUid(), PodNeeds.of(pod.getSpec()).qosClass());
+        return used > limit ? Optional.of(belowUse("pod", limit, used)) : Optional.empty();
+    }
+
+    private static String belowUse(String whose, long limit, long used) {
+        return "cannot decrease memory limits: attempting to set " + whose + " memory limit (" + limit
+                + ") below current usage (" + used + ")";
     }
 
     private long memoryOf(RuntimeContainer running) {
@@ -193,6 +226,10 @@ public final class Resize {
                             wanted.byContainer().get(container.getName()).getRequests());
                     container.setResources(inForce.byContainer().get(container.getName()));
                 });
+        if (!Sizes.amounts(inForce.ofPod()).equals(Requirements.NONE)) {
+            status.setAllocatedResources(wanted.ofPod().getRequests());
+            status.setResources(inForce.ofPod());
+        }
         List<PodCondition> conditions = new ArrayList<>(status.getConditions());
         conditions.removeIf(
                 one -> one.getType().equals(PENDING) || one.getType().equals(IN_PROGRESS));

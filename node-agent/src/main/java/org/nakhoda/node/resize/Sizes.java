@@ -11,12 +11,13 @@ import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.nakhoda.api.pod.Requirements;
+import org.nakhoda.api.quantity.ResourceList;
 import org.nakhoda.client.pod.Amounts;
 
-/** Requests and limits of a pod's containers, by name. */
-record Sizes(Map<String, ResourceRequirements> byContainer) {
+/** Requests and limits of a pod's containers, by name, and those of the pod itself, which may be empty. */
+record Sizes(Map<String, ResourceRequirements> byContainer, ResourceRequirements ofPod) {
     static Sizes wantedBy(Pod pod) {
-        return new Sizes(containers(pod).collect(Collectors.toMap(Container::getName, Sizes::of)));
+        return new Sizes(containers(pod).collect(Collectors.toMap(Container::getName, Sizes::of)), own(pod));
     }
 
     /** What an earlier agent has granted, by the status that it wrote. */
@@ -25,7 +26,21 @@ record Sizes(Map<String, ResourceRequirements> byContainer) {
         statuses(pod)
                 .filter(status -> status.getResources() != null)
                 .forEach(status -> sizes.replace(status.getName(), status.getResources()));
-        return new Sizes(sizes);
+        boolean reported = pod.getStatus() != null && pod.getStatus().getResources() != null;
+        return new Sizes(sizes, reported ? pod.getStatus().getResources() : own(pod));
+    }
+
+    static ResourceRequirements own(Pod pod) {
+        return pod.getSpec().getResources() == null
+                ? new ResourceRequirements()
+                : pod.getSpec().getResources();
+    }
+
+    /** A container without a limit of its own has its pod's. */
+    ResourceList limits(Container container) {
+        return amounts(ofPod)
+                .limits()
+                .with(amounts(byContainer.get(container.getName())).limits().positive());
     }
 
     static ResourceRequirements of(Container container) {
@@ -50,7 +65,8 @@ record Sizes(Map<String, ResourceRequirements> byContainer) {
     }
 
     boolean areThoseOf(Pod pod) {
-        return containers(pod).allMatch(one -> amounts(of(one)).equals(amounts(byContainer.get(one.getName()))));
+        return amounts(own(pod)).equals(amounts(ofPod))
+                && containers(pod).allMatch(one -> amounts(of(one)).equals(amounts(byContainer.get(one.getName()))));
     }
 
     /** The pod as if it had asked for these. */
@@ -62,6 +78,11 @@ record Sizes(Map<String, ResourceRequirements> byContainer) {
         containers(copy)
                 .forEach(one ->
                         one.setResources(new ResourceRequirementsBuilder(byContainer.get(one.getName())).build()));
+        copy.getSpec()
+                .setResources(
+                        amounts(ofPod).equals(Requirements.NONE)
+                                ? null
+                                : new ResourceRequirementsBuilder(ofPod).build());
         return copy;
     }
 }

@@ -31,14 +31,14 @@ public final class TestCluster implements AutoCloseable {
     private final Shell inside;
 
     /** @param name of the network namespace, and of the data folder, too: short, because unix sockets have short names */
-    private TestCluster(String name, String address) {
+    private TestCluster(String name, String address, String path) {
         this.name = name;
         this.address = address;
         // traversable, because PostgreSQL does not run as root
         this.data = Path.of("/var/tmp", name);
         this.inside = new Shell(
                 List.of("nsenter", "--net=/run/netns/" + name),
-                Map.of("KUBECONFIG", data.resolve("admin.kubeconfig").toString()),
+                Map.of("KUBECONFIG", data.resolve("admin.kubeconfig").toString(), "PATH", path),
                 HOME);
     }
 
@@ -59,8 +59,17 @@ public final class TestCluster implements AutoCloseable {
      * @param address the node's, alone in its /24
      */
     public static TestCluster prepare(String name, String address) {
+        return prepare(name, address, System.getenv("PATH"));
+    }
+
+    /** @param programs a folder whose programs go before the machine's */
+    public static TestCluster prepare(String name, String address, Path programs) {
+        return prepare(name, address, programs + ":" + System.getenv("PATH"));
+    }
+
+    private static TestCluster prepare(String name, String address, String path) {
         assumeTrue("root".equals(System.getProperty("user.name")), "a node with real containers needs root");
-        TestCluster cluster = new TestCluster(name, address);
+        TestCluster cluster = new TestCluster(name, address, path);
         cluster.makeNetwork();
         cluster.nakhoda("down", "--purge", "--yes");
         return cluster;

@@ -12,7 +12,6 @@ import java.nio.file.Path;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
@@ -25,6 +24,7 @@ import org.nakhoda.client.connect.Connection;
 import org.nakhoda.client.event.EventRecorder;
 import org.nakhoda.client.informer.Informers;
 import org.nakhoda.node.cri.Cri;
+import org.nakhoda.node.registration.Health;
 import org.nakhoda.node.registration.NodeLease;
 import org.nakhoda.node.registration.NodeRegistration;
 import org.nakhoda.node.server.AgentServer;
@@ -62,7 +62,7 @@ final class AgentWarmUp {
                         cri,
                         new NodeRegistration.Address(name, settings.nodeAddresses(), settings.kubeletPort(), false),
                         "none://0",
-                        new NodeRegistration.Room(settings.dataDir(), settings.node(), Set::of, status -> {}),
+                        new NodeRegistration.Room(settings.dataDir(), settings.node(), () -> Health.WELL, status -> {}),
                         new EventRecorder(client, "kubelet", name, executor, clock),
                         clock);
                 NodeLease lease = new NodeLease(client, registration.register(), clock)) {

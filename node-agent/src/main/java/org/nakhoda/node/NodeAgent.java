@@ -9,6 +9,7 @@ import io.fabric8.kubernetes.client.KubernetesClient;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
+import java.time.Duration;
 import java.time.InstantSource;
 import java.util.ArrayDeque;
 import java.util.Collection;
@@ -44,17 +45,21 @@ import org.nakhoda.node.objects.ApiObjects;
 import org.nakhoda.node.plugin.PluginRegistry;
 import org.nakhoda.node.pod.PodWorkers;
 import org.nakhoda.node.pod.StatusSink;
+import org.nakhoda.node.problem.NodeProblems;
+import org.nakhoda.node.registration.Health;
 import org.nakhoda.node.registration.Machine;
 import org.nakhoda.node.registration.NodeLease;
 import org.nakhoda.node.registration.NodeRegistration;
 import org.nakhoda.node.runtime.RuntimeReader;
 import org.nakhoda.node.runtime.RuntimeWatch;
 import org.nakhoda.node.server.AgentServer;
+import org.nakhoda.node.server.Checkpoints;
 import org.nakhoda.node.server.ClusterReviews;
 import org.nakhoda.node.server.ContainerLogs;
 import org.nakhoda.node.server.Pages;
 import org.nakhoda.node.server.PodLookup;
 import org.nakhoda.node.server.Streams;
+import org.nakhoda.node.server.SystemLogs;
 import org.nakhoda.node.server.TokenAccess;
 import org.nakhoda.node.server.UnreadInput;
 import org.nakhoda.node.source.ApiPods;
@@ -81,6 +86,8 @@ import org.slf4j.LoggerFactory;
  */
 final class NodeAgent implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(NodeAgent.class);
+
+    private static final Duration LAST_WORDS = Duration.ofSeconds(5);
 
     private final Settings settings;
     private final InstantSource clock = InstantSource.system();
@@ -186,6 +193,7 @@ final class NodeAgent implements AutoCloseable {
                 client,
                 new AgentServer.Identity(serving.certificate(), serving.key(), pki.resolve("ca.crt")));
 
+        NodeProblems problems = new NodeProblems(parts.files.node(), criSocket(settings), clock);
         NodeRegistration registration = opened(new NodeRegistration(
                 client,
                 cri,
@@ -193,12 +201,17 @@ final class NodeAgent implements AutoCloseable {
                         settings.nodeName(), settings.nodeAddresses(), settings.kubeletPort(), !settings.worker()),
                 runtime.version(),
                 new NodeRegistration.Room(
-                        settings.dataDir(), settings.node(), parts.pressure::conditions, parts.equipment::report),
+                        settings.dataDir(),
+                        settings.node(),
+                        () -> new Health(
+                                parts.pressure.conditions(), problems.conditions(), parts.shutdown.isUnderWay()),
+                        parts.equipment::report),
                 recorder,
                 clock));
         status = Optional.of(registration);
         Node node = registration.register();
         opened(new NodeLease(client, node, clock)).start();
+        problems.followKernel((reason, message) -> recorder.warning(node, reason, message));
         keepCertificates(
                 client,
                 new CertificateKeeper.Kept(NodeCertificate.CLIENT, known, List.of(), identity::changed),
@@ -239,6 +252,14 @@ final class NodeAgent implements AutoCloseable {
                 workers,
                 daemons("evictions")));
         podInformer.synced().thenRunAsync(workers::sourcesKnown, executor).thenRun(evictions::start);
+        // the last to be opened is the first at the agent's end, while all else still works
+        opened(() -> {
+            if (parts.shutdown.begins()) {
+                registration.lookNow();
+                parts.shutdown.end(workers);
+                writer.drain(LAST_WORDS);
+            }
+        });
     }
 
     private Optional<Node> own(Informer<Node> nodes) {
@@ -289,6 +310,8 @@ final class NodeAgent implements AutoCloseable {
                 pods,
                 new ContainerLogs(pods, statuses, reader, cri, clock),
                 figures,
+                new SystemLogs(settings.node().systemLogs(), settings.dataDir().resolve("logs"), Path.of("/var/log")),
+                new Checkpoints(pods, reader, cri, settings.node().kubeletDir().resolve("checkpoints"), clock),
                 client.getKubernetesSerialization());
         opened(new UnreadInput(cri, executor)).start();
         TokenAccess tokens = new TokenAccess(new ClusterReviews(client, settings.nodeName()), clock);

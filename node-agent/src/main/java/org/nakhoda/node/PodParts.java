@@ -35,7 +35,7 @@ import org.nakhoda.node.registration.Machine;
 import org.nakhoda.node.resize.Allocations;
 import org.nakhoda.node.resize.Resize;
 import org.nakhoda.node.runtime.RuntimeReader;
-import org.nakhoda.node.status.PodFacts;
+import org.nakhoda.node.shutdown.MachineShutdown;
 import org.nakhoda.node.volume.PodFiles;
 
 /** What the loops of pods work with.  */
@@ -44,6 +44,7 @@ final class PodParts {
 
     final PodFiles files;
     final Pressure pressure;
+    final MachineShutdown shutdown;
     final PodCgroups cgroups;
     final Probes probes;
     final Optional<PolicyEnforcer> policies;
@@ -58,6 +59,8 @@ final class PodParts {
         PodEvents events = around.events();
         files = around.files();
         pressure = new Pressure(clock);
+        shutdown = new MachineShutdown(
+                settings.node().shutdownGrace(), settings.node().shutdownGraceCritical());
         Files.createDirectories(files.pods());
         Files.createDirectories(files.logs());
         cgroups = new PodCgroups(
@@ -79,10 +82,7 @@ final class PodParts {
         kinds.addAll(new DeviceParts(around).equipment());
         Allocations allocations =
                 new Allocations(() -> Amounts.of(around.objects().allocatable()), around.wake());
-        NodeAdmission admission = pod -> pressure.refusal(pod)
-                .map(why -> new PodFacts.Failure(PodFacts.Failure.EVICTED, "Pod was rejected: " + why))
-                .or(() -> NodeAdmission.check(
-                        pod, around.node().get(), around.activePods().get()));
+        NodeAdmission admission = new NodeGate(around, shutdown, pressure, this::preempt);
         PodServices shared = new PodServices(
                 new NodeIdentity(
                         settings.nodeName(),
@@ -109,6 +109,10 @@ final class PodParts {
                 statuses,
                 clock);
         workers = new PodWorkers(shared, executor);
+    }
+
+    private void preempt(Pod pod) {
+        workers.preempt(pod);
     }
 
     private static PodLimits ofAllPods(ResourceList reserved) {

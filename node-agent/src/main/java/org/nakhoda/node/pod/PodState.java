@@ -1,6 +1,7 @@
 package org.nakhoda.node.pod;
 
 import io.fabric8.kubernetes.api.model.Pod;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.Map;
@@ -38,9 +39,12 @@ final class PodState {
     volatile boolean tornDown;
 
     /** Why the node wants the pod gone; set from outside the loop. */
-    volatile Optional<Failure> eviction = Optional.empty();
+    volatile Optional<Dismissal> dismissal = Optional.empty();
 
-    /** Completes when the pod takes nothing of the machine any more. */
+    /** @param grace at most, whatever the pod asks for */
+    record Dismissal(Failure failure, Duration grace) {}
+
+    /** Completes when the pod takes nothing of the machine any more, and its last status is known. */
     final CompletableFuture<Void> cleared = new CompletableFuture<>();
 
     final Resize resize;

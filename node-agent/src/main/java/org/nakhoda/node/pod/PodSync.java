@@ -70,8 +70,8 @@ final class PodSync {
         if (!state.over && outOfTime(state, pod)) {
             return new Outcome.Again(Duration.ZERO);
         }
-        if (!state.over && state.eviction.isPresent()) {
-            evict(state, pod);
+        if (!state.over && state.dismissal.isPresent()) {
+            dismiss(state, pod, state.dismissal.get());
         }
         if (state.deleting() || state.removed() || state.over) {
             services.probes().track(pod, runtime, reports.addresses(pod, runtime));
@@ -80,13 +80,16 @@ final class PodSync {
         return run(state, state.resize.settle(pod), runtime);
     }
 
-    /** Without its grace: the machine cannot wait. */
-    private void evict(PodState state, Pod pod) {
-        state.failure = state.eviction;
-        state.stopDeadline = Optional.of(services.clock().instant());
+    private void dismiss(PodState state, Pod pod, PodState.Dismissal dismissal) {
+        state.failure = Optional.of(dismissal.failure());
+        state.stopDeadline = Optional.of(services.clock().instant().plus(dismissal.grace()));
         state.over = true;
         services.events()
-                .warning(pod, "", Failure.EVICTED, state.failure.orElseThrow().message());
+                .warning(
+                        pod,
+                        "",
+                        dismissal.failure().reason(),
+                        dismissal.failure().message());
     }
 
     private boolean admit(PodState state, Pod pod, PodRuntime runtime) {

@@ -64,6 +64,7 @@ final class PodTeardown {
         if (!state.removed() && (leave || !statusStands)) {
             services.statuses().publish(pod, statusStands ? pod.getStatus() : last, state.deleting());
         }
+        state.cleared.complete(null);
         return leave ? new PodSync.Outcome.Gone() : new PodSync.Outcome.Again(Duration.ofMinutes(5));
     }
 
@@ -129,7 +130,6 @@ final class PodTeardown {
         if (leave || state.failure.filter(PodFacts.Failure::isEviction).isPresent()) {
             remove(identity, runtime);
         }
-        state.cleared.complete(null);
     }
 
     private void remove(PodIdentity identity, PodRuntime runtime) throws IOException {

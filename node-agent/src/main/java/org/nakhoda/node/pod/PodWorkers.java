@@ -23,6 +23,8 @@ import org.nakhoda.node.cri.CriException;
 import org.nakhoda.node.eviction.Evictions;
 import org.nakhoda.node.resize.Resize;
 import org.nakhoda.node.runtime.PodIdentity;
+import org.nakhoda.node.shutdown.MachineShutdown;
+import org.nakhoda.node.spec.PodSpecs;
 import org.nakhoda.node.status.PodFacts;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -32,7 +34,7 @@ import org.slf4j.LoggerFactory;
  * something of its pod has changed. A pod's loop never runs twice at a time, and different pods' loops do not wait for each
  * other.
  */
-public final class PodWorkers implements Evictions.Pods, AutoCloseable {
+public final class PodWorkers implements Evictions.Pods, MachineShutdown.Pods, AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(PodWorkers.class);
     private static final Backoff BACKOFF = new Backoff(Duration.ofMillis(200), Duration.ofSeconds(20));
     private static final int WORKERS = 64;
@@ -78,13 +80,31 @@ public final class PodWorkers implements Evictions.Pods, AutoCloseable {
         }
     }
 
+    /** Without its grace: the machine cannot wait. */
     @Override
     public CompletableFuture<Void> evict(String uid, String message) {
+        return dismiss(uid, new PodFacts.Failure(PodFacts.Failure.EVICTED, message), Duration.ZERO);
+    }
+
+    @Override
+    public CompletableFuture<Void> terminate(String uid, Duration longestGrace) {
+        return dismiss(uid, PodFacts.Failure.SHUTDOWN, longestGrace);
+    }
+
+    /** To make room for a critical one. */
+    public void preempt(Pod pod) {
+        var unused = dismiss(
+                pod.getMetadata().getUid(),
+                new PodFacts.Failure(PodFacts.Failure.PREEMPTED, "Preempted in order to admit critical pod"),
+                PodSpecs.grace(pod));
+    }
+
+    private CompletableFuture<Void> dismiss(String uid, PodFacts.Failure why, Duration grace) {
         PodState state = pods.get(uid);
         if (state == null) {
             return CompletableFuture.completedFuture(null);
         }
-        state.eviction = Optional.of(new PodFacts.Failure(PodFacts.Failure.EVICTED, message));
+        state.dismissal = Optional.of(new PodState.Dismissal(why, grace));
         state.ending.complete(null);
         runner.add(uid);
         return state.cleared.copy();

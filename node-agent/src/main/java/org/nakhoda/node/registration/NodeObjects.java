@@ -59,9 +59,8 @@ final class NodeObjects {
         this.runtimeVersion = runtimeVersion;
     }
 
-    /** What is measured anew each time. The pressures are the types of those conditions that hold. */
-    record Measured(
-            List<RuntimeCondition> runtime, List<Image> images, Set<String> pressures, long diskTotal, Instant now) {}
+    /** What is measured anew each time.  */
+    record Measured(List<RuntimeCondition> runtime, List<Image> images, Health health, long diskTotal, Instant now) {}
 
     Map<String, String> labels() {
         Map<String, String> labels = new LinkedHashMap<>();
@@ -142,11 +141,23 @@ final class NodeObjects {
         List<NodeCondition> result = before == null || before.getConditions() == null
                 ? List.of()
                 : before.getConditions().stream()
-                        .filter(condition -> OWN_CONDITIONS.contains(condition.getType()))
+                        .filter(condition -> OWN_CONDITIONS.contains(condition.getType())
+                                || measured.health.problems().stream()
+                                        .anyMatch(problem -> problem.getType().equals(condition.getType())))
                         .toList();
-        boolean memory = measured.pressures.contains("MemoryPressure");
-        boolean disk = measured.pressures.contains("DiskPressure");
-        boolean processes = measured.pressures.contains("PIDPressure");
+        for (NodeCondition problem : measured.health.problems()) {
+            result = CONDITIONS.with(
+                    result,
+                    condition(
+                            problem.getType(),
+                            problem.getStatus().equals(ConditionKind.TRUE),
+                            problem.getReason(),
+                            problem.getMessage(),
+                            measured.now));
+        }
+        boolean memory = measured.health.pressures().contains("MemoryPressure");
+        boolean disk = measured.health.pressures().contains("DiskPressure");
+        boolean processes = measured.health.pressures().contains("PIDPressure");
         result = CONDITIONS.with(
                 result,
                 condition(
@@ -192,6 +203,9 @@ final class NodeObjects {
                                 }
                             },
                             () -> faults.add("container runtime does not say whether it is " + required));
+        }
+        if (measured.health.shuttingDown()) {
+            faults.add("node is shutting down");
         }
         return faults.isEmpty()
                 ? condition("Ready", true, "KubeletReady", "kubelet is posting ready status", measured.now)

@@ -15,7 +15,6 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Objects;
-import java.util.Set;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
@@ -72,11 +71,9 @@ public final class NodeRegistration implements AutoCloseable {
      * What the machine has for pods.
      *
      * @param disk a path on the file system that they use
-     * @param pressures the types of the conditions of pressure that hold
      * @param equipment adds what it has to a status
      */
-    public record Room(
-            Path disk, NodeSettings settings, Supplier<Set<String>> pressures, Consumer<NodeStatus> equipment) {}
+    public record Room(Path disk, NodeSettings settings, Supplier<Health> health, Consumer<NodeStatus> equipment) {}
 
     public NodeRegistration(
             KubernetesClient client,
@@ -256,7 +253,7 @@ public final class NodeRegistration implements AutoCloseable {
             LOG.debug("{}: {}", room.disk, e.toString());
         }
         NodeStatus status = objects.status(
-                before, new NodeObjects.Measured(conditions, images, room.pressures.get(), total, clock.instant()));
+                before, new NodeObjects.Measured(conditions, images, room.health.get(), total, clock.instant()));
         room.equipment.accept(status);
         return status;
     }

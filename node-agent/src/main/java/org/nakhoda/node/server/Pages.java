@@ -13,12 +13,16 @@ import io.netty.handler.codec.http.HttpMethod;
 import io.netty.handler.codec.http.HttpResponseStatus;
 import io.netty.handler.codec.http.HttpVersion;
 import io.netty.handler.codec.http.QueryStringDecoder;
+import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import org.nakhoda.node.stats.NodeFigures;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** What can be read about the node and its pods. */
 public final class Pages {
+    private static final Logger LOG = LoggerFactory.getLogger(Pages.class);
     private static final String PLAIN = "text/plain; charset=utf-8";
     private static final String METRICS = "text/plain; version=0.0.4; charset=utf-8";
     private static final String JSON = "application/json";
@@ -26,20 +30,39 @@ public final class Pages {
     private final PodLookup pods;
     private final ContainerLogs logs;
     private final NodeFigures figures;
+    private final SystemLogs system;
+    private final Checkpoints checkpoints;
     private final KubernetesSerialization serialization;
 
-    public Pages(PodLookup pods, ContainerLogs logs, NodeFigures figures, KubernetesSerialization serialization) {
+    public Pages(
+            PodLookup pods,
+            ContainerLogs logs,
+            NodeFigures figures,
+            SystemLogs system,
+            Checkpoints checkpoints,
+            KubernetesSerialization serialization) {
         this.pods = pods;
         this.logs = logs;
         this.figures = figures;
+        this.system = system;
+        this.checkpoints = checkpoints;
         this.serialization = serialization;
     }
 
     void answer(Channel channel, FullHttpRequest request, QueryStringDecoder uri) throws HttpProblem {
-        if (!request.method().equals(HttpMethod.GET)) {
-            throw new HttpProblem(HttpResponseStatus.METHOD_NOT_ALLOWED, "only GET is answered here");
-        }
         String path = uri.path();
+        HttpMethod method = path.startsWith("/checkpoint/") ? HttpMethod.POST : HttpMethod.GET;
+        if (!request.method().equals(method)) {
+            throw new HttpProblem(HttpResponseStatus.METHOD_NOT_ALLOWED, "only " + method + " is answered here");
+        }
+        if (method.equals(HttpMethod.POST)) {
+            send(channel, JSON, checkpoints.make(uri));
+            return;
+        }
+        if (SystemLogs.answers(path)) {
+            systemLog(channel, uri);
+            return;
+        }
         if (path.startsWith("/containerLogs/")) {
             logs.answer(channel, uri);
             return;
@@ -54,6 +77,17 @@ public final class Pages {
             case "/stats/summary" ->
                 send(channel, JSON, figures.summary(new Query(uri.parameters()).flag("only_cpu_and_memory")));
             default -> throw HttpProblem.notFound("404 page not found");
+        }
+    }
+
+    private void systemLog(Channel channel, QueryStringDecoder uri) throws HttpProblem {
+        ResponseStream response = new ResponseStream(channel);
+        try {
+            system.answer(uri, response);
+            response.end();
+        } catch (IOException e) {
+            LOG.debug("{} has broken off: {}", uri.path(), e.toString());
+            channel.close();
         }
     }
 

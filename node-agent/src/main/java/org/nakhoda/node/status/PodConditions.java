@@ -51,7 +51,7 @@ final class PodConditions {
         if (KIND.find(result, "PodScheduled").isEmpty()) {
             result = KIND.with(result, condition("PodScheduled", true, null, null));
         }
-        Optional<PodFacts.Failure> eviction = facts.ended().filter(PodFacts.Failure::isEviction);
+        Optional<PodFacts.Failure> eviction = facts.ended().filter(PodFacts.Failure::isDisruption);
         return eviction.isEmpty()
                 ? result
                 : KIND.with(

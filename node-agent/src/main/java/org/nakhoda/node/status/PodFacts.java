@@ -34,9 +34,17 @@ public record PodFacts(
         Function<RuntimeContainer, String> messages,
         Instant now) {
 
-    /** Why a pod failed that was refused, evicted or out of time. */
+    /** Why a pod failed that was refused, ended by its node or out of time. */
     public record Failure(String reason, String message) {
         public static final String EVICTED = "Evicted";
+        public static final String PREEMPTED = "Preempting";
+        public static final Failure SHUTDOWN =
+                new Failure("Terminated", "Pod was terminated in response to imminent node shutdown.");
+
+        /** Whether it is the node that wanted it gone. */
+        public boolean isDisruption() {
+            return isEviction() || reason.equals(PREEMPTED) || equals(SHUTDOWN);
+        }
 
         public boolean isEviction() {
             return reason.equals(EVICTED);

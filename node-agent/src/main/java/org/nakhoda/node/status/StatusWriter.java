@@ -137,6 +137,19 @@ public final class StatusWriter implements AutoCloseable {
         return Json.parse(client.getKubernetesSerialization().asJson(status));
     }
 
+    /** Waits until the API has what is known now, but no longer than that. */
+    public void drain(Duration longest) throws InterruptedException {
+        long end = System.nanoTime() + longest.toNanos();
+        while (System.nanoTime() - end < 0
+                && wanted.entrySet().stream().anyMatch(one -> StatusPatch.between(
+                                one.getKey(),
+                                written.getOrDefault(one.getKey(), Json.object()),
+                                tree(one.getValue().status))
+                        .isPresent())) {
+            Thread.sleep(BACKOFF.base().toMillis());
+        }
+    }
+
     public void forget(String uid) {
         wanted.remove(uid);
         written.remove(uid);

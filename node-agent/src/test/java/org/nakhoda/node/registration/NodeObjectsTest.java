@@ -7,7 +7,6 @@ import io.fabric8.kubernetes.api.model.NodeStatus;
 import io.fabric8.kubernetes.api.model.NodeStatusBuilder;
 import java.time.Instant;
 import java.util.List;
-import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.nakhoda.node.cri.v1.RuntimeCondition;
 import org.nakhoda.node.spec.PodFixtures;
@@ -64,6 +63,6 @@ class NodeObjectsTest {
                 .setType("RuntimeReady")
                 .setStatus(true)
                 .build();
-        return new NodeObjects.Measured(List.of(runtime, network), List.of(), Set.of(), 100L << 30, Instant.EPOCH);
+        return new NodeObjects.Measured(List.of(runtime, network), List.of(), Health.WELL, 100L << 30, Instant.EPOCH);
     }
 }

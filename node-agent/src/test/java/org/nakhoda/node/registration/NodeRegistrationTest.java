@@ -13,7 +13,6 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.InstantSource;
 import java.util.List;
-import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -84,7 +83,7 @@ class NodeRegistrationTest {
                 cri,
                 new NodeRegistration.Address("w1", List.of("10.0.0.7", "fd00::7"), 10250, lasting),
                 "containerd://1",
-                new NodeRegistration.Room(folder, PodFixtures.DEFAULTS, Set::of, status -> {}),
+                new NodeRegistration.Room(folder, PodFixtures.DEFAULTS, () -> Health.WELL, status -> {}),
                 new EventRecorder(client, "kubelet", "w1", executor, clock),
                 clock);
     }

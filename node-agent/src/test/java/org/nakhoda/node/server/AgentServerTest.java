@@ -102,6 +102,8 @@ class AgentServerTest {
                         NO_PODS,
                         new ContainerLogs(NO_PODS, null, reader, cri, clock),
                         figures,
+                        new SystemLogs(false, file, file),
+                        new Checkpoints(NO_PODS, reader, cri, file, clock),
                         new KubernetesSerialization()),
                 new Streams(NO_PODS, reader, cri),
                 executor);

@@ -1,0 +1,70 @@
+package org.nakhoda.node.server;
+
+import io.fabric8.kubernetes.api.model.Pod;
+import io.netty.handler.codec.http.HttpResponseStatus;
+import io.netty.handler.codec.http.QueryStringDecoder;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.time.Duration;
+import java.time.InstantSource;
+import org.nakhoda.api.json.Json;
+import org.nakhoda.client.meta.Timestamps;
+import org.nakhoda.node.cri.Cri;
+import org.nakhoda.node.cri.CriException;
+import org.nakhoda.node.runtime.RuntimeContainer;
+import org.nakhoda.node.runtime.RuntimeReader;
+import tools.jackson.databind.node.ObjectNode;
+
+/** {@code POST /checkpoint/NAMESPACE/POD/CONTAINER}: the runtime writes a container's processes and memory into an archive, and lets it run on. */
+public final class Checkpoints {
+    private static final Duration USUAL_LIMIT = Duration.ofMinutes(2);
+
+    private final PodLookup pods;
+    private final RuntimeReader reader;
+    private final Cri cri;
+    private final Path folder;
+    private final InstantSource clock;
+
+    public Checkpoints(PodLookup pods, RuntimeReader reader, Cri cri, Path folder, InstantSource clock) {
+        this.pods = pods;
+        this.reader = reader;
+        this.cri = cri;
+        this.folder = folder;
+        this.clock = clock;
+    }
+
+    /** @return JSON that names the archive */
+    String make(QueryStringDecoder uri) throws HttpProblem {
+        String[] parts = uri.path().split("/", -1);
+        if (parts.length != 5) {
+            throw HttpProblem.notFound("the path is /checkpoint/NAMESPACE/POD/CONTAINER");
+        }
+        Duration limit = new Query(uri.parameters())
+                .number("timeout")
+                .filter(seconds -> seconds > 0)
+                .map(Duration::ofSeconds)
+                .orElse(USUAL_LIMIT);
+        Pod pod = pods.find(parts[2], parts[3]).orElseThrow(() -> HttpProblem.notFound("pod does not exist"));
+        RuntimeContainer container = reader.read(pod.getMetadata().getUid())
+                .latest(parts[4])
+                .orElseThrow(() -> HttpProblem.notFound("container " + parts[4] + " does not exist"));
+        Path archive = folder.resolve("checkpoint-" + parts[3] + "_" + parts[2] + "-" + container.name() + "-"
+                + Timestamps.time(clock.instant()) + ".tar");
+        try {
+            // memory has secrets
+            Files.createDirectories(
+                    folder, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
+            cri.checkpointContainer(container.id(), archive, limit);
+        } catch (IOException | CriException e) {
+            throw new HttpProblem(
+                    HttpResponseStatus.INTERNAL_SERVER_ERROR,
+                    "checkpointing of " + String.join("/", parts[2], parts[3], parts[4]) + " failed (" + e.getMessage()
+                            + "); it needs containerd 2 or CRI-O, and criu on the node");
+        }
+        ObjectNode answer = Json.object();
+        answer.putArray("items").add(archive.toString());
+        return answer.toString();
+    }
+}

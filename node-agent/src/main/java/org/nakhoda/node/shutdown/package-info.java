@@ -1,0 +1,2 @@
+/** The end of the machine, for which pods are given time. */
+package org.nakhoda.node.shutdown;

@@ -1,0 +1,147 @@
+package org.nakhoda.it;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.nakhoda.it.cluster.Eventually.eventually;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.TestMethodOrder;
+import org.junit.jupiter.api.io.TempDir;
+import org.nakhoda.it.cluster.Kubectl;
+import org.nakhoda.it.cluster.TestCluster;
+
+/** What a node says of its machine, and its end. The machine cannot go down for a test: a {@code systemctl} of two lines says that it does. */
+@Tag("long")
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+class MachineLifeIT {
+    private static final String IDLE = "sleep 100000";
+    private static final String CRITICAL = "  priorityClassName: system-node-critical\n";
+
+    private TestCluster cluster;
+    private Kubectl kubectl;
+    private Path folder;
+
+    @BeforeAll
+    void aNode(@TempDir Path programs) throws IOException {
+        folder = programs;
+        Files.writeString(folder.resolve("state"), "running");
+        Files.writeString(folder.resolve("systemctl"), "#!/bin/sh\nexec cat " + folder + "/state\n")
+                .toFile()
+                .setExecutable(true);
+        cluster = TestCluster.prepare("nakhoda-it-life", "172.31.244.1", folder);
+        cluster.nakhoda(
+                        "up",
+                        "--cgroup-root",
+                        "nakhodalife",
+                        "--system-logs",
+                        "true",
+                        "--shutdown-grace",
+                        "60s",
+                        "--shutdown-grace-critical",
+                        "20s")
+                .orFail();
+        kubectl = cluster.kubectl();
+    }
+
+    @AfterAll
+    void itGoes() {
+        if (cluster != null) {
+            cluster.close();
+        }
+    }
+
+    private void run(String name, String command, String extra) {
+        eventually(() -> kubectl.apply(Manifests.pod("default", name, "Never", command, extra)
+                .replace("GracePeriodSeconds: 1", "GracePeriodSeconds: 15")));
+    }
+
+    private String fate(String pod) {
+        return kubectl.ok(
+                "get pod %s -o jsonpath={.status.phase},{.status.reason},{.status.conditions[?(@.type=='DisruptionTarget')].reason}",
+                pod);
+    }
+
+    @Test
+    @Order(1)
+    void the_kernels_kill_is_an_event_of_the_node_whose_conditions_say_that_it_is_well() {
+        run("greedy", "dd if=/dev/zero of=/dev/null bs=100M count=1", "    resources: {limits: {memory: 20Mi}}\n");
+
+        eventually(() -> assertThat(kubectl.ok("get events --field-selector=reason=OOMKilling"))
+                .contains("node/node-a", "(dd)"));
+        assertThat(kubectl.ok("get node node-a -o jsonpath={.status.conditions[?(@.status=='False')].type}"))
+                .contains(
+                        "KernelDeadlock", "ReadonlyFilesystem", "FrequentKubeletRestart", "FrequentContainerdRestart");
+    }
+
+    @Test
+    @Order(2)
+    void its_logs_are_asked_for_through_the_api() {
+        String logs = "get --raw /api/v1/nodes/node-a/proxy/logs/?query=%s";
+
+        assertThat(kubectl.ok(logs, "kubelet&pattern=is.registered&tailLines=1"))
+                .endsWith("node node-a is registered\n")
+                .hasLineCount(1);
+        assertThat(kubectl.ok(logs, "containerd")).contains("containerd successfully booted");
+        assertThat(kubectl.call(logs, "kubelet&tailLines=many").err()).contains("BadRequest");
+    }
+
+    @Test
+    @Order(3)
+    void a_critical_pod_is_made_room_for() {
+        String most = "    resources: {requests: {cpu: " + (Runtime.getRuntime().availableProcessors() * 1000 - 300)
+                + "m}}\n";
+        run("large", "exec httpd -f", most);
+        run("small", IDLE, "    resources: {requests: {cpu: 10m}}\n");
+        kubectl.ok("wait --for=condition=Ready --timeout=170s pod/large pod/small");
+
+        run("vital", IDLE, most + CRITICAL + "  nodeName: node-a\n");
+
+        eventually(() -> assertThat(fate("large")).isEqualTo("Failed,Preempting,TerminationByKubelet"));
+        eventually(() -> assertThat(fate("vital")).isEqualTo("Running,,"));
+        assertThat(fate("small")).isEqualTo("Running,,");
+        kubectl.ok("delete pod large small vital --grace-period=1");
+    }
+
+    @Test
+    @Order(4)
+    void pods_outlive_the_agent_but_with_the_machine_they_end_in_order() throws IOException {
+        String shared = "    volumeMounts: [{name: v, mountPath: /v}]\n  volumes: [{name: v, hostPath: {path: " + folder
+                + "}}]\n";
+        String leaving = "trap 'sleep %d; hostname >> /v/ended; exit 0' TERM; sleep 100000 & wait";
+        run("application", leaving.formatted(3), shared);
+        run("network", leaving.formatted(0), shared + CRITICAL);
+        kubectl.ok("wait --for=condition=Ready --timeout=170s pod/application pod/network");
+
+        stopAgent();
+        assertThat(folder.resolve("ended")).doesNotExist();
+        run("later", IDLE, "");
+        kubectl.ok("wait --for=condition=Ready --timeout=170s pod/later");
+
+        Files.writeString(folder.resolve("state"), "stopping");
+        cluster.nakhoda("down", "--keep-pods").orFail();
+        Files.writeString(folder.resolve("state"), "running");
+
+        assertThat(folder.resolve("ended")).hasContent("application\nnetwork");
+        cluster.nakhoda("up").orFail();
+        for (String pod : List.of("application", "network", "later")) {
+            assertThat(fate(pod)).isEqualTo("Failed,Terminated,TerminationByKubelet");
+        }
+    }
+
+    /** The supervisor starts another. */
+    private void stopAgent() {
+        ProcessHandle agent = ProcessHandle.of(cluster.pid("run/node.pid")).orElseThrow();
+        agent.destroy();
+        eventually(() -> assertThat(agent.isAlive()).isFalse());
+    }
+}

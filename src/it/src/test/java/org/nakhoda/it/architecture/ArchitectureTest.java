@@ -75,8 +75,8 @@ class ArchitectureTest {
     }
 
     @Test
-    void the_packages_of_the_api_server_and_of_the_scheduler_have_no_cycles() {
-        for (String module : List.of("apiserver", "scheduler")) {
+    void the_packages_of_the_api_server_the_scheduler_and_the_agent_have_no_cycles() {
+        for (String module : List.of("apiserver", "scheduler", "node")) {
             slices().matching("org.nakhoda." + module + ".(*)..")
                     .should()
                     .beFreeOfCycles()

@@ -94,6 +94,22 @@ export function socket(path: string, protocol?: string): WebSocket {
   return opened;
 }
 
+/** Ends with the WebSocket, which the signal closes, and says whether that was ever open. */
+export function untilClosed(stream: WebSocket, signal: AbortSignal): Promise<boolean> {
+  const close = (): void => stream.close();
+  let opened = false;
+  signal.addEventListener("abort", close);
+  stream.addEventListener("open", () => {
+    opened = true;
+  });
+  return new Promise((resolve) =>
+    stream.addEventListener("close", () => {
+      signal.removeEventListener("abort", close);
+      resolve(opened);
+    }),
+  );
+}
+
 export function pause(millis: number): Promise<void> {
   return new Promise((resolve) => setTimeout(resolve, millis));
 }

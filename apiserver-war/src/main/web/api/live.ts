@@ -1,6 +1,6 @@
 /** An answer of the API that stays current for as long as its element is on the page. */
 import type { ReactiveController, ReactiveControllerHost } from "lit";
-import { Fault, get, pause, type Query, socket, url } from "./http";
+import { Fault, get, pause, type Query, socket, untilClosed, url } from "./http";
 import { parseJson } from "./json";
 
 export interface Source<T> {
@@ -98,14 +98,8 @@ export class Live<T> implements ReactiveController {
     const path = source.answers ?? source.signals;
     if (!path) return Promise.resolve(false);
     const stream = socket(path);
-    const close = (): void => stream.close();
-    let opened = false;
     let due = false;
     let reading = Promise.resolve();
-    signal.addEventListener("abort", close);
-    stream.onopen = () => {
-      opened = true;
-    };
     stream.onmessage = ({ data }: MessageEvent<string>) => {
       if (source.answers) {
         const answer = parseJson(data) as T & { kind?: string };
@@ -119,12 +113,7 @@ export class Live<T> implements ReactiveController {
         });
       }
     };
-    return new Promise((resolve) => {
-      stream.onclose = () => {
-        signal.removeEventListener("abort", close);
-        resolve(opened);
-      };
-    });
+    return untilClosed(stream, signal);
   }
 
   private show(value: T | undefined, fault: Fault | undefined): void {

@@ -1,5 +1,5 @@
 /** The logs of many containers as one list in the order of time. */
-import { Fault, request, socket, url } from "../api/http";
+import { Fault, request, socket, untilClosed, url } from "../api/http";
 import { containersOf, podPath } from "../api/pods";
 import type { ContainerStatus, Thing } from "../api/types";
 
@@ -127,20 +127,9 @@ export class Reader {
 
   private listen(path: string, take: (bytes: ArrayBuffer) => void, begun: () => void): Promise<boolean> {
     const stream = socket(path, "binary.k8s.io");
-    const close = (): void => stream.close();
-    let opened = false;
-    this.closed.signal.addEventListener("abort", close);
-    stream.onopen = () => {
-      opened = true;
-      begun();
-    };
+    stream.onopen = begun;
     stream.onmessage = ({ data }: MessageEvent<ArrayBuffer>) => take(data);
-    return new Promise((resolve) => {
-      stream.onclose = () => {
-        this.closed.signal.removeEventListener("abort", close);
-        resolve(opened);
-      };
-    });
+    return untilClosed(stream, this.closed.signal);
   }
 
   /** Cuts bytes into lines; undefined is the end. What an earlier connection has brought is left out. */

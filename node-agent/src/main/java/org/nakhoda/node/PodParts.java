@@ -79,9 +79,10 @@ final class PodParts {
         ContainerParts containers = new ContainerParts(around, cgroups, equipment);
         kinds.addAll(containers.equipment());
         kinds.addAll(storage.equipment());
+        // last, for they resolve the names of devices that the others have added
         kinds.addAll(new DeviceParts(around).equipment());
         Allocations allocations =
-                new Allocations(() -> Amounts.of(around.objects().allocatable()), around.wake());
+                new Allocations(() -> Amounts.of(around.objects().allocatable()), around.wake(), equipment);
         NodeAdmission admission = new NodeGate(around, shutdown, pressure, this::preempt);
         PodServices shared = new PodServices(
                 new NodeIdentity(

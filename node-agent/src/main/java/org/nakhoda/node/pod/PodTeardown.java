@@ -147,9 +147,15 @@ final class PodTeardown {
         for (RuntimeSandbox sandbox : runtime.sandboxes()) {
             services.cri().stopPodSandbox(sandbox.id());
         }
-        remove(identity, runtime);
-        services.volumes().remove(identity.uid());
-        services.equipment().release(identity.uid());
         services.cgroups().remove(identity.uid());
+        release(identity.uid());
+        // last, for it is by these that the pod is found again
+        remove(identity, runtime);
+    }
+
+    /** Gives back what a pod had of which nothing runs. */
+    void release(String uid) throws IOException {
+        services.equipment().release(uid);
+        services.volumes().remove(uid);
     }
 }

@@ -16,6 +16,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import org.nakhoda.client.queue.Backoff;
+import org.nakhoda.client.queue.Delays;
 import org.nakhoda.client.queue.WorkQueue;
 import org.nakhoda.client.reconcile.ControllerRunner;
 import org.nakhoda.client.reconcile.Result;
@@ -158,14 +159,24 @@ public final class PodWorkers implements Evictions.Pods, MachineShutdown.Pods, A
         try (DirectoryStream<Path> entries = Files.newDirectoryStream(folder)) {
             for (Path entry : entries) {
                 String uid = entry.getFileName().toString();
-                if (!pods.containsKey(uid) && services.reader().read(uid).isEmpty()) {
-                    services.volumes().remove(uid);
-                    services.equipment().release(uid);
-                    services.cgroups().remove(uid);
+                if (!pods.containsKey(uid)) {
+                    removeFiles(uid, 0);
                 }
             }
-        } catch (IOException | CriException e) {
+        } catch (IOException e) {
             LOG.warn("files of former pods not removed: {}", e.getMessage());
+        }
+    }
+
+    private void removeFiles(String uid, int failures) {
+        try {
+            if (!pods.containsKey(uid) && services.reader().read(uid).isEmpty()) {
+                services.cgroups().remove(uid);
+                teardown.release(uid);
+            }
+        } catch (IOException | CriException e) {
+            LOG.warn("files of the former pod {} not removed yet: {}", uid, e.getMessage());
+            Delays.after(BACKOFF.delay(failures), executor, () -> removeFiles(uid, failures + 1));
         }
     }
 

@@ -118,6 +118,8 @@ final class NodeObjects {
                 .withOsImage(Machine.osImage())
                 .withSystemUUID(Machine.systemUuid())
                 .endNodeInfo()
+                .withDeclaredFeatures(
+                        "InPlacePodLevelResourcesVerticalScaling", "InPlacePodVerticalScalingInitContainers")
                 .withImages(images(measured.images))
                 .build();
     }

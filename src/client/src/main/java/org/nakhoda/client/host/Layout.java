@@ -52,7 +52,10 @@ public record Layout(Path data) {
         return data.resolve("containerd");
     }
 
-    public Path cniConfig() {
+    /** The names of the images that came from the folder of archives, one a line. */
+public Path archivedImages() { return containerd().resolve("archived-images"); }
+
+public Path cniConfig() {
         return data.resolve("cni/net.d");
     }
 

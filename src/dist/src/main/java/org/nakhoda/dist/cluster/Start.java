@@ -1,5 +1,8 @@
 package org.nakhoda.dist.cluster;
 
+import java.util.Optional;
+import org.nakhoda.client.host.ProcessRef;
+import org.nakhoda.dist.runtime.ImageArchives;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
@@ -137,9 +140,15 @@ public final class Start {
         }
         SettingsFile.write(layout.settingsFile(), settings);
         if (ownContainerd()) {
-            new Containerd(layout).configure(settings);
-        }
-    }
+            configureContainerd(); } }
+
+/** One that has stayed for the pods' sake is started anew if it has other settings; the pods outlive that, too. */
+private void configureContainerd() throws IOException, InterruptedException {
+Containerd containerd = new Containerd(layout);
+Optional<ProcessRef> running = pidFile(ClusterProcesses.CONTAINERD).running();
+if (running.isPresent() && !containerd.isConfigured(settings)) { running.get().stop(Duration.ofSeconds(30)); }
+containerd.configure(settings);
+}
 
     private void prepareMaster() throws Exception {
         if (pidFile(ClusterProcesses.MASTER).running().isEmpty()) {
@@ -253,15 +262,15 @@ public final class Start {
                 }
                 Thread.sleep(POLL.toMillis());
             }
-            BundledImages.assemble(distribution.images());
+            containerd.admitUserNamespaces();
+BundledImages.assemble(distribution.images());
             List<String> present = containerd.images();
             for (var image : BundledImages.archives(distribution.images()).entrySet()) {
                 if (!present.contains(image.getKey())) {
-                    containerd.importImage(image.getValue());
-                }
-            }
+                    containerd.importImage(image.getValue()); } }
+new ImageArchives(layout).importAll(settings.node().images().archives());
         } catch (IOException e) {
-            throw new java.io.UncheckedIOException(e);
+            throw new java.io.UncheckedIOException(e.getMessage(), e);
         } catch (Failure e) {
             throw new CompletionException(e);
         } catch (InterruptedException e) {

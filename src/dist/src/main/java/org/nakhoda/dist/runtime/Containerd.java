@@ -1,5 +1,11 @@
 package org.nakhoda.dist.runtime;
 
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Map;
+import java.util.regex.Pattern;
+import java.nio.file.attribute.PosixFilePermissions;
+import org.nakhoda.client.host.FileTree;
 import org.nakhoda.client.host.Command;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -13,16 +19,20 @@ import org.nakhoda.client.host.PrivateFiles;
 import org.nakhoda.dist.host.Capabilities;
 import org.nakhoda.dist.image.BundledImages;
 
-/** The cluster's own containerd: its root, state, socket and configuration are in the data folder. */
+/** The cluster's own containerd: its root, state, socket and configuration are in the data folder. One configuration serves 1.6 to 2.x. */
 public final class Containerd {
     public static final String NAMESPACE = "k8s.io";
     /** The kernel takes 107 bytes of path for a socket. */
     private static final int LONGEST_SOCKET_PATH = 107;
 
-    private final Layout layout;
+    private static final Pattern IMPORTED = Pattern.compile("(?m)^unpacking (\\S+) \\(");
+
+private final Layout layout;
+private final RegistryAccess registries;
 
     public Containerd(Layout layout) {
         this.layout = layout;
+this.registries = new RegistryAccess(layout.containerd().resolve("registries"));
     }
 
     public Path socket() {
@@ -38,7 +48,8 @@ public final class Containerd {
     }
 
     public List<String> command() {
-        return List.of("containerd", "--config", configFile().toString());
+        // by a file, for a proxy's password must not be among the arguments
+return Files.exists(registries.environment()) ? List.of("sh", "-c", ". \"$0\" && exec containerd --config \"$1\"", registries.environment().toString(), configFile().toString()) : List.of("containerd", "--config", configFile().toString());
     }
 
     /** What is wrong with the socket's path, if anything. */
@@ -60,10 +71,35 @@ public final class Containerd {
         if (!settings.ownNetwork()) {
             network.offer(settings.cniBinDir());
         }
-        PrivateFiles.write(
-                configFile(),
-                render(settings, Files.isDirectory(Path.of("/run/systemd/system")), Capabilities.mayLowerOomScore()));
-    }
+        Map<Path, String> files = files(settings);
+FileTree.delete(registries.folder());
+for (Map.Entry<Path, String> file : files.entrySet()) {
+ PrivateFiles.createDirectory(file.getKey().getParent());
+ PrivateFiles.write(file.getKey(), file.getValue());
+} }
+
+/** Whether one that runs already has what these settings ask for. */
+public boolean isConfigured(Settings settings) throws IOException {
+ Map<Path, String> files = files(settings);
+ for (Map.Entry<Path, String> file : files.entrySet()) {
+  if (!Files.exists(file.getKey()) || !Files.readString(file.getKey()).equals(file.getValue())) { return false; }
+ }
+ return files.containsKey(registries.environment()) || !Files.exists(registries.environment());
+}
+
+private Map<Path, String> files(Settings settings) throws IOException {
+ Map<Path, String> files = registries.files(settings.node().images());
+ files.put(configFile(), render(settings, Files.isDirectory(Path.of("/run/systemd/system")), Capabilities.mayLowerOomScore()));
+ return files;
+}
+
+/** The root of a pod with its own users is nobody on the machine, and has to get through to its files. 1.x has no such pods. */
+public void admitUserNamespaces() throws IOException, InterruptedException {
+ if (ctr("version").output().matches("(?s).*Server:\\s+Version:\\s+v?[2-9].*")) {
+  Files.setPosixFilePermissions(layout.containerd().resolve("root"), PosixFilePermissions.fromString("rwx------"));
+  Files.setPosixFilePermissions(layout.containerd(), PosixFilePermissions.fromString("rwx--x--x"));
+ }
+}
 
     String render(Settings settings, boolean systemd, boolean mayLowerOomScore) {
         NetworkFolders network = NetworkFolders.of(settings);
@@ -81,6 +117,10 @@ public final class Containerd {
             [grpc]
               address = "%1$s/containerd.sock"
 
+            # its socket would be the machine's one
+            [plugins."io.containerd.nri.v1.nri"]
+              disable = true
+
             [plugins."io.containerd.internal.v1.opt"]
               path = "%1$s/opt"
 
@@ -90,6 +130,8 @@ public final class Containerd {
               stream_server_port = "0"
               disable_apparmor = %3$s
               restrict_oom_score_adj = %4$s
+              enable_cdi = true
+              cdi_spec_dirs = ["/etc/cdi", "/var/run/cdi", "%8$s"]
 
               [plugins."io.containerd.grpc.v1.cri".cni]
                 bin_dir = "%5$s"
@@ -111,8 +153,11 @@ public final class Containerd {
                         !mayLowerOomScore,
                         network.plugins(),
                         network.configuration(),
-                        systemd);
-    }
+                        systemd, layout.data().resolve("cdi")) + (settings.node().images().mirrors().isEmpty() ? "" : """
+
+            [plugins."io.containerd.grpc.v1.cri".registry]
+              config_path = "%s"
+            """.formatted(registries.hosts())); }
 
     /** The names of the images that are there. */
     public List<String> images() throws IOException, InterruptedException {
@@ -124,12 +169,17 @@ public final class Containerd {
         return result.lines();
     }
 
-    public void importImage(Path archive) throws IOException, InterruptedException {
-        Command.Result result = ctr("images", "import", archive.toString());
+    /** @return the names of its images */
+public List<String> importImage(Path archive) throws IOException, InterruptedException {
+List<String> arguments = new ArrayList<>(List.of("images", "import"));
+// else ctr 2 leaves it to the daemon, and does not say the whole names
+if (ctr("images", "import", "--help").output().contains("--local")) { arguments.add("--local"); }
+arguments.add(archive.toString());
+Command.Result result = ctr(Duration.ofMinutes(30), arguments);
         if (!result.ok()) {
             throw new IOException(
-                    archive + " cannot be imported: " + result.output().strip());
-        }
+                    archive + " cannot be imported: " + result.output().strip()); }
+return IMPORTED.matcher(result.output()).results().map(line -> line.group(1)).toList();
     }
 
     /** Whether it answers. */
@@ -138,9 +188,11 @@ public final class Containerd {
     }
 
     private Command.Result ctr(String... arguments) throws IOException, InterruptedException {
-        var command =
-                new java.util.ArrayList<>(List.of("ctr", "--address", socket().toString(), "--namespace", NAMESPACE));
-        command.addAll(List.of(arguments));
-        return Command.attempt(java.time.Duration.ofMinutes(2), command);
+        return ctr(Duration.ofMinutes(2), List.of(arguments)); }
+
+private Command.Result ctr(Duration limit, List<String> arguments) throws IOException, InterruptedException {
+List<String> command = new ArrayList<>(List.of("ctr", "--address", socket().toString(), "--namespace", NAMESPACE));
+        command.addAll(arguments);
+        return Command.attempt(limit, command);
     }
 }

@@ -75,6 +75,32 @@ class ContainerdTest {
         assertThat(plugins.resolve("portmap")).hasContent("the network's");
     }
 
+    @Test
+    void whatWasSetForRegistriesGoesWithItsSetting(@TempDir Path data) throws IOException {
+        Containerd containerd = new Containerd(new Layout(data));
+        Settings plain = settings(data.toString());
+        Settings proxied = SettingsFile.with(plain, Map.of(Setting.REGISTRY_PROXY, "http://a:hunter2@proxy.test"));
+        containerd.configure(proxied);
+        assertThat(containerd.isConfigured(proxied)).isTrue();
+        assertThat(containerd.isConfigured(plain)).isFalse();
+        assertThat(containerd.command().toString()).doesNotContain("hunter2");
+
+        containerd.configure(plain);
+
+        assertThat(data.resolve("containerd/registries")).doesNotExist();
+    }
+
+    @Test
+    void aFileOfAuthoritiesWithoutAnyIsRefusedByName(@TempDir Path data) throws IOException {
+        Path file = Files.writeString(data.resolve("ca.der"), "0\u0082");
+        Settings settings =
+                SettingsFile.with(settings(data.toString()), Map.of(Setting.REGISTRY_CA_FILE, file.toString()));
+
+        assertThatIOException()
+                .isThrownBy(() -> new Containerd(new Layout(data)).configure(settings))
+                .withMessageContainingAll("registry-ca-file", "no certificate");
+    }
+
     private static Settings settings(String dataDir) {
         return Settings.of(Map.of("data-dir", dataDir, "node-name", "n", "node-address", "127.0.0.1"));
     }

@@ -1,0 +1,89 @@
+package org.nakhoda.dist.runtime;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.Reader;
+import java.io.StringWriter;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.util.List;
+import java.util.Optional;
+import java.util.Properties;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Stream;
+import java.util.zip.GZIPInputStream;
+import org.nakhoda.client.host.Layout;
+import org.nakhoda.client.host.PrivateFiles;
+
+/**
+ * The folder of the setting {@code image-archives}. An archive is imported when it is new or changed, or when one of its images is
+ * gone; the names of all of them are left where the agent finds that it must not remove them.
+ */
+public record ImageArchives(Layout layout) {
+    /** @throws IOException naming the archive that cannot be imported */
+    public void importAll(Optional<Path> folder) throws IOException, InterruptedException {
+        Path journal = layout.containerd().resolve("archives.properties");
+        if (folder.isEmpty()) {
+            Files.deleteIfExists(journal);
+            Files.deleteIfExists(layout.archivedImages());
+            return;
+        }
+        Properties before = new Properties();
+        if (Files.exists(journal)) {
+            try (Reader reader = Files.newBufferedReader(journal)) {
+                before.load(reader);
+            }
+        }
+        List<String> present = new Containerd(layout).images();
+        Properties now = new Properties();
+        Set<String> all = new TreeSet<>();
+        for (Path archive : archives(folder.get())) {
+            String version = archive + " " + Files.size(archive) + " " + Files.getLastModifiedTime(archive);
+            List<String> names = List.of(before.getProperty(version, "").split(" "));
+            if (!present.containsAll(names)) {
+                names = importOne(archive);
+            }
+            now.setProperty(version, String.join(" ", names));
+            all.addAll(names);
+        }
+        PrivateFiles.write(layout.archivedImages(), String.join("\n", all) + "\n");
+        StringWriter text = new StringWriter();
+        now.store(text, "The images of each archive that was imported.");
+        PrivateFiles.write(journal, text.toString());
+    }
+
+    private static List<Path> archives(Path folder) throws IOException {
+        if (!Files.isDirectory(folder)) {
+            throw new IOException("image-archives: " + folder + " is no folder");
+        }
+        try (Stream<Path> files = Files.list(folder)) {
+            return files.filter(file -> file.getFileName().toString().matches("[^.].*\\.(tar|tar\\.gz|tgz)")).sorted().toList();
+        }
+    }
+
+    private List<String> importOne(Path archive) throws IOException, InterruptedException {
+        Path unpacked = layout.containerd().resolve("archive.tar");
+        boolean packed = archive.toString().endsWith("gz");
+        List<String> names;
+        try {
+            if (packed) {
+                // containerd 1.6 does not do it itself
+                try (InputStream file = Files.newInputStream(archive);
+                        InputStream in = new GZIPInputStream(file, 1 << 16)) {
+                    Files.copy(in, unpacked, StandardCopyOption.REPLACE_EXISTING);
+                }
+            }
+            names = new Containerd(layout).importImage(packed ? unpacked : archive);
+        } catch (IOException e) {
+            throw new IOException("image-archives: " + archive.getFileName() + ": " + e.getMessage(), e);
+        } finally {
+            Files.deleteIfExists(unpacked);
+        }
+        if (names.isEmpty()) {
+            throw new IOException("image-archives: " + archive + " has no image with a name; save it by its name, not by its id");
+        }
+        return names;
+    }
+}

@@ -28,6 +28,7 @@ import org.nakhoda.client.certificate.NodeCertificate;
 import org.nakhoda.client.connect.ClientIdentity;
 import org.nakhoda.client.connect.Connection;
 import org.nakhoda.client.event.EventRecorder;
+import org.nakhoda.client.host.Layout;
 import org.nakhoda.client.informer.Informer;
 import org.nakhoda.client.informer.Informers;
 import org.nakhoda.client.queue.ObjectName;
@@ -248,7 +249,7 @@ final class NodeAgent implements AutoCloseable {
                 settings.node(),
                 new PressureMeter(cri, GroupReader.at(PodParts.CGROUPS), parts.cgroups, parts.files, clock),
                 parts.pressure,
-                new ImageCollector(cri, clock),
+                new ImageCollector(cri, clock, new Layout(settings.dataDir()).archivedImages()),
                 workers,
                 daemons("evictions")));
         podInformer.synced().thenRunAsync(workers::sourcesKnown, executor).thenRun(evictions::start);

@@ -1,5 +1,7 @@
 package org.nakhoda.node.container;
 
+import org.nakhoda.node.runtime.Abilities;
+import java.util.function.Function;
 import io.fabric8.kubernetes.api.model.AppArmorProfile;
 import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.Pod;
@@ -22,16 +24,17 @@ import org.nakhoda.node.status.PodFacts.Failure;
  * node cannot vouch for is refused here.
  *
  * @param appArmor whether the kernel enforces it, and {@code seLinux} the same
+ * @param abilities of a pod's handler; while that is not known the pod is taken, and waits for its sandbox
  */
-public record Confinement(boolean appArmor, boolean seLinux) {
+public record Confinement(boolean appArmor, boolean seLinux, Sysctls sysctls, Function<Pod, Optional<Abilities>> abilities) {
     private static final String ANNOTATION = "container.apparmor.security.beta.kubernetes.io/";
     private static final String LOCALHOST = "localhost/";
 
-    public static Confinement ofThisMachine() {
+    public static Confinement ofThisMachine(Sysctls sysctls, Function<Pod, Optional<Abilities>> abilities) {
         try (InputStream enabled = Files.newInputStream(Path.of("/sys/module/apparmor/parameters/enabled"))) {
-            return new Confinement(enabled.read() == 'Y', hasSeLinux());
+            return new Confinement(enabled.read() == 'Y', hasSeLinux(), sysctls, abilities);
         } catch (IOException noAppArmor) {
-            return new Confinement(false, hasSeLinux());
+            return new Confinement(false, hasSeLinux(), sysctls, abilities);
         }
     }
 
@@ -47,27 +50,13 @@ public record Confinement(boolean appArmor, boolean seLinux) {
                         .anyMatch(profile -> profile.getProfileType() != SecurityProfile.ProfileType.Unconfined)) {
             return refused("AppArmor", "Cannot enforce AppArmor: AppArmor is not enabled on the host");
         }
-        if (Boolean.FALSE.equals(pod.getSpec().getHostUsers())) {
-            return refused(
-                    "PodFeatureUnsupported", "spec.hostUsers is false, but this node gives pods no user namespaces");
-        }
-        if ("Strict".equals(SecurityContexts.podContext(pod).getSupplementalGroupsPolicy())) {
-            return refused(
-                    "SupplementalGroupsPolicyNotSupported",
-                    "SupplementalGroupsPolicy=Strict is not supported in this node");
-        }
-        return containers.stream()
-                .flatMap(one -> one.getVolumeMounts().stream())
-                .filter(mount -> "Enabled".equals(mount.getRecursiveReadOnly()))
-                .findFirst()
-                .flatMap(
-                        mount -> refused(
-                                "PodFeatureUnsupported",
-                                "volume \"" + mount.getName()
-                                        + "\" is to be mounted with recursiveReadOnly, which this node cannot do; IfPossible does without"));
-    }
+    Optional<String> forbidden = sysctls.fault(pod);
+if (forbidden.isPresent()) { return refused("SysctlForbidden", forbidden.get()); }
+RuntimeNeeds needs = new RuntimeNeeds(pod, containers);
+return needs.none() ? Optional.empty() : abilities.apply(pod).flatMap(needs::unmet).flatMap(lack -> refused(lack.reason(), lack.message()));
+}
 
-    private static Optional<Failure> refused(String reason, String message) {
+private static Optional<Failure> refused(String reason, String message) {
         return Optional.of(new Failure(reason, "Pod was rejected: " + message));
     }
 

@@ -1,5 +1,10 @@
 package org.nakhoda.node.container;
 
+import org.nakhoda.node.runtime.Handlers;
+import org.nakhoda.node.runtime.Abilities;
+import org.nakhoda.node.cri.v1.UserNamespace;
+import org.nakhoda.node.status.PodFacts.Failure;
+import com.google.protobuf.ByteString;
 import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.VolumeMount;
@@ -34,10 +39,10 @@ import org.nakhoda.node.volume.Volumes;
 
 /** A container's configuration for the runtime, out of the pod's specification and what is on the node. */
 public final class ContainerConfigs {
-    private static final String DEFAULT_MESSAGE_PATH = "/dev/termination-log";
-    private static final String HOSTS = "/etc/hosts";
+    
 
-    private final PodFiles files;
+    private final ContainerMounts mounts;
+private final Handlers handlers;
     private final Environment environment;
     private final SecurityContexts securityContexts;
     private final LinuxResources resources;
@@ -48,8 +53,9 @@ public final class ContainerConfigs {
             ClusterObjects objects,
             SecurityContexts securityContexts,
             LinuxResources resources,
-            Equipment equipment) {
-        this.files = files;
+            Handlers handlers, Equipment equipment) {
+        this.mounts = new ContainerMounts(files);
+this.handlers = handlers;
         this.environment = new Environment(objects);
         this.securityContexts = securityContexts;
         this.resources = resources;
@@ -71,9 +77,10 @@ public final class ContainerConfigs {
             Map<String, Path> volumes,
             Optional<String> debugTarget) {}
 
-    public ContainerConfig of(Inputs in) throws StartException {
-        Container container = in.container;
-        Map<String, String> variables = environment.of(in.pod, container, in.placement);
+    /** @param images those of its image volumes, by the volume's name */
+public ContainerConfig of(Inputs in, Map<String, Image> images) throws StartException { Container container = in.container;
+boolean recursive = abilities(in).filter(Abilities::recursiveReadOnly).isPresent();
+        Map<String, ByteString> variables = environment.of(in.pod, container, in.placement);
         ContainerConfig.Builder config = ContainerConfig.newBuilder()
                 .setMetadata(ContainerMetadata.newBuilder()
                         .setName(container.getName())
@@ -93,19 +100,31 @@ public final class ContainerConfigs {
                         .setSecurityContext(securityContexts.of(in.pod, container, in.image, in.debugTarget)));
         variables.forEach((name, value) ->
                 config.addEnvs(KeyValue.newBuilder().setKey(name).setValue(value)));
-        addMounts(in, variables, config);
+        mounts.add(in, images, variables, recursive, config);
         try {
             equipment.equip(in.pod, container, config);
         } catch (EquipmentException e) {
             throw StartException.config(e.getMessage());
         }
-        return config.build();
-    }
+        UserNamespace users = config.getLinux().getSecurityContext().getNamespaceOptions().getUsernsOptions();
+// so that files keep their owners, whichever of the machine's ids the pod has
+config.getMountsBuilderList().forEach(mount -> mount.addAllUidMappings(users.getUidsList()).addAllGidMappings(users.getGidsList()));
+return config.build(); }
 
-    private static List<String> expanded(List<String> words, Map<String, String> variables) {
+/** Empty if the container asks for nothing that depends on them. */
+private Optional<Abilities> abilities(Inputs in) throws StartException {
+ RuntimeNeeds needs = new RuntimeNeeds(in.pod, List.of(in.container));
+ if (needs.none() && in.container.getVolumeMounts().stream().noneMatch(ContainerMounts::wantsRecursion)) { return Optional.empty(); }
+ Abilities abilities = handlers.abilities(in.pod).orElseThrow(() -> StartException.config("RuntimeClass \"" + in.pod.getSpec().getRuntimeClassName() + "\" cannot be read"));
+ Optional<String> lack = needs.unmet(abilities).map(Failure::message);
+ if (lack.isPresent()) { throw StartException.config(lack.get()); }
+ return Optional.of(abilities);
+}
+
+    private static List<String> expanded(List<String> words, Map<String, ByteString> variables) {
         return words == null
                 ? List.of()
-                : words.stream().map(word -> Expansion.expand(word, variables)).toList();
+                : words.stream().map(word -> Expansion.text(word, variables)).toList();
     }
 
     private static Map<String, String> labels(Inputs in) {
@@ -127,83 +146,11 @@ public final class ContainerConfigs {
                 RuntimeLabels.RESTART_COUNT,
                 Integer.toString(in.attempt),
                 RuntimeLabels.TERMINATION_MESSAGE_PATH,
-                messagePath(in.container),
+                ContainerMounts.messagePath(in.container),
                 RuntimeLabels.TERMINATION_MESSAGE_POLICY,
                 policy == null ? "File" : policy,
                 RuntimeLabels.POD_GRACE,
                 Long.toString(grace.toSeconds()));
     }
 
-    private static String messagePath(Container container) {
-        String path = container.getTerminationMessagePath();
-        return path == null || path.isEmpty() ? DEFAULT_MESSAGE_PATH : path;
-    }
-
-    private void addMounts(Inputs in, Map<String, String> variables, ContainerConfig.Builder config)
-            throws StartException {
-        List<String> taken = new ArrayList<>();
-        for (VolumeMount mount : in.container.getVolumeMounts()) {
-            config.addMounts(mount(in, mount, variables));
-            taken.add(mount.getMountPath().replaceFirst("/+$", ""));
-        }
-        String uid = in.pod.getMetadata().getUid();
-        if (!taken.contains(HOSTS)) {
-            config.addMounts(Mount.newBuilder()
-                    .setContainerPath(HOSTS)
-                    .setHostPath(files.etcHosts(uid).toString()));
-        }
-        String messagePath = messagePath(in.container);
-        if (!taken.contains(messagePath)) {
-            config.addMounts(Mount.newBuilder()
-                    .setContainerPath(messagePath)
-                    .setHostPath(messageFile(uid, in.container.getName()).toString()));
-        }
-    }
-
-    private Path messageFile(String uid, String container) throws StartException {
-        Path folder = files.terminationMessages(uid, container);
-        Path file = folder.resolve(UUID.randomUUID().toString().substring(0, 8));
-        try {
-            Files.createDirectories(folder);
-            Files.createFile(file);
-            // whoever the container runs as may write it
-            Modes.set(file, 0666);
-            return file;
-        } catch (IOException e) {
-            throw new StartException("CreateContainerError", "no file for the termination message: " + e);
-        }
-    }
-
-    private static Mount mount(Inputs in, VolumeMount mount, Map<String, String> variables) throws StartException {
-        Path volume = in.volumes.get(mount.getName());
-        if (volume == null) {
-            throw StartException.config("cannot find volume \"" + mount.getName() + "\" to mount into container \""
-                    + in.container.getName() + "\"");
-        }
-        String subPath =
-                mount.getSubPathExpr() != null && !mount.getSubPathExpr().isEmpty()
-                        ? Expansion.expand(mount.getSubPathExpr(), variables)
-                        : mount.getSubPath();
-        Path source = volume;
-        if (subPath != null && !subPath.isEmpty()) {
-            try {
-                source = SubPaths.resolve(volume, subPath);
-            } catch (VolumeException e) {
-                throw StartException.config("failed to prepare subPath for volumeMount \"" + mount.getName()
-                        + "\" of container \"" + in.container.getName() + "\": " + e.getMessage());
-            }
-        }
-        String target = mount.getMountPath().startsWith("/") ? mount.getMountPath() : "/" + mount.getMountPath();
-        return Mount.newBuilder()
-                .setContainerPath(target)
-                .setHostPath(source.toString())
-                .setReadonly(Boolean.TRUE.equals(mount.getReadOnly()) || Volumes.isReadOnly(in.pod, mount.getName()))
-                .setPropagation(
-                        switch (mount.getMountPropagation() == null ? "None" : mount.getMountPropagation()) {
-                            case "HostToContainer" -> MountPropagation.PROPAGATION_HOST_TO_CONTAINER;
-                            case "Bidirectional" -> MountPropagation.PROPAGATION_BIDIRECTIONAL;
-                            default -> MountPropagation.PROPAGATION_PRIVATE;
-                        })
-                .build();
-    }
 }

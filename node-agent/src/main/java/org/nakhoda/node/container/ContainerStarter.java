@@ -1,5 +1,10 @@
 package org.nakhoda.node.container;
 
+import org.nakhoda.node.image.ImageWish;
+import java.util.Map;
+import java.util.List;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
 import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.Pod;
 import java.time.Duration;
@@ -63,31 +68,34 @@ public final class ContainerStarter {
     public Outcome start(
             Pod pod, Container container, Place place, InputsForImage inputs, CompletableFuture<Void> abandoned)
             throws StartException {
-        ImagePuller.Answer answer = images.ask(pod, container);
-        if (answer instanceof ImagePuller.Answer.Pulling pulling) {
-            if (pulling.started()) {
-                events.normal(pod, container.getName(), "Pulling", "Pulling image \"" + container.getImage() + "\"");
-            }
-            return new Outcome.Pulling();
-        }
-        if (answer instanceof ImagePuller.Answer.Unavailable unavailable) {
-            return unavailable(pod, container, unavailable);
-        }
-        ImagePuller.Answer.Ready ready = (ImagePuller.Answer.Ready) answer;
-        events.normal(pod, container.getName(), "Pulled", pulledMessage(container, ready));
-        String id = create(pod, container, place, inputs.with(ready.image()));
-        runIn(pod, container, id);
+        Map<ImageWish, ImagePuller.Answer.Ready> ready = new LinkedHashMap<>();
+List<ImageWish> wishes = ImageWish.of(pod, container);
+for (ImageWish wish : wishes) {
+ ImagePuller.Answer answer = images.ask(pod, wish);
+ if (answer instanceof ImagePuller.Answer.Unavailable unavailable) { return unavailable(pod, wish, unavailable); }
+ if (answer instanceof ImagePuller.Answer.Ready there) { ready.put(wish, there); }
+}
+if (ready.size() < wishes.size()) { return new Outcome.Pulling(); }
+images.used(pod.getMetadata().getUid(), container.getName());
+Map<String, Image> volumes = new HashMap<>();
+ready.forEach((wish, there) -> {
+ events.normal(pod, container.getName(), "Pulled", pulledMessage(wish, there));
+ volumes.put(wish.volume(), there.image());
+});
+Image own = volumes.remove("");
+String id = create(pod, container, place, inputs.with(own), volumes);
+runIn(pod, container, id);
         if (container.getLifecycle() != null && container.getLifecycle().getPostStart() != null) {
             postStart(pod, container, id, place.address(), abandoned);
         }
         return new Outcome.Started(id);
     }
 
-    private Outcome unavailable(Pod pod, Container container, ImagePuller.Answer.Unavailable unavailable) {
+    private Outcome unavailable(Pod pod, ImageWish wish, ImagePuller.Answer.Unavailable unavailable) {
         if (unavailable.reason().equals("ImagePullBackOff")) {
             events.normal(
-                    pod, container.getName(), "BackOff", "Back-off pulling image \"" + container.getImage() + "\"");
-            events.warning(pod, container.getName(), "Failed", "Error: ImagePullBackOff");
+                    pod, wish.container(), "BackOff", "Back-off pulling image \"" + wish.image() + "\"");
+            events.warning(pod, wish.container(), "Failed", "Error: ImagePullBackOff");
         } else if (unavailable.fresh()) {
             String reason =
                     switch (unavailable.reason()) {
@@ -98,8 +106,8 @@ public final class ContainerStarter {
             String message = unavailable.reason().equals("ErrImagePull")
                     ? capitalized(unavailable.message())
                     : unavailable.message();
-            events.warning(pod, container.getName(), reason, message);
-            events.warning(pod, container.getName(), "Failed", "Error: " + unavailable.reason());
+            events.warning(pod, wish.container(), reason, message);
+            events.warning(pod, wish.container(), "Failed", "Error: " + unavailable.reason());
         }
         return new Outcome.Waiting(unavailable.reason(), unavailable.message(), Optional.of(unavailable.retryAt()));
     }
@@ -108,20 +116,20 @@ public final class ContainerStarter {
         return message.substring(0, 1).toUpperCase(Locale.ROOT) + message.substring(1);
     }
 
-    private static String pulledMessage(Container container, ImagePuller.Answer.Ready ready) {
+    private static String pulledMessage(ImageWish wish, ImagePuller.Answer.Ready ready) {
         if (ready.pulled().isEmpty()) {
-            return "Container image \"" + container.getImage() + "\" already present on machine";
+            return "Container image \"" + wish.image() + "\" already present on machine and can be accessed by the pod";
         }
-        Duration took = ready.pulled().get();
-        String time = took.toMillis() < 1000 ? took.toMillis() + "ms" : took.toMillis() / 1000.0 + "s";
-        return "Successfully pulled image \"" + container.getImage() + "\" in " + time + " (" + time
+        ImagePuller.Took took = ready.pulled().get();
+        return "Successfully pulled image \"" + wish.image() + "\" in " + readable(took.pulling()) + " (" + readable(took.waited())
                 + " including waiting). Image size: " + ready.image().getSize() + " bytes.";
     }
 
-    private String create(Pod pod, Container container, Place place, ContainerConfigs.Inputs inputs)
-            throws StartException {
+    private static String readable(Duration time) { return time.toMillis() < 1000 ? time.toMillis() + "ms" : time.toMillis() / 1000.0 + "s"; }
+
+private String create(Pod pod, Container container, Place place, ContainerConfigs.Inputs inputs, Map<String, Image> volumes) throws StartException {
         try {
-            String id = cri.createContainer(place.sandboxId(), configs.of(inputs), place.sandbox());
+            String id = cri.createContainer(place.sandboxId(), configs.of(inputs, volumes), place.sandbox());
             events.normal(pod, container.getName(), "Created", "Created container: " + container.getName());
             return id;
         } catch (CriException e) {

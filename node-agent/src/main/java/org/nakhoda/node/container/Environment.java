@@ -1,5 +1,6 @@
 package org.nakhoda.node.container;
 
+import com.google.protobuf.ByteString;
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.ConfigMapKeySelector;
 import io.fabric8.kubernetes.api.model.Container;
@@ -18,7 +19,7 @@ import org.nakhoda.node.objects.ClusterObjects;
 import org.nakhoda.node.spec.FieldValues;
 
 /**
- * A container's variables. Later ones go before earlier ones of the same name: services, then whole config maps and
+ * A container's variables, whose values are bytes. Later ones go before earlier ones of the same name: services, then whole config maps and
  * secrets, then single variables, each of which may refer to those above it.
  */
 final class Environment {
@@ -29,26 +30,30 @@ final class Environment {
     }
 
     /** @throws StartException if something that it needs is not there */
-    Map<String, String> of(Pod pod, Container container, FieldValues.Placement placement) throws StartException {
+    Map<String, ByteString> of(Pod pod, Container container, FieldValues.Placement placement) throws StartException {
         String namespace = pod.getMetadata().getNamespace();
         boolean links = !Boolean.FALSE.equals(pod.getSpec().getEnableServiceLinks());
-        Map<String, String> services = ServiceVariables.of(objects.services(), namespace, links);
-        Map<String, String> own = new LinkedHashMap<>();
+        Map<String, ByteString> services = new LinkedHashMap<>();
+ServiceVariables.of(objects.services(), namespace, links).forEach((name, value) -> services.put(name, ByteString.copyFromUtf8(value)));
+        Map<String, ByteString> own = new LinkedHashMap<>();
         for (EnvFromSource source : container.getEnvFrom()) {
             addAll(namespace, source, own);
         }
         for (EnvVar variable : container.getEnv()) {
-            Map<String, String> known = new LinkedHashMap<>(services);
+            Map<String, ByteString> known = new LinkedHashMap<>(services);
             known.putAll(own);
-            Optional<String> value = value(pod, container, placement, variable, known);
+            Optional<ByteString> value = value(pod, container, placement, variable, known);
             value.ifPresent(text -> own.put(variable.getName(), text));
         }
-        Map<String, String> all = new LinkedHashMap<>(services);
+        Map<String, ByteString> all = new LinkedHashMap<>(services);
         all.putAll(own);
+for (Map.Entry<String, ByteString> variable : own.entrySet()) {
+ if (variable.getValue().toStringUtf8().indexOf(0) >= 0) { throw StartException.config("variable " + variable.getKey() + " has a zero byte, which no environment can hold; mount it as a file"); }
+}
         return all;
     }
 
-    private void addAll(String namespace, EnvFromSource source, Map<String, String> into) throws StartException {
+    private void addAll(String namespace, EnvFromSource source, Map<String, ByteString> into) throws StartException {
         String prefix = source.getPrefix() == null ? "" : source.getPrefix();
         if (source.getConfigMapRef() != null) {
             String name = source.getConfigMapRef().getName();
@@ -56,7 +61,7 @@ final class Environment {
             if (map.isEmpty() && !Boolean.TRUE.equals(source.getConfigMapRef().getOptional())) {
                 throw StartException.config("configmap \"" + name + "\" not found");
             }
-            map.map(ConfigMap::getData).ifPresent(data -> data.forEach((key, value) -> into.put(prefix + key, value)));
+            map.map(ConfigMap::getData).ifPresent(data -> data.forEach((key, value) -> into.put(prefix + key, ByteString.copyFromUtf8(value))));
         } else if (source.getSecretRef() != null) {
             String name = source.getSecretRef().getName();
             Optional<Secret> secret = objects.secret(namespace, name);
@@ -68,22 +73,22 @@ final class Environment {
         }
     }
 
-    private Optional<String> value(
-            Pod pod, Container container, FieldValues.Placement placement, EnvVar variable, Map<String, String> known)
+    private Optional<ByteString> value(
+            Pod pod, Container container, FieldValues.Placement placement, EnvVar variable, Map<String, ByteString> known)
             throws StartException {
         EnvVarSource from = variable.getValueFrom();
         if (from == null) {
             String text = variable.getValue();
-            return Optional.of(text == null ? "" : Expansion.expand(text, known));
+            return Optional.of(Expansion.expand(text == null ? "" : text, known));
         }
         try {
             if (from.getFieldRef() != null) {
                 return Optional.of(
-                        FieldValues.field(pod, placement, from.getFieldRef().getFieldPath()));
+                        FieldValues.field(pod, placement, from.getFieldRef().getFieldPath())).map(ByteString::copyFromUtf8);
             }
             if (from.getResourceFieldRef() != null) {
                 return Optional.of(FieldValues.resource(
-                        pod, from.getResourceFieldRef(), Optional.of(container), objects.allocatable()));
+                        pod, from.getResourceFieldRef(), Optional.of(container), objects.allocatable())).map(ByteString::copyFromUtf8);
             }
         } catch (IllegalArgumentException e) {
             throw StartException.config(e.getMessage());
@@ -98,13 +103,13 @@ final class Environment {
         throw StartException.config("variable " + variable.getName() + " has a source of an unsupported kind");
     }
 
-    private Optional<String> configMapValue(String namespace, ConfigMapKeySelector selector) throws StartException {
+    private Optional<ByteString> configMapValue(String namespace, ConfigMapKeySelector selector) throws StartException {
         boolean optional = Boolean.TRUE.equals(selector.getOptional());
         Optional<ConfigMap> map = objects.configMap(namespace, selector.getName());
         if (map.isEmpty() && !optional) {
             throw StartException.config("configmap \"" + selector.getName() + "\" not found");
         }
-        Optional<String> value = map.map(ConfigMap::getData).map(data -> data.get(selector.getKey()));
+        Optional<ByteString> value = map.map(ConfigMap::getData).map(data -> data.get(selector.getKey())).map(ByteString::copyFromUtf8);
         if (value.isEmpty() && !optional) {
             throw StartException.config(
                     "couldn't find key " + selector.getKey() + " in ConfigMap " + namespace + "/" + selector.getName());
@@ -112,13 +117,13 @@ final class Environment {
         return value;
     }
 
-    private Optional<String> secretValue(String namespace, SecretKeySelector selector) throws StartException {
+    private Optional<ByteString> secretValue(String namespace, SecretKeySelector selector) throws StartException {
         boolean optional = Boolean.TRUE.equals(selector.getOptional());
         Optional<Secret> secret = objects.secret(namespace, selector.getName());
         if (secret.isEmpty() && !optional) {
             throw StartException.config("secret \"" + selector.getName() + "\" not found");
         }
-        Optional<String> value = secret.map(Secret::getData)
+        Optional<ByteString> value = secret.map(Secret::getData)
                 .map(data -> data.get(selector.getKey()))
                 .map(Environment::decoded);
         if (value.isEmpty() && !optional) {
@@ -128,7 +133,7 @@ final class Environment {
         return value;
     }
 
-    private static String decoded(String base64) {
-        return new String(Base64.getDecoder().decode(base64), StandardCharsets.UTF_8);
+    private static ByteString decoded(String base64) {
+        return ByteString.copyFrom(Base64.getDecoder().decode(base64));
     }
 }

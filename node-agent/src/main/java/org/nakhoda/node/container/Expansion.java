@@ -1,5 +1,7 @@
 package org.nakhoda.node.container;
 
+import com.google.protobuf.ByteString;
+import java.nio.charset.StandardCharsets;
 import java.util.Map;
 
 /**
@@ -9,8 +11,13 @@ import java.util.Map;
 final class Expansion {
     private Expansion() {}
 
-    static String expand(String text, Map<String, String> variables) {
-        StringBuilder result = new StringBuilder(text.length());
+    /** For where CRI wants text. */
+static String text(String text, Map<String, ByteString> variables) { return expand(text, variables).toStringUtf8(); }
+
+static ByteString expand(String given, Map<String, ByteString> variables) {
+// a character for each byte, so that values which are no text stay as they are
+String text = ByteString.copyFromUtf8(given).toString(StandardCharsets.ISO_8859_1);
+StringBuilder result = new StringBuilder(text.length());
         int at = 0;
         while (at < text.length()) {
             char c = text.charAt(at);
@@ -32,10 +39,10 @@ final class Expansion {
                 continue;
             }
             String name = text.substring(at + 2, end);
-            String value = variables.get(name);
-            result.append(value != null ? value : text.substring(at, end + 1));
+            ByteString value = variables.get(name);
+            result.append(value != null ? value.toString(StandardCharsets.ISO_8859_1) : text.substring(at, end + 1));
             at = end + 1;
         }
-        return result.toString();
+        return ByteString.copyFrom(result.toString(), StandardCharsets.ISO_8859_1);
     }
 }

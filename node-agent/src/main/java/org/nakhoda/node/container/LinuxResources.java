@@ -14,9 +14,10 @@ import org.nakhoda.node.cri.v1.LinuxContainerResources;
 public final class LinuxResources {
     private final long memoryCapacity;
     private final boolean unified;
+private final Swap swap;
 
     /** @param unified whether the node has cgroup v2 */
-    public LinuxResources(long memoryCapacity, boolean unified) {
+    public LinuxResources(long memoryCapacity, boolean unified, Swap swap) { this.swap = swap;
         this.memoryCapacity = memoryCapacity;
         this.unified = unified;
     }
@@ -40,6 +41,7 @@ public final class LinuxResources {
             // without it the kernel may leave a container half alive
             resources.putAllUnified(Map.of("memory.oom.group", "1"));
         }
-        return resources.build();
+        swap.limit(pod, container, memoryCapacity, unified, resources);
+return resources.build();
     }
 }

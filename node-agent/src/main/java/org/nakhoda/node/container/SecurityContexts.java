@@ -1,5 +1,6 @@
 package org.nakhoda.node.container;
 
+import org.nakhoda.node.cri.v1.SupplementalGroupsPolicy;
 import io.fabric8.kubernetes.api.model.Capabilities;
 import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.Pod;
@@ -36,9 +37,10 @@ public final class SecurityContexts {
             List.of("/proc/bus", "/proc/fs", "/proc/irq", "/proc/sys", "/proc/sysrq-trigger");
 
     private final Path seccompProfiles;
+private final UserRanges users;
 
     /** @param seccompProfiles where profiles of type Localhost are */
-    public SecurityContexts(Path seccompProfiles) {
+    public SecurityContexts(Path seccompProfiles, UserRanges users) { this.users = users;
         this.seccompProfiles = seccompProfiles;
     }
 
@@ -50,7 +52,7 @@ public final class SecurityContexts {
         PodSecurityContext shared = podContext(pod);
         boolean privileged = Boolean.TRUE.equals(own.getPrivileged());
         LinuxContainerSecurityContext.Builder context = LinuxContainerSecurityContext.newBuilder()
-                .setPrivileged(privileged)
+                .setPrivileged(privileged).setSupplementalGroupsPolicy(groupsPolicy(pod))
                 .setReadonlyRootfs(Boolean.TRUE.equals(own.getReadOnlyRootFilesystem()))
                 .setNoNewPrivs(Boolean.FALSE.equals(own.getAllowPrivilegeEscalation()))
                 .setNamespaceOptions(namespaces(pod, debugTarget))
@@ -110,7 +112,7 @@ public final class SecurityContexts {
                 "container has runAsNonRoot and image will run as root (container: " + container.getName() + ")");
     }
 
-    public static NamespaceOption namespaces(Pod pod, Optional<String> debugTarget) {
+    public NamespaceOption namespaces(Pod pod, Optional<String> debugTarget) {
         NamespaceOption.Builder options = NamespaceOption.newBuilder()
                 .setNetwork(mode(pod.getSpec().getHostNetwork()))
                 .setIpc(mode(pod.getSpec().getHostIPC()));
@@ -123,7 +125,8 @@ public final class SecurityContexts {
         } else {
             options.setPid(NamespaceMode.CONTAINER);
         }
-        return options.build();
+        users.namespace(pod).ifPresent(options::setUsernsOptions);
+return options.build();
     }
 
     private static NamespaceMode mode(Boolean ofHost) {
@@ -145,7 +148,12 @@ public final class SecurityContexts {
         return result.setProfileType(SecurityProfile.ProfileType.RuntimeDefault).build();
     }
 
-    public static PodSecurityContext podContext(Pod pod) {
+    static boolean hasStrictGroups(Pod pod) { return "Strict".equals(podContext(pod).getSupplementalGroupsPolicy()); }
+
+/** Whether the groups that the image gives its user count, too. */
+public static SupplementalGroupsPolicy groupsPolicy(Pod pod) { return hasStrictGroups(pod) ? SupplementalGroupsPolicy.Strict : SupplementalGroupsPolicy.Merge; }
+
+public static PodSecurityContext podContext(Pod pod) {
         PodSecurityContext context = pod.getSpec().getSecurityContext();
         return context == null ? new PodSecurityContext() : context;
     }

@@ -274,15 +274,15 @@ public final class Cri implements AutoCloseable {
     /**
      * Passes on what happens to containers and sandboxes until the stream breaks or the thread is interrupted.
      *
-     * @param sink gets the id of what changed
+     * @param sink gets the id of what changed, and its pod's uid or "" if the runtime does not tell
      * @throws CriException of kind UNIMPLEMENTED if the runtime has no such stream
      */
-    public void followEvents(Consumer<String> sink) {
+    public void followEvents(BiConsumer<String, String> sink) {
         follow(() -> runtime.getContainerEvents(GetEventsRequest.getDefaultInstance())
-                .forEachRemaining(event -> sink.accept(event.getContainerId())));
+                .forEachRemaining(event -> sink.accept(event.getContainerId(), event.getPodSandboxStatus().getMetadata().getUid())));
     }
 
-    /** The same from containerd's own service, which is on the same socket. */
+    /** The ids alone, from containerd's own service on the same socket. */
     public void followContainerdEvents(Consumer<String> sink) {
         followTasks("start|exit|oom|delete", event -> sink.accept(TaskEvents.containerId(event)));
     }

@@ -1,6 +1,10 @@
 package org.nakhoda.node.image;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -29,13 +33,16 @@ public final class ImageCollector {
 
     private final Object lock = new Object();
     private final Cri cri;
+    private final Path archived;
     private final InstantSource clock;
 
     /** By id: when it was last seen in use, or else first seen. */
     @GuardedBy("lock")
     private final Map<String, Instant> used = new HashMap<>();
 
-    public ImageCollector(Cri cri, InstantSource clock) {
+    /** @param archived a file with the names of the images that came from the node's archives, one a line; they stay */
+    public ImageCollector(Cri cri, InstantSource clock, Path archived) {
+        this.archived = archived;
         this.cri = cri;
         this.clock = clock;
     }
@@ -61,6 +68,7 @@ public final class ImageCollector {
     /** @param inUse ids or digests; in the order in which they may go */
     List<Image> unused(List<Image> images, Set<String> inUse) {
         Instant now = clock.instant();
+        Set<String> kept = archived();
         synchronized (lock) {
             used.keySet().retainAll(images.stream().map(Image::getId).collect(Collectors.toSet()));
             for (Image image : images) {
@@ -71,10 +79,19 @@ public final class ImageCollector {
             Map<String, Instant> times = Map.copyOf(used);
             return images.stream()
                     .filter(image -> !image.getPinned()
-                            && image.getRepoTagsList().stream().noneMatch(ImageCollector::isKept))
+                            && image.getRepoTagsList().stream().noneMatch(tag -> isKept(tag) || kept.contains(tag))
+                            && Collections.disjoint(kept, image.getRepoDigestsList()))
                     .filter(image -> times.get(image.getId()).isBefore(now.minus(YOUNG)))
                     .sorted(Comparator.comparing(image -> times.get(image.getId())))
                     .toList();
+        }
+    }
+
+    private Set<String> archived() {
+        try {
+            return Files.exists(archived) ? Set.copyOf(Files.readAllLines(archived)) : Set.of();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
         }
     }
 

@@ -1,185 +1,273 @@
 package org.nakhoda.node.image;
 
+import org.nakhoda.client.queue.Backoff;
 import com.google.errorprone.annotations.concurrent.GuardedBy;
-import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.Pod;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
-import org.nakhoda.client.queue.Backoff;
+import java.util.function.Predicate;
 import org.nakhoda.node.cri.Cri;
-import org.nakhoda.node.cri.CriException;
-import org.nakhoda.node.cri.v1.AuthConfig;
 import org.nakhoda.node.cri.v1.Image;
-import org.nakhoda.node.objects.ClusterObjects;
+import org.nakhoda.node.event.PodEvents;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Gets images in the background. {@link #ask} never waits: it says what is known now, and the pod is woken when that
  * changes. Pods that want the same image with the same credentials share a pull. After a failure an image is left alone for
  * 10 s, then twice as long each time, at most 5 minutes.
+ *
+ * <pre>
+ * idle --> queued --> running --> idle, and those who waited are served, or are told of the failure
+ * </pre>
  */
 public final class ImagePuller {
+    private static final Logger LOG = LoggerFactory.getLogger(ImagePuller.class);
     private static final Backoff BACKOFF = new Backoff(Duration.ofSeconds(10), Duration.ofMinutes(5));
+    private static final Duration BETWEEN_NEWS = Duration.ofSeconds(30);
 
     private final Object lock = new Object();
     private final Cri cri;
-    private final PullSecrets secrets;
-    private final Executor executor;
+    private final Credentials credentials;
+    private final PullRecords records;
+    private final Registries registries;
+    private final PullQueue queue;
+    private final PodEvents events;
     private final InstantSource clock;
     private final Consumer<String> wake;
 
     @GuardedBy("lock")
     private final Map<Source, Pull> pulls = new HashMap<>();
 
-    private record Source(String image, List<AuthConfig> credentials) {}
+    private record Source(String image, Credentials.Own own) {}
 
-    private record Asker(String podUid, String container) {}
+    private record Asker(String podUid, ImageWish wish) {}
 
-    /** The last pull from one source, under way or over. */
-    private static final class Pull {
-        private final Set<Asker> waiting = new HashSet<>();
-        private final Map<Asker, Duration> served = new HashMap<>();
+    /** @param told when it has last heard of the pull */
+    private record Waiter(Pod pod, Instant since, Instant told) {}
+
+    /** @param waited from the container's first question on */
+    public record Took(Duration pulling, Duration waited) {}
+
+    /** The last pull from one source, under way or over. All but {@code waiting} is read and written under the lock. */
+    private final class Pull implements PullQueue.Task {
+        private final Source source;
+        private final Map<Asker, Waiter> waiting = new ConcurrentHashMap<>();
+        private final Map<Asker, Took> served = new HashMap<>();
         private final Set<Asker> toldOfFailure = new HashSet<>();
+        private boolean underWay;
         private boolean running;
         private int failures;
         private String error = "";
         private Instant retryAt = Instant.MIN;
+
+        Pull(Source source) {
+            this.source = source;
+        }
+
+        @Override
+        public boolean abandoned() {
+            return waiting.isEmpty();
+        }
+
+        @Override
+        public void run() {
+            carryOut(this);
+        }
     }
 
-    /** What there is to say about a container's image. */
+    /** What there is to say about an image. */
     public sealed interface Answer {
-        /** It can be used. The time that it took to pull is there if it has been pulled for this container. */
-        record Ready(Image image, Optional<Duration> pulled) implements Answer {}
+        /** It can be used. The time is there if it has been pulled for this container. */
+        record Ready(Image image, Optional<Took> pulled) implements Answer {}
 
-        /** It is being pulled; {@code started} if by this very request. */
-        record Pulling(boolean started) implements Answer {}
+        /** It is on its way, and events say so. */
+        record Pulling() implements Answer {}
 
         /** It cannot be had before {@code retryAt}; {@code fresh} if this container has not been told yet. */
         record Unavailable(String reason, String message, Instant retryAt, boolean fresh) implements Answer {}
     }
 
-    /** @param wake gets the uid of each pod that waited for a pull which has ended */
-    public ImagePuller(Cri cri, ClusterObjects objects, Executor executor, InstantSource clock, Consumer<String> wake) {
+    /**
+     * @param most how many are pulled at once
+     * @param wake gets the uid of each pod that waited for a pull which has ended
+     */
+    public ImagePuller(Cri cri, Credentials credentials, PullRecords records, int most, Executor executor, PodEvents events, InstantSource clock, Consumer<String> wake) {
         this.cri = cri;
-        this.secrets = new PullSecrets(objects);
-        this.executor = executor;
+        this.credentials = credentials;
+        this.records = records;
+        this.registries = new Registries(cri, credentials, records);
+        this.queue = new PullQueue(executor, most);
+        this.events = events;
         this.clock = clock;
         this.wake = wake;
     }
 
-    /** Says whether the container's image can be used, and begins to get it if its policy says so. */
-    public Answer ask(Pod pod, Container container) {
-        String image = container.getImage() == null ? "" : container.getImage().strip();
+    /** Says whether the image can be used, and begins to get it if its policy says so. A pull counts until {@link #used}. */
+    public Answer ask(Pod pod, ImageWish wish) {
+        String image = wish.image();
         Instant now = clock.instant();
-        if (!isName(image)) {
+        if (!ImageReferences.isName(image)) {
             String message = "couldn't parse image name \"" + image + "\": invalid reference format";
             return new Answer.Unavailable("InvalidImageName", message, now.plus(BACKOFF.most()), true);
         }
-        String policy = container.getImagePullPolicy() == null
-                ? ImageReferences.defaultPolicy(image)
-                : container.getImagePullPolicy();
+        Asker asker = new Asker(pod.getMetadata().getUid(), wish);
+        // before the image is looked for: a pull may end between the two
+        Optional<Took> served = served(asker);
         Optional<Image> present = cri.imageStatus(image);
-        if (policy.equals("Never") && present.isEmpty()) {
+        if (present.isPresent()
+                && (served.isPresent() || (!wish.policy().equals("Always")
+                        && records.mayUse(image, present.get(), () -> credentials.of(pod, image, name -> {}).proofs())))) {
+            return new Answer.Ready(present.get(), served.or(() -> served(asker)));
+        }
+        if (wish.policy().equals("Never")) {
+            // the same whether it is missing or somebody else's
             String message = "Container image \"" + image + "\" is not present with pull policy of Never";
             return new Answer.Unavailable("ErrImageNeverPull", message, now.plus(BACKOFF.base()), true);
         }
-        Asker asker = new Asker(pod.getMetadata().getUid(), container.getName());
-        Source source = new Source(image, policy.equals("Never") ? List.of() : secrets.credentials(pod, image));
+        List<String> unusable = new ArrayList<>();
+        Source source = new Source(image, credentials.of(pod, image, unusable::add));
+        List<Runnable> afterwards = new ArrayList<>();
+        
         synchronized (lock) {
-            Pull pull = pulls.computeIfAbsent(source, s -> new Pull());
-            Optional<Duration> served = Optional.ofNullable(pull.served.remove(asker));
-            if (present.isPresent() && (served.isPresent() || !policy.equals("Always"))) {
-                return new Answer.Ready(present.get(), served);
+            Pull pull = pulls.computeIfAbsent(source, Pull::new);
+            if (served.isEmpty() && pull.served.containsKey(asker)) { return new Answer.Pulling(); // it has just ended, and the pod is woken
+}
+pull.served.remove(asker);
+            if (!pull.underWay && now.isBefore(pull.retryAt)) {
+                return failedLocked(pull, asker);
             }
-            if (pull.running) {
-                pull.waiting.add(asker);
-                return new Answer.Pulling(false);
+            if (!pull.waiting.containsKey(asker) && !unusable.isEmpty()) {
+                afterwards.add(() -> events.warning(pod, "", "FailedToRetrieveImagePullSecret",
+                        "Unable to retrieve some image pull secrets (" + String.join(", ", unusable) + "); attempting to pull the image may not succeed."));
             }
-            if (now.isBefore(pull.retryAt)) {
-                boolean fresh = pull.toldOfFailure.add(asker);
-                String cause = "failed to pull image \"" + image + "\": " + pull.error;
-                return fresh
-                        ? new Answer.Unavailable("ErrImagePull", cause, pull.retryAt, true)
-                        : new Answer.Unavailable(
-                                "ImagePullBackOff",
-                                "Back-off pulling image \"" + image + "\": ErrImagePull: " + cause,
-                                pull.retryAt,
-                                false);
-            }
-            pull.running = true;
-            pull.waiting.add(asker);
+            waitLocked(pull, pod, asker, now, afterwards);
         }
-        executor.execute(() -> pull(source));
-        return new Answer.Pulling(true);
+        afterwards.forEach(Runnable::run);
+        return new Answer.Pulling();
     }
 
-    /** Upper case is for tags only. */
-    private static boolean isName(String image) {
-        String repository = ImageReferences.repository(image);
-        String path = repository.substring(ImageReferences.registry(image).length());
-        return !image.isEmpty()
-                && image.chars().noneMatch(c -> Character.isWhitespace(c) || c < ' ')
-                && path.equals(path.toLowerCase(Locale.ROOT));
+    private Optional<Took> served(Asker asker) {
+        synchronized (lock) {
+            return pulls.values().stream().map(pull -> pull.served.get(asker)).filter(took -> took != null).findFirst();
+        }
     }
 
-    private void pull(Source source) {
+    @GuardedBy("lock")
+    private Answer failedLocked(Pull pull, Asker asker) {
+        String image = pull.source.image;
+        String cause = "failed to pull image \"" + image + "\": " + pull.error;
+        return pull.toldOfFailure.add(asker)
+                ? new Answer.Unavailable("ErrImagePull", cause, pull.retryAt, true)
+                : new Answer.Unavailable("ImagePullBackOff", "Back-off pulling image \"" + image + "\": ErrImagePull: " + cause, pull.retryAt, false);
+    }
+
+    @GuardedBy("lock")
+    private void waitLocked(Pull pull, Pod pod, Asker asker, Instant now, List<Runnable> afterwards) {
+        String named = "image \"" + pull.source.image + "\"";
+        Runnable queued = () -> tell(pod, asker, "Waiting for other pulls to end before pulling " + named);
+        Waiter before = pull.waiting.get(asker);
+        if (before != null) {
+            if (now.isAfter(before.told.plus(BETWEEN_NEWS))) {
+                pull.waiting.put(asker, new Waiter(pod, before.since, now));
+                long seconds = Duration.between(before.since, now).toSeconds();
+                afterwards.add(pull.running ? () -> tell(pod, asker, "Still pulling " + named + " after " + seconds + "s") : queued);
+            }
+            return;
+        }
+        pull.waiting.put(asker, new Waiter(pod, now, now));
+        if (pull.running) {
+            afterwards.add(() -> tell(pod, asker, "Pulling " + named));
+        } else if (!pull.underWay) {
+            pull.underWay = true;
+            afterwards.add(() -> {
+                if (!queue.add(pull)) {
+                    queued.run();
+                }
+            });
+        }
+    }
+
+    private void tell(Pod pod, Asker asker, String message) {
+        events.normal(pod, asker.wish.container(), "Pulling", message);
+    }
+
+    private void carryOut(Pull pull) {
+        Map<Asker, Waiter> waiting;
+        synchronized (lock) {
+            waiting = Map.copyOf(pull.waiting);
+            pull.running = !waiting.isEmpty();
+            pull.underWay = pull.running;
+        }
+        if (waiting.isEmpty()) {
+            return;
+        }
+        String image = pull.source.image;
         Instant began = clock.instant();
-        String failure = source.credentials.isEmpty() ? pullWith(source.image, Optional.empty()) : "";
-        for (AuthConfig credentials : source.credentials) {
-            failure = pullWith(source.image, Optional.of(credentials));
-            if (failure.isEmpty()) {
-                break;
-            }
+        Optional<String> failure;
+        try {
+            waiting.forEach((asker, waiter) -> tell(waiter.pod, asker, "Pulling image \"" + image + "\""));
+            failure = registries.pull(waiting.values().iterator().next().pod, image, pull.source.own);
+        } catch (RuntimeException e) {
+            LOG.error("pulling {} failed", image, e);
+            failure = Optional.of(e.toString());
         }
-        Set<Asker> waiting;
+        finish(pull, began, failure).stream().map(Asker::podUid).distinct().forEach(wake);
+    }
+
+    /** @return who has waited */
+    private Set<Asker> finish(Pull pull, Instant began, Optional<String> failure) {
         synchronized (lock) {
             Instant now = clock.instant();
-            Pull pull = pulls.computeIfAbsent(source, s -> new Pull());
+            Map<Asker, Waiter> waiting = Map.copyOf(pull.waiting);
+            pull.underWay = false;
             pull.running = false;
-            pull.error = failure;
-            waiting = Set.copyOf(pull.waiting);
+            pull.error = failure.orElse("");
             pull.waiting.clear();
             pull.toldOfFailure.clear();
             if (failure.isEmpty()) {
                 pull.failures = 0;
                 pull.retryAt = Instant.MIN;
-                waiting.forEach(asker -> pull.served.put(asker, Duration.between(began, now)));
-            } else {
+                waiting.forEach((asker, waiter) -> pull.served.put(asker, new Took(
+                        Duration.between(began, now), Duration.between(waiter.since.isBefore(began) ? waiter.since : began, now))));
+            } else if (!waiting.isEmpty()) {
                 pull.retryAt = now.plus(BACKOFF.delay(pull.failures++));
             }
+            return waiting.keySet();
         }
-        waiting.stream().map(Asker::podUid).distinct().forEach(wake);
     }
 
-    /** @return what went wrong; empty if nothing */
-    private String pullWith(String image, Optional<AuthConfig> credentials) {
-        try {
-            cri.pullImage(image, credentials);
-            return "";
-        } catch (CriException e) {
-            return e.getMessage();
-        }
+    /** The container is made now: its next one has to pull again if its policy is Always. */
+    public void used(String podUid, String container) {
+        drop(asker -> asker.podUid.equals(podUid) && asker.wish.container().equals(container));
     }
 
     /** Drops what was kept for a pod that is gone. */
     public void forget(String podUid) {
+        drop(asker -> asker.podUid.equals(podUid));
+    }
+
+    private void drop(Predicate<Asker> over) {
         synchronized (lock) {
             for (Pull pull : pulls.values()) {
-                pull.served.keySet().removeIf(asker -> asker.podUid.equals(podUid));
-                pull.toldOfFailure.removeIf(asker -> asker.podUid.equals(podUid));
-                pull.waiting.removeIf(asker -> asker.podUid.equals(podUid));
+                pull.served.keySet().removeIf(over);
+                pull.toldOfFailure.removeIf(over);
+                pull.waiting.keySet().removeIf(over);
             }
             Instant now = clock.instant();
-            pulls.values().removeIf(pull -> !pull.running && pull.served.isEmpty() && now.isAfter(pull.retryAt));
+            pulls.values().removeIf(pull -> !pull.underWay && pull.served.isEmpty() && pull.toldOfFailure.isEmpty() && now.isAfter(pull.retryAt));
         }
+        queue.makeRoom();
     }
 }

@@ -1,5 +1,8 @@
 package org.nakhoda.node.image;
 
+
+import java.util.Locale;
+
 /** Parts of an image's name. */
 public final class ImageReferences {
     private static final String DEFAULT_REGISTRY = "docker.io";
@@ -12,7 +15,7 @@ public final class ImageReferences {
         if (slash > 0) {
             String first = image.substring(0, slash);
             if (first.contains(".") || first.contains(":") || first.equals("localhost")) {
-                return first;
+                return first.equals("index." + DEFAULT_REGISTRY) ? DEFAULT_REGISTRY : first;
             }
         }
         return DEFAULT_REGISTRY;
@@ -25,13 +28,25 @@ public final class ImageReferences {
         if (colon > name.lastIndexOf('/')) {
             name = name.substring(0, colon);
         }
-        if (!registry(image).equals(DEFAULT_REGISTRY) || name.startsWith(DEFAULT_REGISTRY + "/")) {
-            return name;
-        }
+        if (!registry(image).equals(DEFAULT_REGISTRY)) { return name; }
+name = name.replaceFirst("^(index\\.)?docker\\.io/", "");
         return DEFAULT_REGISTRY + "/" + (name.contains("/") ? name : "library/" + name);
     }
 
-    /** The policy that holds if a container has none: names that may move are asked for each time. */
+    /** As runtimes list it: with its registry, and with its digest or else its tag. */
+static String whole(String image) {
+ int at = image.indexOf('@');
+ int colon = image.lastIndexOf(':');
+ return repository(image) + (at >= 0 ? image.substring(at) : colon > image.lastIndexOf('/') ? image.substring(colon) : ":latest");
+}
+
+/** Upper case is for hosts and tags only. */
+static boolean isName(String image) {
+ String path = repository(image).substring(registry(image).length());
+ return !image.isEmpty() && image.chars().noneMatch(c -> Character.isWhitespace(c) || c < ' ') && path.equals(path.toLowerCase(Locale.ROOT));
+}
+
+/** The policy that holds if a container has none: names that may move are asked for each time. */
     static String defaultPolicy(String image) {
         if (image.contains("@")) {
             return "IfNotPresent";

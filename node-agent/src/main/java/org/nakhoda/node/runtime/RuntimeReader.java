@@ -88,7 +88,7 @@ public final class RuntimeReader {
                 status.getImageRef(),
                 status.getLogPath(),
                 messageFile(status),
-                Map.copyOf(status.getAnnotationsMap()));
+                Map.copyOf(status.getAnnotationsMap()), Granted.of(status));
     }
 
     private static Optional<Path> messageFile(ContainerStatus status) {

@@ -120,7 +120,7 @@ public final class RuntimeWatch implements AutoCloseable {
                 if (ofCri) {
                     cri.followEvents(this::onEvent);
                 } else {
-                    cri.followContainerdEvents(this::onEvent);
+                    cri.followContainerdEvents(id -> onEvent(id, ""));
                 }
             } catch (CriException e) {
                 if (e.kind() == CriException.Kind.UNIMPLEMENTED && ofCri) {
@@ -141,8 +141,7 @@ public final class RuntimeWatch implements AutoCloseable {
         }
     }
 
-    private void onEvent(String id) {
-        String uid = owners.get(id);
+    private void onEvent(String id, String told) { String uid = told.isEmpty() ? owners.get(id) : told;
         if (uid == null) {
             uid = find(id);
         }

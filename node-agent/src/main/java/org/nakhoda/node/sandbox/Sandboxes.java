@@ -1,5 +1,10 @@
 package org.nakhoda.node.sandbox;
 
+import org.nakhoda.node.runtime.Handlers;
+import org.nakhoda.node.container.RuntimeNeeds;
+import org.nakhoda.node.container.Sysctls;
+import java.util.List;
+import org.nakhoda.node.status.PodFacts.Failure;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodSecurityContext;
 import io.fabric8.kubernetes.client.KubernetesClientException;
@@ -24,16 +29,16 @@ public final class Sandboxes {
     private final HostNames hostNames;
     private final NameResolution resolution;
     private final SecurityContexts securityContexts;
-    private final Function<String, Optional<String>> handlers;
+    private final Handlers handlers;
 
-    /** @param handlers of RuntimeClasses, by their names */
+    
     public Sandboxes(
             Cri cri,
             PodFiles files,
             HostNames hostNames,
             NameResolution resolution,
             SecurityContexts securityContexts,
-            Function<String, Optional<String>> handlers) {
+            Handlers handlers) {
         this.handlers = handlers;
         this.cri = cri;
         this.files = files;
@@ -55,31 +60,27 @@ public final class Sandboxes {
 
     /**
      * @return the new sandbox's id
-     * @throws NoHandlerException if it is not known by which of the runtime's handlers
+     * @throws NoHandlerException if none of the runtime's handlers is known to fit
      */
     public String run(Pod pod, int attempt, String cgroupParent) throws NoHandlerException {
-        return cri.runPodSandbox(
-                config(pod, attempt, cgroupParent), handler(pod.getSpec().getRuntimeClassName()));
-    }
+        String handler = handler(pod);
+RuntimeNeeds needs = new RuntimeNeeds(pod, List.of());
+Optional<Failure> lack = needs.none() ? Optional.empty() : needs.unmet(handlers.abilities(handler));
+if (lack.isPresent()) { throw new NoHandlerException(lack.get().message()); }
+return cri.runPodSandbox(config(pod, attempt, cgroupParent), handler); }
 
-    /** The pod's RuntimeClass cannot be had. */
+private String handler(Pod pod) throws NoHandlerException {
+String runtimeClass = "RuntimeClass \"" + pod.getSpec().getRuntimeClassName() + "\"";
+try { return handlers.of(pod).orElseThrow(() -> new NoHandlerException(runtimeClass + " not found")); }
+catch (KubernetesClientException e) { throw new NoHandlerException(runtimeClass + " cannot be read: " + e.getMessage()); }
+}
+
+    /** The pod's RuntimeClass cannot be had, or its handler cannot do what the pod asks for. */
     public static final class NoHandlerException extends Exception {
         private static final long serialVersionUID = 1L;
 
         NoHandlerException(String message) {
             super(message);
-        }
-    }
-
-    private String handler(String runtimeClass) throws NoHandlerException {
-        try {
-            return runtimeClass == null || runtimeClass.isEmpty()
-                    ? ""
-                    : handlers.apply(runtimeClass)
-                            .orElseThrow(
-                                    () -> new NoHandlerException("RuntimeClass \"" + runtimeClass + "\" not found"));
-        } catch (KubernetesClientException e) {
-            throw new NoHandlerException("RuntimeClass \"" + runtimeClass + "\" cannot be read: " + e.getMessage());
         }
     }
 
@@ -107,7 +108,7 @@ public final class Sandboxes {
                 .setLinux(LinuxPodSandboxConfig.newBuilder()
                         .setCgroupParent(cgroupParent)
                         .setSecurityContext(security(pod))
-                        .putAllSysctls(sysctls(pod)));
+                        .putAllSysctls(Sysctls.of(pod)));
         if (!PodSpecs.hostNetwork(pod)) {
             config.setHostname(hostNames.hostname(pod));
         }
@@ -121,15 +122,10 @@ public final class Sandboxes {
                         && Boolean.TRUE.equals(c.getSecurityContext().getPrivileged()));
         LinuxSandboxSecurityContext.Builder security = LinuxSandboxSecurityContext.newBuilder();
         Confinement.seLinuxOf(pod).ifPresent(security::setSelinuxOptions);
-        return security.setPrivileged(privileged)
-                .setNamespaceOptions(SecurityContexts.namespaces(pod, Optional.empty()))
+        return security.setPrivileged(privileged).setSupplementalGroupsPolicy(SecurityContexts.groupsPolicy(pod))
+                .setNamespaceOptions(securityContexts.namespaces(pod, Optional.empty()))
                 .setSeccomp(securityContexts.seccomp(context.getSeccompProfile(), privileged))
                 .build();
     }
 
-    private static java.util.Map<String, String> sysctls(Pod pod) {
-        java.util.Map<String, String> sysctls = new java.util.LinkedHashMap<>();
-        SecurityContexts.podContext(pod).getSysctls().forEach(s -> sysctls.put(s.getName(), s.getValue()));
-        return sysctls;
-    }
 }

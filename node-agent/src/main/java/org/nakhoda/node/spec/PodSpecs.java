@@ -1,5 +1,7 @@
 package org.nakhoda.node.spec;
 
+import io.fabric8.kubernetes.api.model.ImageVolumeSource;
+import io.fabric8.kubernetes.api.model.Volume;
 import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.ContainerBuilder;
 import io.fabric8.kubernetes.api.model.EphemeralContainer;
@@ -60,7 +62,11 @@ public final class PodSpecs {
         return isStatic(pod) || isMirror(pod) || priority(pod) >= CRITICAL;
     }
 
-    public static boolean hostNetwork(Pod pod) {
+    public static Optional<ImageVolumeSource> imageVolume(Pod pod, String name) {
+ return pod.getSpec().getVolumes().stream().filter(volume -> volume.getName().equals(name)).findFirst().map(Volume::getImage);
+}
+
+public static boolean hostNetwork(Pod pod) {
         return Boolean.TRUE.equals(pod.getSpec().getHostNetwork());
     }
 

@@ -86,6 +86,7 @@ final class ContainerStatuses {
                             () -> before.map(ContainerStatus::getLastState).ifPresent(status::withLastState));
         }
         addMounts(container, status);
+        current.granted().addTo(status);
         return status.build();
     }
 

@@ -1,5 +1,9 @@
 package org.nakhoda.node.container;
 
+import java.util.List;
+import org.nakhoda.node.runtime.Abilities;
+import org.nakhoda.node.cri.v1.VersionResponse;
+import org.nakhoda.node.cri.v1.StatusResponse;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.fabric8.kubernetes.api.model.Pod;
@@ -21,7 +25,22 @@ class ConfinementTest {
         return Serialization.lean().unmarshal(Yaml.parse(yaml).toString(), Pod.class);
     }
 
-    @ParameterizedTest
+    private static Abilities silent(String runtime, String release) {
+ return Abilities.of(VersionResponse.newBuilder().setRuntimeName(runtime).setRuntimeVersion(release).build(), StatusResponse.getDefaultInstance(), "");
+}
+
+private static Confinement confinement(boolean appArmor, boolean seLinux) {
+ return new Confinement(appArmor, seLinux, new Sysctls(List.of("kernel.msg*")), pod -> Optional.of(silent("containerd", "1.6.20~ds1")));
+}
+
+@ParameterizedTest
+@CsvSource({"containerd, v2.0.7, false, false", "containerd, v2.1.0, true, false", "containerd, 2.10.1+unknown, true, true", "cri-o, 1.30.4, false, false", "cri-o, 1.33.0, true, true", "docker, 28.1.0, false, false"})
+void image_volumes_go_by_the_runtimes_release(String runtime, String release, boolean whole, boolean part) {
+ assertThat(silent(runtime, release).imageVolumes()).isEqualTo(whole);
+ assertThat(silent(runtime, release).imageSubPaths()).isEqualTo(part);
+}
+
+@ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
                             | hostUsers: true                                             |  |
                             | hostUsers: false                                            |  | PodFeatureUnsupported
@@ -30,11 +49,17 @@ class ConfinementTest {
                             |  | volumeMounts: [{name: v, recursiveReadOnly: IfPossible}] |
                             |  | volumeMounts: [{name: v, recursiveReadOnly: Enabled}]    | PodFeatureUnsupported
                             | securityContext: {appArmorProfile: {type: RuntimeDefault}}  |  | AppArmor
+                            | securityContext: {sysctls: [{name: net/ipv4/tcp_rmem}]}     |  |
+                            | securityContext: {sysctls: [{name: kernel.msgmax}]}         |  |
+                            | securityContext: {sysctls: [{name: kernel.shmall}]}         |  | SysctlForbidden
+                            | hostIPC: true, securityContext: {sysctls: [{name: kernel.msgmax}]}         |  | SysctlForbidden
+                            | hostNetwork: true, securityContext: {sysctls: [{name: net.ipv4.tcp_rmem}]} |  | SysctlForbidden
+                            | volumes: [{name: v, image: {reference: a}}] | volumeMounts: [{name: v}] | PodFeatureUnsupported
             unconfined      | securityContext: {appArmorProfile: {type: RuntimeDefault}}  |  |
             localhost/tight |  |                                                          | AppArmor
             """)
     void what_the_node_cannot_give_is_refused(String annotation, String spec, String container, String reason) {
-        assertThat(new Confinement(false, false)
+        assertThat(confinement(false, false)
                         .refusal(pod(annotation, spec, container))
                         .map(Failure::reason))
                 .isEqualTo(Optional.ofNullable(reason));
@@ -52,8 +77,8 @@ class ConfinementTest {
                 .isEqualTo("tight");
         assertThat(Confinement.seLinuxOf(pod, container).orElseThrow().getType())
                 .isEqualTo("spc_t");
-        assertThat(new Confinement(true, true).refusal(pod)).isEmpty();
-        assertThat(new Confinement(true, true).warning(pod)).isEmpty();
-        assertThat(new Confinement(true, false).warning(pod)).isPresent();
+        assertThat(confinement(true, true).refusal(pod)).isEmpty();
+        assertThat(confinement(true, true).warning(pod)).isEmpty();
+        assertThat(confinement(true, false).warning(pod)).isPresent();
     }
 }

@@ -1,5 +1,7 @@
 package org.nakhoda.node.container;
 
+import com.google.protobuf.ByteString;
+import org.junit.jupiter.api.Test;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.Map;
@@ -24,8 +26,12 @@ class ExpansionTest {
                 "$(EMPTY).         | .",
             })
     void knownNamesAreReplacedAndNothingElse(String text, String expected) {
-        Map<String, String> variables = Map.of("A", "1", "B", "two", "EMPTY", "");
+        Map<String, ByteString> variables = Map.of("A", ByteString.copyFromUtf8("1"), "B", ByteString.copyFromUtf8("two"), "EMPTY", ByteString.EMPTY);
 
-        assertThat(Expansion.expand(text, variables)).isEqualTo(expected);
-    }
+        assertThat(Expansion.text(text, variables)).isEqualTo(expected); }
+
+@Test
+void aValueThatIsNoTextKeepsItsBytes() {
+ assertThat(Expansion.expand("é$(KEY)", Map.of("KEY", ByteString.fromHex("ff80")))).isEqualTo(ByteString.fromHex("c3a9ff80"));
+}
 }

@@ -2,6 +2,9 @@ package org.nakhoda.node.image;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -9,6 +12,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.nakhoda.node.cri.v1.Image;
 
 class ImageCollectorTest {
@@ -22,12 +26,15 @@ class ImageCollectorTest {
     }
 
     @Test
-    void what_was_used_longest_ago_goes_first_and_what_is_used_new_pinned_or_bundled_stays() {
-        ImageCollector collector = new ImageCollector(null, () -> now);
+    void what_was_used_longest_ago_goes_first_and_what_is_used_new_pinned_archived_or_bundled_stays(
+            @TempDir Path folder) throws IOException {
+        ImageCollector collector = new ImageCollector(
+                null, () -> now, Files.writeString(folder.resolve("archived"), "example.org/archived:1\n"));
         List<Image> images = Stream.of(
                         image("lately"),
                         image("never"),
                         image("running"),
+                        image("archived"),
                         image("pinned").setPinned(true),
                         image("own").addRepoTags("localhost/nakhoda/demo:1"))
                 .map(Image.Builder::build)

@@ -10,6 +10,7 @@ class ImageReferencesTest {
     @CsvSource({
         "busybox,                         docker.io,      docker.io/library/busybox,      Always",
         "busybox:1.36,                    docker.io,      docker.io/library/busybox,      IfNotPresent",
+        "docker.io/busybox,               docker.io,      docker.io/library/busybox,      Always",
         "team/app:latest,                 docker.io,      docker.io/team/app,             Always",
         "localhost/app,                   localhost,      localhost/app,                  Always",
         "reg.example.org:5000/a/b:v1,     reg.example.org:5000, reg.example.org:5000/a/b, IfNotPresent",
@@ -27,13 +28,19 @@ class ImageReferencesTest {
     @CsvSource({
         "reg.example.org,             reg.example.org/a/b,  true",
         "reg.example.org/a,           reg.example.org/a/b,  true",
-        "reg.example.org/a,           reg.example.org/ab,   false",
+        "reg.example.org/a/,          reg.example.org/ab,   false",
+        "reg.example.org,             reg.example.org:5000/a, false",
+        "reg.example.*,               reg.example.org:5000/a, false",
+        "*.dkr.*.example.org,         7.dkr.eu.example.org/a, true",
+        "app-*.example.org/a,         app-1.example.org/b,  false",
+        "*.example.org,               a.b.example.org/a,    false",
+        "reg.example.org,             reg.example.org.uk/a, false",
         "*.example.org,               reg.example.org/a,    true",
         "*.example.org,               example.org/a,        false",
         "https://index.docker.io/v1/, docker.io/library/a,  true",
         "other.org,                   reg.example.org/a,    false",
     })
     void credentialsAreForARegistryOrAPartOfIt(String key, String repository, boolean fit) {
-        assertThat(PullSecrets.covers(key, repository)).isEqualTo(fit);
+        assertThat(Keyring.covers(key, repository)).isEqualTo(fit);
     }
 }

@@ -98,9 +98,15 @@ class IsolationIT {
     }
 
     @Test
-    void a_user_namespace_that_cannot_be_given_is_not_left_out_in_silence() {
-        eventually(
-                () -> assertThat(field("private", ".status['phase','message']")).contains("Failed", "hostUsers"));
+    void a_user_namespace_is_given_or_refused_and_not_left_out_in_silence() {
+        if (kubectl.ok("get node node-a -o jsonpath={.status.runtimeHandlers[*].features.userNamespaces}")
+                .contains("true")) {
+            eventually(() ->
+                    assertThat(in("private", "main", "cat /proc/self/uid_map")).endsWith(" 65536"));
+        } else {
+            eventually(() ->
+                    assertThat(field("private", ".status['phase','message']")).contains("Failed", "hostUsers"));
+        }
     }
 
     @Test

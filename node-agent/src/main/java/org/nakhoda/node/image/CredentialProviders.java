@@ -1,0 +1,162 @@
+package org.nakhoda.node.image;
+
+import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.api.model.ServiceAccount;
+import io.fabric8.kubernetes.client.KubernetesClientException;
+import java.io.IOException;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+import org.nakhoda.api.json.Json;
+import org.nakhoda.api.settings.ImageSettings;
+import org.nakhoda.client.host.Command;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
+
+/**
+ * Programs on the node that know the passwords of registries, by the kubelet's protocol: a request on standard input, the answer on
+ * standard output. An answer is kept for as long and as widely as it says. What they print as errors goes to the agent's log.
+ */
+public final class CredentialProviders {
+    private static final Logger LOG = LoggerFactory.getLogger(CredentialProviders.class);
+    private static final Duration LONGEST = Duration.ofMinutes(1);
+
+    private final List<ProviderConfig> providers;
+    private final Accounts accounts;
+    private final InstantSource clock;
+    private final Map<Key, Kept> kept = new ConcurrentHashMap<>();
+
+    /** Both throw {@link KubernetesClientException} if the API server cannot be asked. */
+    public interface Accounts {
+        /** Empty if the pod has none. */
+        Optional<ServiceAccount> of(Pod pod);
+
+        String token(Pod pod, String audience);
+    }
+
+    /** @param asker empty for the node itself */
+    private record Key(String provider, String asker, String scope) {}
+
+    private record Kept(JsonNode auths, Instant until) {}
+
+    /** @throws IOException naming every fault of their configuration */
+    public CredentialProviders(ImageSettings settings, Accounts accounts, InstantSource clock) throws IOException {
+        this.providers = settings.providerConfig().isEmpty()
+                ? List.of()
+                : ProviderConfig.read(settings.providerConfig().orElseThrow(), settings.providerFolder().orElseThrow());
+        this.accounts = accounts;
+        this.clock = clock;
+    }
+
+    /** Empty unless a provider for this image wants to know it. */
+    Optional<PodAccount> account(Pod pod, String image) {
+        if (providers.stream().noneMatch(one -> one.token().isPresent() && one.matches(image))) {
+            return Optional.empty();
+        }
+        return accounts.of(pod)
+                .map(ServiceAccount::getMetadata)
+                .map(account -> new PodAccount(
+                        account.getNamespace(),
+                        account.getName(),
+                        account.getUid(),
+                        account.getAnnotations() == null ? Map.of() : Map.copyOf(account.getAnnotations())));
+    }
+
+    void addTo(Keyring keyring, Pod pod, String image, Optional<PodAccount> account, Consumer<String> faults) throws InterruptedException {
+        for (ProviderConfig provider : providers) {
+            boolean needsAccount = provider.token().filter(ProviderConfig.Token::required).isPresent();
+            if (!provider.matches(image) || (needsAccount && account.isEmpty())) {
+                continue;
+            }
+            Optional<PodAccount> told = provider.token().flatMap(token -> account);
+            try {
+                keyring.add(
+                        auths(provider, pod, image, told),
+                        auth -> told.map(known -> new Login(auth, Set.of(known.proof()))).orElse(Login.ofNode(auth)));
+            } catch (IOException | KubernetesClientException | IllegalArgumentException e) {
+                String fault = "credential provider " + provider.name() + ": " + e.getMessage();
+                LOG.warn("{}: {}", image, fault);
+                faults.accept(fault);
+            }
+        }
+    }
+
+    private JsonNode auths(ProviderConfig provider, Pod pod, String image, Optional<PodAccount> account) throws IOException, InterruptedException {
+        String repository = ImageReferences.repository(image);
+        ObjectNode request = Json.object().put("apiVersion", provider.apiVersion()).put("kind", "CredentialProviderRequest").put("image", repository);
+        String asker = account.isEmpty() ? "" : introduce(provider.token().orElseThrow(), pod, account.get(), request);
+        Map<String, Key> keys = Map.of(
+                "Image", new Key(provider.name(), asker, repository),
+                "Registry", new Key(provider.name(), asker, ImageReferences.registry(image)),
+                "Global", new Key(provider.name(), asker, ""));
+        Instant now = clock.instant();
+        kept.values().removeIf(one -> !now.isBefore(one.until));
+        Optional<Kept> known = Stream.of("Image", "Registry", "Global").flatMap(type -> Stream.ofNullable(kept.get(keys.get(type)))).findFirst();
+        if (known.isPresent()) {
+            return known.get().auths;
+        }
+        JsonNode answer = run(provider, request);
+        Key key = keys.get(answer.path("cacheKeyType").asString(""));
+        if (key == null) {
+            throw new IOException("its cacheKeyType is none of Image, Registry, Global");
+        }
+        String token = request.path("serviceAccountToken").asString("");
+        boolean boundToPod = !token.isEmpty() && answer.path("auth").toString().contains(token);
+        if (boundToPod && !provider.token().orElseThrow().cachedByToken()) {
+            throw new IOException("it gives the pod's token as a password, so its cacheType must be Token");
+        }
+        Duration lasting = ProviderConfig.duration(answer.path("cacheDuration")).orElse(provider.cacheDuration());
+        kept.put(key, new Kept(answer.path("auth"), now.plus(lasting)));
+        return answer.path("auth");
+    }
+
+    /** @return whom the answer is kept for */
+    private String introduce(ProviderConfig.Token wanted, Pod pod, PodAccount account, ObjectNode request) throws IOException {
+        for (String key : wanted.requiredAnnotations()) {
+            if (!account.annotations().containsKey(key)) {
+                throw new IOException("the service account " + account.name() + " lacks the annotation " + key);
+            }
+        }
+        ObjectNode annotations = request.putObject("serviceAccountAnnotations");
+        Stream.concat(wanted.requiredAnnotations().stream(), wanted.optionalAnnotations().stream())
+                .filter(account.annotations()::containsKey)
+                .forEach(key -> annotations.put(key, account.annotations().get(key)));
+        String token = accounts.token(pod, wanted.audience());
+        request.put("serviceAccountToken", token);
+        return (wanted.cachedByToken() ? token : account.proof()) + annotations;
+    }
+
+    /** No message has its arguments or its output in it: they are shown to pods' owners. */
+    private static JsonNode run(ProviderConfig provider, JsonNode request) throws IOException, InterruptedException {
+        ProcessBuilder program = new ProcessBuilder(provider.command()).redirectError(ProcessBuilder.Redirect.INHERIT);
+        program.environment().putAll(provider.environment());
+        Command.Result result;
+        try {
+            result = Command.attempt(LONGEST, request + "\n", program);
+        } catch (IOException e) {
+            throw new IOException("it cannot be started, or takes longer than a minute", e);
+        }
+        if (!result.ok()) {
+            throw new IOException("exit " + result.exitCode() + "; see the node's log");
+        }
+        try {
+            JsonNode answer = Json.parse(result.output());
+            if (answer.path("kind").asString("").equals("CredentialProviderResponse") && answer.path("apiVersion").asString("").equals(provider.apiVersion())) {
+                return answer;
+            }
+        } catch (JacksonException e) {
+            // said below
+        }
+        throw new IOException("its answer is no CredentialProviderResponse of " + provider.apiVersion());
+    }
+}

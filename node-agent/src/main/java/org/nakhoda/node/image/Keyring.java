@@ -1,0 +1,73 @@
+package org.nakhoda.node.image;
+
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.Base64;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Function;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.nakhoda.node.cri.v1.AuthConfig;
+import tools.jackson.databind.JsonNode;
+
+/** Logins by what they are for, as in Docker's configuration: a host whose parts may have {@code *} in them, its port, a path's beginning. */
+final class Keyring {
+    private final List<Map.Entry<String, Login>> entries = new ArrayList<>();
+
+    /** @throws IllegalArgumentException if an entry's "auth" is no base64 of USER:PASSWORD */
+    void add(JsonNode auths, Function<AuthConfig, Login> login) {
+        for (Map.Entry<String, JsonNode> entry : auths.properties()) {
+            AuthConfig auth = auth(entry.getValue());
+            // Docker leaves an empty entry where a helper of its own has the password
+            if (!auth.equals(AuthConfig.getDefaultInstance())) {
+                entries.add(Map.entry(plain(entry.getKey()), login.apply(auth)));
+            }
+        }
+    }
+
+    private static AuthConfig auth(JsonNode given) {
+        AuthConfig.Builder auth = AuthConfig.newBuilder()
+                .setUsername(given.path("username").asString(""))
+                .setPassword(given.path("password").asString(""))
+                .setIdentityToken(given.path("identitytoken").asString(""))
+                .setRegistryToken(given.path("registrytoken").asString(""));
+        String joined = given.path("auth").asString("").replaceAll("\\s", "");
+        if (!joined.isEmpty()) {
+            String[] parts = new String(Base64.getDecoder().decode(joined), StandardCharsets.UTF_8).split(":", 2);
+            if (parts.length < 2) {
+                throw new IllegalArgumentException("auth is not USER:PASSWORD");
+            }
+            auth.setUsername(parts[0]).setPassword(parts[1]);
+        }
+        return auth.build();
+    }
+
+    /** The most specific first. */
+    List<Login> lookUp(String image) {
+        String repository = ImageReferences.repository(image);
+        return entries.stream()
+                .filter(entry -> covers(entry.getKey(), repository))
+                .sorted(Map.Entry.comparingByKey(Comparator.reverseOrder()))
+                .map(Map.Entry::getValue)
+                .toList();
+    }
+
+    /** Without what URLs of registries have beside the images' names. */
+    private static String plain(String key) {
+        return key.replaceFirst("^https?://", "")
+                .replaceFirst("^([^/]*)/v[12](/|$)", "$1/")
+                .replaceFirst("^([^/]*)/$", "$1")
+                .replaceFirst("^index\\.docker\\.io(/|$)", "docker.io$1");
+    }
+
+    static boolean covers(String key, String repository) {
+        String[] wanted = plain(key).split("/", 2);
+        String[] given = plain(repository).split("/", 2);
+        // a star stands for no dot, and for no port
+        String host = Stream.of(wanted[0].split("\\*", -1)).map(Pattern::quote).collect(Collectors.joining("[^.:]*"));
+        return given[0].matches(host) && (wanted.length == 1 || (given.length == 2 && given[1].startsWith(wanted[1])));
+    }
+}

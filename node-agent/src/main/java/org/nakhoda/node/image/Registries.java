@@ -1,0 +1,68 @@
+package org.nakhoda.node.image;
+
+import io.fabric8.kubernetes.api.model.Pod;
+import java.io.IOException;
+import java.util.LinkedHashSet;
+import java.util.Optional;
+import java.util.Set;
+import org.nakhoda.node.cri.Cri;
+import org.nakhoda.node.cri.CriException;
+import org.nakhoda.node.cri.v1.Image;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** One pull, to its end: each login in turn, and the record of the one that served. */
+record Registries(Cri cri, Credentials credentials, PullRecords records) {
+    private static final Logger LOG = LoggerFactory.getLogger(Registries.class);
+
+    /** @return what went wrong; empty if nothing */
+    Optional<String> pull(Pod pod, String image, Credentials.Own own) {
+        Set<String> faults = new LinkedHashSet<>();
+        try {
+            Iterable<Login> logins = credentials.all(pod, image, own, faults::add);
+            records.begin(image, cri.imageStatus(image));
+            try {
+                for (Login login : logins) {
+                    if (pull(image, login, faults)) {
+                        return Optional.empty();
+                    }
+                }
+            } finally {
+                records.end(image);
+                tidy();
+            }
+        } catch (CriException e) {
+            faults.add(e.getMessage());
+        } catch (IOException e) {
+            faults.add("the node cannot note who pulls it: " + e);
+        } catch (InterruptedException e) {
+            faults.add("given up");
+        }
+        return Optional.of(String.join("; ", faults));
+    }
+
+    private boolean pull(String image, Login login, Set<String> faults) throws IOException {
+        try {
+            String reference = cri.pullImage(image, login.equals(Login.ANONYMOUS) ? Optional.empty() : Optional.of(login.auth()));
+            // an id from some runtimes, a digest from others
+            Optional<Image> pulled = cri.imageStatus(reference);
+            if (pulled.isEmpty()) {
+                faults.add("the runtime has pulled " + reference + ", but does not have it");
+                return false;
+            }
+            records.succeeded(image, pulled.get().getId(), login.proofs());
+            return true;
+        } catch (CriException e) {
+            faults.add(e.getMessage());
+            return false;
+        }
+    }
+
+    private void tidy() {
+        try {
+            records.tidy(cri::listImages);
+        } catch (IOException | CriException e) {
+            LOG.debug("the records of pulls are tidied after the next one: {}", e.toString());
+        }
+    }
+}

@@ -41,12 +41,10 @@ public final class Allocations {
     /** @param granted the pod as it is wanted, but with the sizes that it has */
     record Allocation(Pod wanted, Pod granted, Optional<Pending> pending) {}
 
-    /** @param wake gets the uid of a pod that is granted what it has waited for */
-    public Allocations(Supplier<ResourceList> allocatable, Consumer<String> wake) {
-        this(allocatable, wake, new Equipment() {});
-    }
-
-    /** @param equipment which may stand against a resize */
+    /**
+     * @param wake gets the uid of a pod that is granted what it has waited for
+     * @param equipment which may stand against a resize
+     */
     public Allocations(Supplier<ResourceList> allocatable, Consumer<String> wake, Equipment equipment) {
         this.equipment = equipment;
         this.allocatable = allocatable;

@@ -13,10 +13,12 @@ import org.nakhoda.api.quantity.Quantity;
 import org.nakhoda.api.quantity.ResourceList;
 import org.nakhoda.client.connect.Serialization;
 import org.nakhoda.client.pod.PodNeeds;
+import org.nakhoda.node.equipment.Equipment;
 
 class AllocationsTest {
     private final List<String> woken = new ArrayList<>();
-    private final Allocations node = new Allocations(() -> ResourceList.of("cpu", Quantity.of(4)), woken::add);
+    private final Allocations node =
+            new Allocations(() -> ResourceList.of("cpu", Quantity.of(4)), woken::add, new Equipment() {});
 
     private static Pod pod(String uid, int cpus, int priority, String status) {
         String yaml =

@@ -1,0 +1,166 @@
+package org.nakhoda.node.cpu;
+
+import io.fabric8.kubernetes.api.model.Container;
+import io.fabric8.kubernetes.api.model.Pod;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+import org.nakhoda.api.quantity.Quantity;
+import org.nakhoda.api.settings.HardwareSettings;
+import org.nakhoda.api.settings.HardwareSettings.CpuOption;
+import org.nakhoda.client.pod.PodNeeds;
+import org.nakhoda.node.cri.v1.ContainerConfig;
+import org.nakhoda.node.cri.v1.LinuxContainerResources;
+import org.nakhoda.node.equipment.Ledger;
+import org.nakhoda.node.topology.Demand;
+import org.nakhoda.node.topology.Grant;
+import org.nakhoda.node.topology.Hardware;
+import org.nakhoda.node.topology.Hint;
+import org.nakhoda.node.topology.IdList;
+import org.nakhoda.node.topology.Shortage;
+import org.nakhoda.node.topology.Supply;
+
+/** Who has which processors to itself, until its pod ends. All other containers share those that nobody has. */
+public final class OwnCpus implements Supply {
+    private static final String CPU = "cpu";
+
+    record Held(Demand demand, Set<Integer> ids) implements Grant<Integer> {}
+
+    private final Hardware hardware;
+    private final CpuChoice choice;
+    private final Set<Integer> reserved;
+    private final boolean strict;
+    private final Ledger<Held> held;
+
+    /** @param reservedMillis of {@code reserved}; so many processors, rounded up, are chosen if the settings name none */
+    public OwnCpus(Hardware hardware, HardwareSettings settings, long reservedMillis, Path file) throws IOException {
+        this.hardware = hardware;
+        this.choice = new CpuChoice(hardware, settings.cpuManagerOptions());
+        this.strict = settings.cpuManagerOptions().contains(CpuOption.STRICT_CPU_RESERVATION);
+        this.reserved = settings.reservedCpus().isEmpty() ? first(hardware, reservedMillis) : settings.reservedCpus();
+        this.held = new Ledger<>(file, Held.class);
+        // the settings or the machine have changed: such a container shares until its next start
+        held.removeIf((uid, one) -> !allocatable().containsAll(one.ids));
+    }
+
+    private static Set<Integer> first(Hardware hardware, long millis) {
+        try {
+            return new CpuChoice(hardware, Set.of())
+                    .take((int) ((millis + 999) / 1000), hardware.ids(), Set.of(), Set.of());
+        } catch (Shortage e) {
+            throw new IllegalArgumentException(
+                    "reserved: cpu is more than this machine's "
+                            + hardware.cpus().size() + " processors",
+                    e);
+        }
+    }
+
+    /** Those that containers may have to themselves. */
+    public Set<Integer> allocatable() {
+        Set<Integer> ids = new TreeSet<>(hardware.ids());
+        ids.removeAll(reserved);
+        return ids;
+    }
+
+    /** Empty for a container that shares. */
+    public Set<Integer> of(String uid, String container) {
+        return held.of(uid).stream()
+                .filter(one -> one.demand.isFor(container))
+                .findFirst()
+                .map(Held::ids)
+                .orElse(Set.of());
+    }
+
+    /** Even under strict reservation the reserved ones serve when no others are left: a container must run somewhere. */
+    Set<Integer> shared() {
+        Set<Integer> shared = free();
+        if (!strict || shared.isEmpty()) {
+            shared.addAll(reserved);
+        }
+        return shared;
+    }
+
+    private Set<Integer> free() {
+        Set<Integer> free = allocatable();
+        held.all().forEach(one -> free.removeAll(one.ids));
+        return free;
+    }
+
+    private Set<Integer> freeFor(String uid) {
+        Set<Integer> free = free();
+        free.addAll(Grant.leftBy(held.of(uid)));
+        return free;
+    }
+
+    @Override
+    public List<Demand> lacking(Pod pod, Container container) {
+        Quantity cpus = PodNeeds.requirements(container).requests().get(CPU);
+        return cpus.signum() > 0
+                        && cpus.isWhole()
+                        && Demand.isGuaranteed(pod)
+                        && of(pod.getMetadata().getUid(), container.getName()).isEmpty()
+                ? List.of(Demand.of(pod, container, CPU, cpus.value()))
+                : List.of();
+    }
+
+    @Override
+    public Optional<List<Hint>> hints(String uid, String resource, long amount, Set<Integer> nodes) {
+        Set<Integer> usable = choice.usable(freeFor(uid));
+        Set<Integer> left = Grant.leftBy(held.of(uid));
+        return Optional.of(Hint.all(nodes, some -> hardware.on(some).size() >= amount, some -> {
+            Set<Integer> there = hardware.on(some);
+            return there.containsAll(left)
+                    && there.stream().filter(usable::contains).count() >= amount;
+        }));
+    }
+
+    @Override
+    public void take(Demand demand, Set<Integer> near) throws Shortage, IOException {
+        int count = (int) Math.min(Integer.MAX_VALUE, demand.amount());
+        Set<Integer> ids = choice.take(count, freeFor(demand.uid()), Grant.leftBy(held.of(demand.uid())), near);
+        held.add(demand.uid(), new Held(demand, ids));
+    }
+
+    /** As the kernel spells them. */
+    String runsOn(String uid, String container) {
+        Set<Integer> own = of(uid, container);
+        return IdList.text(own.isEmpty() ? shared() : own);
+    }
+
+    @Override
+    public void equip(Pod pod, Container container, ContainerConfig.Builder config) {
+        LinuxContainerResources.Builder resources = config.getLinuxBuilder().getResourcesBuilder();
+        resources.setCpusetCpus(runsOn(pod.getMetadata().getUid(), container.getName()));
+        if (withOwnProcessors(pod).contains(container.getName())) {
+            resources.clearCpuQuota();
+        }
+    }
+
+    @Override
+    public Set<String> withOwnProcessors(Pod pod) {
+        return held.of(pod.getMetadata().getUid()).stream()
+                .map(one -> one.demand.container())
+                .collect(Collectors.toSet());
+    }
+
+    @Override
+    public Optional<String> againstResize(Pod granted, Pod wanted) {
+        return Demand.changes(CPU, granted, wanted)
+                ? Optional.of("Resize is infeasible for Guaranteed Pods alongside CPU Manager policy \"static\"")
+                : Optional.empty();
+    }
+
+    @Override
+    public void release(String uid) {
+        held.remove(uid);
+    }
+
+    @Override
+    public void keepOnly(Set<String> uids) {
+        held.keepOnly(uids);
+    }
+}

@@ -1,0 +1,27 @@
+package org.nakhoda.node.cpu;
+
+import io.fabric8.kubernetes.api.model.NodeStatus;
+import java.util.Set;
+import org.nakhoda.node.equipment.Equipment;
+import org.nakhoda.node.topology.Hardware;
+import org.nakhoda.node.topology.IdList;
+
+/** The processors that {@code reserved-cpus} names are not allocatable, whatever {@code reserved} says of cpu. */
+public record ReservedCpus(Hardware hardware, Set<Integer> ids) implements Equipment {
+    /** @throws IllegalArgumentException if the machine does not have them, or has no others */
+    public ReservedCpus {
+        if (!hardware.ids().containsAll(ids) || ids.size() == hardware.cpus().size()) {
+            throw new IllegalArgumentException("reserved-cpus: " + IdList.text(ids)
+                    + " must be some of this machine's processors, " + IdList.text(hardware.ids()) + ", and not all");
+        }
+    }
+
+    @Override
+    public void report(NodeStatus status) {
+        status.getAllocatable()
+                .put(
+                        "cpu",
+                        new io.fabric8.kubernetes.api.model.Quantity(
+                                Integer.toString(hardware.cpus().size() - ids.size())));
+    }
+}

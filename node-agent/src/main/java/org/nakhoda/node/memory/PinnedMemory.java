@@ -1,0 +1,132 @@
+package org.nakhoda.node.memory;
+
+import io.fabric8.kubernetes.api.model.Container;
+import io.fabric8.kubernetes.api.model.Pod;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.nakhoda.client.pod.PodNeeds;
+import org.nakhoda.node.cri.v1.ContainerConfig;
+import org.nakhoda.node.equipment.Ledger;
+import org.nakhoda.node.topology.Demand;
+import org.nakhoda.node.topology.Hardware;
+import org.nakhoda.node.topology.Hint;
+import org.nakhoda.node.topology.IdList;
+import org.nakhoda.node.topology.Shortage;
+import org.nakhoda.node.topology.Supply;
+
+/**
+ * Who takes how much memory from which NUMA nodes. The kernel does not say from which of its nodes a container takes. So nodes that
+ * serve one together serve others only in the same company, and a node that serves one alone joins none.
+ */
+public final class PinnedMemory implements Supply {
+    private static final String MEMORY = "memory";
+
+    /** The demand's amount is in bytes. */
+    public record Held(Demand demand, Set<Integer> nodes) {}
+
+    private final SortedMap<Integer, Long> allocatable = new TreeMap<>();
+    private final Ledger<Held> held;
+
+    /** @param reservedBytes which pods cannot have; each node gives its part of them */
+    public PinnedMemory(Hardware hardware, long reservedBytes, Path file) throws IOException {
+        long total =
+                hardware.memory().values().stream().mapToLong(Long::longValue).sum();
+        double part = Math.min(1, (double) reservedBytes / total);
+        hardware.memory().forEach((node, bytes) -> allocatable.put(node, bytes - Math.round(part * bytes)));
+        held = new Ledger<>(file, Held.class);
+        held.removeIf((uid, one) -> !hardware.nodes().containsAll(one.nodes));
+    }
+
+    /** Bytes by NUMA node. */
+    public Map<Integer, Long> allocatable() {
+        return Collections.unmodifiableMap(allocatable);
+    }
+
+    public Optional<Held> of(String uid, String container) {
+        return held.of(uid).stream().filter(one -> one.demand.isFor(container)).findFirst();
+    }
+
+    @Override
+    public List<Demand> lacking(Pod pod, Container container) {
+        long bytes = PodNeeds.requirements(container).requests().get(MEMORY).value();
+        return bytes > 0
+                        && Demand.isGuaranteed(pod)
+                        && of(pod.getMetadata().getUid(), container.getName()).isEmpty()
+                ? List.of(Demand.of(pod, container, MEMORY, bytes))
+                : List.of();
+    }
+
+    @Override
+    public Optional<List<Hint>> hints(String uid, String resource, long amount, Set<Integer> nodes) {
+        return Optional.of(hints(new Demand(uid, "", false, MEMORY, amount)));
+    }
+
+    private List<Hint> hints(Demand demand) {
+        return Hint.all(allocatable.keySet(), some -> capacity(some) >= demand.amount(), some -> fits(demand, some));
+    }
+
+    private long capacity(Set<Integer> nodes) {
+        return nodes.stream().mapToLong(allocatable::get).sum();
+    }
+
+    private boolean fits(Demand demand, Set<Integer> nodes) {
+        if (held.all().anyMatch(one -> !one.nodes.equals(nodes) && !Collections.disjoint(one.nodes, nodes))) {
+            return false;
+        }
+        long used = Stream.concat(
+                        held.all().filter(one -> one.nodes.equals(nodes)).map(Held::demand), Stream.of(demand))
+                .collect(Collectors.groupingBy(Demand::uid))
+                .values()
+                .stream()
+                .mapToLong(Demand::mostAtOnce)
+                .sum();
+        return used <= capacity(nodes);
+    }
+
+    @Override
+    public void take(Demand demand, Set<Integer> near) throws Shortage, IOException {
+        Set<Set<Integer>> ofPod =
+                held.of(demand.uid()).stream().map(Held::nodes).collect(Collectors.toSet());
+        Set<Integer> nodes = hints(demand).stream()
+                .map(Hint::nodes)
+                .min(Comparator.comparing((Set<Integer> some) -> !some.containsAll(near))
+                        .thenComparing(Set::size)
+                        .thenComparing(some -> !ofPod.contains(some)))
+                .orElseThrow(() -> Shortage.unexpected("no NUMA nodes having " + demand.amount()
+                        + " bytes of memory free for container " + demand.container()));
+        held.add(demand.uid(), new Held(demand, nodes));
+    }
+
+    @Override
+    public void equip(Pod pod, Container container, ContainerConfig.Builder config) {
+        of(pod.getMetadata().getUid(), container.getName())
+                .ifPresent(one -> config.getLinuxBuilder().getResourcesBuilder().setCpusetMems(IdList.text(one.nodes)));
+    }
+
+    @Override
+    public Optional<String> againstResize(Pod granted, Pod wanted) {
+        return Demand.changes(MEMORY, granted, wanted)
+                ? Optional.of("Resize is infeasible for Guaranteed Pods alongside Memory Manager policy \"Static\"")
+                : Optional.empty();
+    }
+
+    @Override
+    public void release(String uid) {
+        held.remove(uid);
+    }
+
+    @Override
+    public void keepOnly(Set<String> uids) {
+        held.keepOnly(uids);
+    }
+}

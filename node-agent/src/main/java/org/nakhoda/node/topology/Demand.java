@@ -1,0 +1,59 @@
+package org.nakhoda.node.topology;
+
+import io.fabric8.kubernetes.api.model.Container;
+import io.fabric8.kubernetes.api.model.Pod;
+import java.util.List;
+import java.util.function.Function;
+import org.nakhoda.api.pod.QosClass;
+import org.nakhoda.api.pod.Requirements;
+import org.nakhoda.client.pod.Containers;
+import org.nakhoda.client.pod.PodNeeds;
+import org.nakhoda.node.spec.PodSpecs;
+
+/**
+ * What a container is to have to itself of one resource.
+ *
+ * @param uid its pod's
+ * @param passing whether it ends before the pod's next container starts, which may then have the same
+ */
+public record Demand(String uid, String container, boolean passing, String resource, long amount) {
+    public static Demand of(Pod pod, Container container, String resource, long amount) {
+        boolean init = pod.getSpec().getInitContainers().stream()
+                .anyMatch(one -> one.getName().equals(container.getName()));
+        return new Demand(
+                pod.getMetadata().getUid(),
+                container.getName(),
+                init && !PodSpecs.isSidecar(container),
+                resource,
+                amount);
+    }
+
+    /** Whether a pod's containers may get processors and memory of their own. Those that share their pod's resources do not. */
+    public static boolean isGuaranteed(Pod pod) {
+        return PodNeeds.of(pod.getSpec()).qosClass() == QosClass.GUARANTEED
+                && PodNeeds.requirements(pod.getSpec()).equals(Requirements.NONE);
+    }
+
+    /** Whether a Guaranteed pod would have other amounts of a resource. */
+    public static boolean changes(String resource, Pod granted, Pod wanted) {
+        Function<Pod, List<?>> requests = pod -> Containers.lasting(pod.getSpec())
+                .map(container -> PodNeeds.requirements(container).requests().get(resource))
+                .toList();
+        return isGuaranteed(granted) && !requests.apply(granted).equals(requests.apply(wanted));
+    }
+
+    /** @param demands of one pod's containers, in the order of their start */
+    public static long mostAtOnce(List<Demand> demands) {
+        long lasting = 0;
+        long most = 0;
+        for (Demand demand : demands) {
+            most = Math.max(most, lasting + demand.amount);
+            lasting += demand.passing ? 0 : demand.amount;
+        }
+        return most;
+    }
+
+    public boolean isFor(String name) {
+        return container.equals(name);
+    }
+}

@@ -1,0 +1,83 @@
+package org.nakhoda.node.deviceplugin;
+
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.nakhoda.node.topology.Hint;
+
+/**
+ * Which devices of one resource a container can get. Pure.
+ *
+ * @param listed all that the plugin has
+ * @param free the healthy ones that nobody holds
+ * @param left the healthy ones that the pod's init containers leave to it; they are taken first
+ */
+record DeviceChoice(List<Offered> listed, List<Offered> free, List<Offered> left) {
+    /** @param taken the devices that are certain; the rest is to be chosen from {@code candidates} */
+    record Shortlist(int count, List<String> taken, List<String> candidates) {
+        boolean leavesAChoice() {
+            return taken.size() < count && taken.size() + candidates.size() > count;
+        }
+
+        /** A plugin's preference for what is no candidate does not count. */
+        Set<String> completedBy(List<String> preferred) {
+            return Stream.of(taken.stream(), preferred.stream().filter(candidates::contains), candidates.stream())
+                    .flatMap(ids -> ids)
+                    .distinct()
+                    .limit(count)
+                    .collect(Collectors.toCollection(LinkedHashSet::new));
+        }
+    }
+
+    static DeviceChoice of(List<Offered> listed, Set<String> held, Set<String> left) {
+        return new DeviceChoice(
+                listed,
+                listed.stream()
+                        .filter(one -> one.healthy() && !held.contains(one.id()))
+                        .toList(),
+                listed.stream()
+                        .filter(one -> one.healthy() && left.contains(one.id()))
+                        .toList());
+    }
+
+    int available() {
+        return free.size() + left.size();
+    }
+
+    Optional<List<Hint>> hints(long count, Set<Integer> nodes) {
+        if (listed.stream().allMatch(one -> one.nodes().isEmpty())) {
+            return Optional.empty();
+        }
+        return Optional.of(Hint.all(
+                nodes,
+                some -> near(listed, some).size() >= count,
+                some -> left.stream().allMatch(one -> one.nodes().isEmpty() || one.isNear(some))
+                        && near(free, some).size() + left.size() >= count));
+    }
+
+    /** @param count at most {@link #available} */
+    Shortlist shortlist(int count, Set<Integer> near) {
+        List<String> taken =
+                new ArrayList<>(left.stream().limit(count).map(Offered::id).toList());
+        List<String> aligned = near(free, near);
+        if (taken.size() + aligned.size() >= count) {
+            return new Shortlist(count, taken, aligned);
+        }
+        taken.addAll(aligned);
+        return new Shortlist(
+                count,
+                taken,
+                free.stream().filter(one -> !one.isNear(near)).map(Offered::id).toList());
+    }
+
+    private static List<String> near(List<Offered> devices, Set<Integer> nodes) {
+        return devices.stream()
+                .filter(one -> one.isNear(nodes))
+                .map(Offered::id)
+                .toList();
+    }
+}

@@ -1,0 +1,73 @@
+package org.nakhoda.node.deviceplugin;
+
+import io.grpc.Status;
+import io.grpc.stub.StreamObserver;
+import java.io.IOException;
+import java.nio.file.DirectoryStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.concurrent.ExecutorService;
+import org.nakhoda.node.deviceplugin.v1beta1.Empty;
+import org.nakhoda.node.deviceplugin.v1beta1.RegisterRequest;
+import org.nakhoda.node.deviceplugin.v1beta1.RegistrationGrpc;
+import org.nakhoda.node.grpc.UnixServer;
+import org.nakhoda.node.plugin.Plugin;
+import org.nakhoda.node.plugin.PluginException;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** {@code device-plugins/kubelet.sock}, where device plugins register. */
+public final class KubeletSocket extends RegistrationGrpc.RegistrationImplBase {
+    private static final Logger LOG = LoggerFactory.getLogger(KubeletSocket.class);
+
+    private final Path folder;
+    private final Inventory inventory;
+
+    private KubeletSocket(Path folder, Inventory inventory) {
+        this.folder = folder;
+        this.inventory = inventory;
+    }
+
+    /** Removes the folder's sockets first: by the loss of theirs, or by the new {@code kubelet.sock}, plugins know to register again. */
+    public static UnixServer open(Path kubeletDir, Inventory inventory, ExecutorService executor) throws IOException {
+        Path folder = Files.createDirectories(kubeletDir.resolve("device-plugins"));
+        Path socket = folder.resolve("kubelet.sock");
+        UnixServer.requireUnused(socket);
+        try (DirectoryStream<Path> files = Files.newDirectoryStream(folder)) {
+            for (Path file : files) {
+                if (isSocket(file)) {
+                    Files.deleteIfExists(file);
+                }
+            }
+        }
+        return new UnixServer(socket, executor, new KubeletSocket(folder, inventory));
+    }
+
+    private static boolean isSocket(Path file) {
+        return !Files.isRegularFile(file) && !Files.isDirectory(file) && !Files.isSymbolicLink(file);
+    }
+
+    @Override
+    public void register(RegisterRequest request, StreamObserver<Empty> answer) {
+        try {
+            inventory.register(new Plugin(
+                    request.getResourceName(), endpoint(request.getEndpoint()), List.of(request.getVersion())));
+            LOG.info("The device plugin of {} has registered", request.getResourceName());
+            answer.onNext(Empty.getDefaultInstance());
+            answer.onCompleted();
+        } catch (PluginException e) {
+            LOG.warn("The device plugin of {} is refused: {}", request.getResourceName(), e.getMessage());
+            answer.onError(
+                    Status.INVALID_ARGUMENT.withDescription(e.getMessage()).asRuntimeException());
+        }
+    }
+
+    private Path endpoint(String name) throws PluginException {
+        Path socket = Path.of(folder.toString(), name.replace('\0', '?')).normalize();
+        if (!socket.startsWith(folder.normalize()) || Files.isDirectory(socket)) {
+            throw new PluginException("endpoint: \"" + name + "\" must be the name of a socket in " + folder);
+        }
+        return socket;
+    }
+}

@@ -1,0 +1,46 @@
+package org.nakhoda.node.dra;
+
+import io.fabric8.kubernetes.api.model.resource.v1.ResourceClaim;
+import io.fabric8.kubernetes.api.model.resource.v1.ResourceSlice;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.KubernetesClientException;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/** What this package asks of the API. A call that fails throws {@link KubernetesClientException}. */
+public interface ClaimApi {
+    Optional<ResourceClaim> claim(String namespace, String name);
+
+    /** The drivers that have published slices of this node. */
+    Set<String> publishers();
+
+    void removeSlices(String driver);
+
+    static ClaimApi of(KubernetesClient client, String node) {
+        return new ClaimApi() {
+            @Override
+            public Optional<ResourceClaim> claim(String namespace, String name) {
+                return Optional.ofNullable(client.resources(ResourceClaim.class)
+                        .inNamespace(namespace)
+                        .withName(name)
+                        .get());
+            }
+
+            @Override
+            public Set<String> publishers() {
+                return client.resources(ResourceSlice.class).withField("spec.nodeName", node).list().getItems().stream()
+                        .map(slice -> slice.getSpec().getDriver())
+                        .collect(Collectors.toSet());
+            }
+
+            @Override
+            public void removeSlices(String driver) {
+                client.resources(ResourceSlice.class)
+                        .withField("spec.nodeName", node)
+                        .withField("spec.driver", driver)
+                        .delete();
+            }
+        };
+    }
+}

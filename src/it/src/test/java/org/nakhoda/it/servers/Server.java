@@ -194,6 +194,13 @@ final class Server implements AutoCloseable {
                 .count();
     }
 
+    Path dumpHeap() throws IOException {
+        Path file = Path.of(System.getProperty("nakhoda.home"), "src/it/target", brand + ".hprof");
+        Files.deleteIfExists(file);
+        jcmd("GC.heap_dump", file.toString());
+        return file;
+    }
+
     private String neighbour() {
         return kubectl()
                 .ok("--kubeconfig=/dev/null --server=http://localhost:%d get --raw /neighbour/index.html", brand.port);

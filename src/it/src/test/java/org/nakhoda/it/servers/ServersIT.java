@@ -164,6 +164,14 @@ class ServersIT {
     private static void requireNothingLeft(Server server) throws IOException {
         // a server may remember the application that it has deployed last, whichever that is
         server.replaceNeighbour();
+        try {
+            awaitNothingLeft(server);
+        } catch (AssertionError e) {
+            throw new AssertionError("who holds it is in " + server.dumpHeap(), e);
+        }
+    }
+
+    private static void awaitNothingLeft(Server server) {
         eventually(() -> {
             List<String> threads = server.jcmd("Thread.print")
                     .lines()

@@ -8,50 +8,32 @@ import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
-import java.util.Random;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.TestMethodOrder;
-import org.junit.jupiter.api.extension.AfterTestExecutionCallback;
-import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 import org.nakhoda.it.cluster.Kubectl;
 import org.nakhoda.it.cluster.TestCluster;
 import org.openqa.selenium.Keys;
 
-/** One day at the console, on a cluster with real containers. Each story goes on where the one before has ended. */
-@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+/** The life of an application at the console: each story goes on where the one before has ended. In the long round it begins in a new cluster. */
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
-class ConsoleIT {
-    private static final String IMAGE = "localhost/nakhoda/demo:1";
+class ConsoleIT extends AtTheConsole {
     private static final String WEB = "object/apps/deployments/shop/web";
     private static final String SERVE = "trap exit TERM; mkdir /tmp/w; echo open for business > /tmp/w/index.html;"
             + " echo '{\"msg\":\"listening\",\"port\":8080}'; httpd -f -p 8080 -h /tmp/w & wait";
-    private static final String MARKUP = "<img src=x onerror=window.taken=1><b id=taken>bold</b>";
-
-    private Path folder;
-    private TestCluster cluster;
-    private Browser browser;
-
-    @RegisterExtension
-    final AfterTestExecutionCallback pictureOfAFailure = test -> {
-        if (test.getExecutionException().isPresent()) {
-            Inspection.keep(browser, "failed-" + test.getRequiredTestMethod().getName());
-            browser.type(Keys.ESCAPE).screen(1440, 900, "light");
-        }
-    };
 
     @BeforeAll
     void aBrowser(@TempDir Path temporary) throws IOException {
-        folder = temporary;
-        cluster = TestCluster.shared();
-        // Chromium breaks off its requests whenever an address of its machine changes
-        browser = new Browser(cluster.besideNode(), folder);
+        sitDown(
+                Inspection.THOROUGH ? TestCluster.prepare("nakhoda-it-empty", "172.31.246.1") : TestCluster.shared(),
+                temporary);
+        if (Inspection.THOROUGH) {
+            cluster.nakhoda("up", "--cgroup-root", "nakhodaempty").orFail();
+        }
     }
 
     @AfterAll
@@ -59,30 +41,17 @@ class ConsoleIT {
         if (browser != null) {
             browser.close();
             cluster.kubectl().ok("uncordon node-a");
-            cluster.kubectl()
-                    .ok("delete --wait=false --ignore-not-found namespace/shop node/ghost crd/orders.shop.example");
+            cluster.kubectl().ok("delete --wait=false --ignore-not-found namespace/shop node/ghost");
+            if (Inspection.THOROUGH) {
+                cluster.close();
+            }
         }
-    }
-
-    private static String pod(String name, String script, String more) {
-        return """
-                apiVersion: v1
-                kind: Pod
-                metadata: {name: %s, namespace: shop, labels: {app: %1$s}}
-                spec:
-                  terminationGracePeriodSeconds: 0
-                  containers:
-                  - name: main
-                    image: %s
-                    command: [sh, -c, "%s"]
-                    %s
-                """.formatted(name, IMAGE, script, more);
     }
 
     @Test
     @Order(1)
     void a_link_logs_in_once_and_the_first_page_is_small() {
-        String link = cluster.nakhoda("console", "--link").orFail().strip();
+        String link = link();
 
         browser.open(link).sees("Overview", "node-a", "1 healthy");
 
@@ -97,7 +66,7 @@ class ConsoleIT {
         assertThat(browser.count("[role=alert]")).isOne();
         Inspection.of(browser, "login");
 
-        browser.open(cluster.nakhoda("console", "--link").orFail().strip()).sees("Overview");
+        browser.open(link()).sees("Overview");
         browser.open(URI.create(link).resolve("/").toString()).sees("Overview");
     }
 
@@ -226,7 +195,7 @@ class ConsoleIT {
                 spec: {minAvailable: 9, selector: {matchLabels: {app: web}}}
                 """;
         browser.go("?ns=shop").sees("Overview");
-        browser.drop("two.yaml", pod("giant", "true", "resources: {requests: {cpu: 900}}") + "---\n" + budget);
+        browser.drop("two.yaml", pod("shop", "giant", "true", "resources: {requests: {cpu: 900}}") + "---\n" + budget);
         browser.sees("PodDisruptionBudget")
                 .press("Review and apply…")
                 .confirm("Apply")
@@ -252,7 +221,7 @@ class ConsoleIT {
     @Order(6)
     void a_node_is_drained_of_a_pod_that_nothing_would_make_anew_only_upon_agreement() {
         Kubectl kubectl = cluster.kubectl();
-        kubectl.apply("{apiVersion: v1, kind: Node, metadata: {name: ghost}}\n---\n" + pod("lone", "true", "")
+        kubectl.apply("{apiVersion: v1, kind: Node, metadata: {name: ghost}}\n---\n" + pod("shop", "lone", "true", "")
                 + "  nodeName: ghost");
         browser.go("object/core/nodes/-/ghost").press("Drain").sees("shop/lone loses something");
 
@@ -266,156 +235,5 @@ class ConsoleIT {
                 .seesNo("lone");
         assertThat(kubectl.ok("-n shop get pods")).doesNotContain("lone");
         browser.press("Delete").confirm("Delete").sees("ghost is being deleted");
-    }
-
-    @Test
-    @Order(7)
-    void a_pod_is_entered_and_files_go_in_and_out() throws IOException {
-        cluster.kubectl().apply(pod("tool", "seq 100000; exec sleep 3600", ""));
-        browser.go("object/core/pods/shop/tool/terminal")
-                .sees("/ #")
-                .type("echo $((6 * 7)) > /tmp/answer; cat /tmp/answer\n");
-        browser.sees("answer 42");
-        Inspection.of(browser, "terminal");
-        browser.type("exit\n").sees("The shell has ended", "answer 42");
-        browser.press("Add a debug container").fill("Image", IMAGE).confirm("Add");
-        eventually(() -> assertThat(browser.text()).containsPattern("── debugger-\\w+ ── .* / #"));
-        browser.click(".//div[@class='screen']").type("ps\n").sees("sleep 3600");
-
-        byte[] content = new byte[3_000_000];
-        new Random(1).nextBytes(content);
-        String name = "-a 'b' $(c).bin";
-        browser.press("Files").press("tmp/").sees("answer 3 B");
-        browser.choose(Files.write(folder.resolve(name), content))
-                .sees(name + " 2.9 MiB")
-                .press("Download " + name);
-        assertThat(browser.downloaded("*.bin")).hasBinaryContent(content);
-        Inspection.of(browser, "files");
-    }
-
-    @Test
-    @Order(8)
-    void a_hundred_thousand_lines_are_searched_and_downloaded_while_few_are_drawn() throws IOException {
-        browser.go("object/core/pods/shop/tool/logs")
-                .press("main")
-                .press("Everything")
-                .sees("100,000 lines", "99999");
-        assertThat(browser.count(".lines time")).isLessThan(200);
-        browser.script("document.querySelector('.lines').scrollTop = 18 * 50000");
-        browser.sees("50010").seesNo("99999");
-
-        browser.fill("Search by expression", "^7+$")
-                .sees("5 of 100,000 lines", "77777")
-                .press("Download");
-        assertThat(Files.readAllLines(browser.downloaded("tool.log")))
-                .hasSize(5)
-                .allMatch(line -> line.matches(".*Z tool/main 7+"));
-    }
-
-    @Test
-    @Order(9)
-    void nothing_that_people_have_written_is_taken_for_markup() {
-        Kubectl kubectl = cluster.kubectl();
-        kubectl.apply(pod("loud", "echo '" + MARKUP + "'; echo '" + MARKUP + "' > /dev/termination-log; exit 1", "")
-                + """
-                ---
-                apiVersion: apiextensions.k8s.io/v1
-                kind: CustomResourceDefinition
-                metadata: {name: orders.shop.example}
-                spec:
-                  group: shop.example
-                  scope: Namespaced
-                  names: {kind: Order, plural: orders}
-                  versions:
-                  - name: v1
-                    served: true
-                    storage: true
-                    additionalPrinterColumns: [{name: Wish, type: string, jsonPath: .spec.wish}]
-                    schema: {openAPIV3Schema: {type: object, description: "%1$s", x-kubernetes-preserve-unknown-fields: true}}
-                ---
-                apiVersion: v1
-                kind: Event
-                metadata: {name: loud, namespace: shop}
-                involvedObject: {apiVersion: v1, kind: Pod, namespace: shop, name: loud}
-                type: Warning
-                reason: Shouted
-                message: "%1$s"
-                ---
-                apiVersion: rbac.authorization.k8s.io/v1
-                kind: Role
-                metadata: {name: "<img src=x onerror=window.taken=1>", namespace: shop, annotations: {note: "%1$s"}}
-                """.formatted(MARKUP));
-        eventually(() -> kubectl.apply("""
-                {apiVersion: shop.example/v1, kind: Order, metadata: {name: one, namespace: shop}, spec: {wish: "%s", number: 9007199254740993}}
-                """.formatted(MARKUP)));
-
-        browser.go("kinds?ns=shop").sees("Orders");
-        Inspection.of(browser, "kinds");
-        for (String place : List.of(
-                "list/shop.example/orders?ns=shop",
-                "object/shop.example/orders/shop/one",
-                "object/core/pods/shop/loud",
-                "object/core/pods/shop/loud/logs",
-                "list/core/events?ns=shop&q=Shouted",
-                "time?ns=shop")) {
-            browser.go("kinds").seesNo(MARKUP).go(place).sees(MARKUP);
-            assertThat(browser.count("#taken, main img")).as(place).isZero();
-        }
-        browser.type("/").type("onerror").sees("Role · shop").type(Keys.ENTER).sees(MARKUP);
-        assertThat(browser.count("#taken, main img")).isZero();
-        assertThat(browser.script("return window.taken")).isNull();
-
-        browser.go("object/shop.example/orders/shop/one/yaml").sees("wish").edit(text -> text + "  paid: true\n");
-        browser.press("Review and save…").confirm("Save");
-        assertThat(kubectl.ok("-n shop get order one -o jsonpath={.spec.number},{.spec.paid}"))
-                .isEqualTo("9007199254740993,true");
-    }
-
-    @Test
-    @Order(10)
-    void lists_are_sorted_and_filtered_by_the_keyboard_and_a_backup_is_downloaded() {
-        browser.go("?ns=shop")
-                .sees("Overview")
-                .type("gp")
-                .sees("Pods shop", "giant")
-                .press("Name")
-                .press("Name");
-        eventually(() -> assertThat(browser.text()).containsSubsequence("web-", "tool", "loud", "giant"));
-        Inspection.of(browser, "list");
-        browser.type("?").sees("Next row", "g d Deployments");
-        Inspection.of(browser, "keys");
-        browser.press("Close").type("f").type("too").seesNo("giant").sees("tool");
-
-        browser.press("Masters")
-                .sees("node-a", "Alone", "is written")
-                .press("Add a worker…")
-                .sees("nakhoda join --token");
-        browser.press("Close").sees("workers");
-        Inspection.of(browser, "masters");
-        browser.pressInRow("workers", "Revoke").press("Download a backup");
-        assertThat(browser.downloaded("*.backup.gz")).isNotEmptyFile();
-    }
-
-    @Test
-    @Order(11)
-    void who_has_one_namespace_lands_in_it_and_is_told_what_is_not_allowed() {
-        Kubectl kubectl = cluster.kubectl();
-        kubectl.ok("-n shop create serviceaccount guest");
-        kubectl.ok("-n shop create rolebinding guest --clusterrole=view --serviceaccount=shop:guest");
-        browser.press("Log out")
-                .fill("Token", kubectl.ok("-n shop create token guest").strip())
-                .press("Log in");
-
-        browser.sees("Overview shop", "Deployments", "web").seesNo("Nodes", "Secrets", "Masters", "kube-system");
-        browser.go(WEB).sees("Keeps 2 pods").click(".//button[.='Scale']");
-        browser.sees("You lack the permission “patch deployments.apps/scale” in the namespace shop.");
-        browser.go("object/core/pods/shop/giant").sees("Insufficient cpu", "nakhoda:scheduling-reader");
-        browser.go("list/core/nodes").sees("nodes").seesNo("node-a");
-
-        browser.press("Deutsch").sees("Überblick").press("Überblick").sees("Braucht Aufmerksamkeit", "gestört");
-        Inspection.of(browser, "german");
-
-        kubectl.ok("-n shop delete serviceaccount guest");
-        browser.sees("Anmelden");
     }
 }

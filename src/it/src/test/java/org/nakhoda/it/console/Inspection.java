@@ -17,7 +17,7 @@ import org.nakhoda.it.cluster.TestCluster;
 final class Inspection {
     private static final Path PICTURES = TestCluster.HOME.resolve("src/it/target/console");
 
-    private static final boolean THOROUGH = Boolean.getBoolean("thorough");
+    static final boolean THOROUGH = Boolean.getBoolean("thorough");
 
     private static final String FINDINGS = """
             return axe.run({resultTypes: ['violations']}).then(({violations}) => [

@@ -100,13 +100,16 @@ public final class Inventory implements PluginHandler, AutoCloseable {
 
     private void listed(String resource, PluginLink link, List<Offered> devices) {
         synchronized (lock) {
-            if (!link(resource).equals(Optional.of(link))) {
+            Stock old = stocks.get(resource);
+            // some plugins repeat their list every few seconds
+            if (!old.link.equals(Optional.of(link))
+                    || (old.devices.equals(devices) && old.capacity == devices.size())) {
                 return;
             }
             Counted count = new Counted(devices.size());
             try {
                 if (!counts.of(resource).contains(count)) {
-                    counts.put(resource, count, old -> true);
+                    counts.put(resource, count, any -> true);
                 }
             } catch (IOException e) {
                 LOG.warn("The devices of {} are not noted: {}", resource, e.toString());

@@ -125,7 +125,7 @@ public final class Resize {
         Sizes inForce = inForce(pod, runtime);
         if (!inForce.areThoseOf(pod)) {
             limit(pod, PodLimits.of(pod).orMore(PodLimits.of(inForce.givenTo(pod))));
-            Optional<String> found = podUsesMore(pod, inForce).or(() -> update(pod, runtime, inForce));
+            Optional<String> found = podUsesMore(pod, runtime, inForce).or(() -> update(pod, runtime, inForce));
             if (found.isPresent() && fault.isEmpty()) {
                 means.events.warning(pod, "", "ResizeError", ResizeTexts.of("error", pod, found));
             }
@@ -190,12 +190,18 @@ public final class Resize {
         return sizes.limits(container).get("memory").value();
     }
 
-    /** Control groups v2 would take such a limit, and kill for it. */
-    private Optional<String> podUsesMore(Pod pod, Sizes inForce) {
-        long limit = Sizes.amounts(Sizes.own(pod)).limits().get("memory").value();
+    /**
+     * Control groups v2 would take such a limit, and kill for it. A pod can use more than its containers together: what one that has
+     * ended wrote to a volume in memory still counts. A container that is about to be made anew gives back what it has.
+     */
+    private Optional<String> podUsesMore(Pod pod, PodRuntime runtime, Sizes inForce) {
+        long limit = PodLimits.of(pod).memoryBytes();
+        boolean restarts = Sizes.containers(pod).anyMatch(container -> runtime.latest(container.getName())
+                .filter(one -> one.running() && one.isOutdatedBy(container))
+                .isPresent());
         if (limit == 0
-                || limit
-                        == Sizes.amounts(inForce.ofPod()).limits().get("memory").value()) {
+                || restarts
+                || limit == PodLimits.of(inForce.givenTo(pod)).memoryBytes()) {
             return Optional.empty();
         }
         long used = means.cgroups.workingSet(

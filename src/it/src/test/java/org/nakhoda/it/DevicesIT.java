@@ -18,6 +18,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.nakhoda.api.json.Json;
+import org.nakhoda.it.cluster.Containerd2;
 import org.nakhoda.it.cluster.GoTools;
 import org.nakhoda.it.cluster.Kubectl;
 import org.nakhoda.it.cluster.Shell;
@@ -32,7 +33,10 @@ import tools.jackson.databind.JsonNode;
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class DevicesIT {
+    private static final String NAME = "nk-devices";
+    private static final String ADDRESS = "172.31.242.1";
     private static final String GROUP = "devices";
+    private static final Path CDI = Path.of("/var/run/cdi");
     private static final String RESOURCE = "example.com/resource";
     private static final String DEVICE = "    resources: {limits: {example.com/resource: 1}}\n";
     private static final String CLAIM = "    resources: {claims: [{name: c}]}\n  resourceClaims: [{name: c, %s}]\n";
@@ -46,17 +50,22 @@ class DevicesIT {
     @BeforeAll
     void aNodeWithDrivers() throws IOException {
         assumeTrue(Runtime.getRuntime().availableProcessors() >= 2, "one processor is reserved");
-        cluster = TestCluster.prepare("nk-devices", "172.31.242.1");
+        cluster = TestCluster.prepare(NAME, ADDRESS);
         tools = GoTools.of("devices");
         kubelet = cluster.data().resolve("node/kubelet");
         cluster.nakhoda(("up --cgroup-root " + GROUP + " --cpu-manager static --reserved-cpus 0 --memory-manager static"
                                 + " --topology-manager single-numa-node")
                         .split(" "))
                 .orFail();
+        installDrivers(CDI);
+    }
+
+    private void installDrivers(Path cdi) throws IOException {
         kubectl = cluster.kubectl();
         try (InputStream manifest = DevicesIT.class.getResourceAsStream("device-drivers.yaml")) {
             String drivers = new String(manifest.readAllBytes(), StandardCharsets.UTF_8)
                     .replace("TOOLS", tools.toString())
+                    .replace("SPECS", cdi.toString())
                     .replace("KUBELET", kubelet.toString());
             eventually(() -> kubectl.apply(drivers));
         }
@@ -65,7 +74,7 @@ class DevicesIT {
     @AfterAll
     void itGoes() {
         if (cluster != null) {
-            onNode("rm -f /tmp/Dev-[12] /var/run/cdi/test-driver.cdi.k8s.io-*; rmdir /var/run/cdi");
+            onNode("rm -f /tmp/Dev-[12] " + CDI + "/test-driver.cdi.k8s.io-*; rmdir " + CDI);
             cluster.close();
         }
     }
@@ -120,7 +129,7 @@ class DevicesIT {
 
     /** The driver keeps a file for each claim that it has prepared. */
     private long prepared() {
-        return onNode("ls /var/run/cdi/test-driver.cdi.k8s.io-*").out().lines().count();
+        return onNode("ls " + CDI + "/test-driver.cdi.k8s.io-*").out().lines().count();
     }
 
     private String slices() {
@@ -228,6 +237,27 @@ class DevicesIT {
     }
 
     @Test
+    @Order(3)
+    void a_pods_limit_does_not_fall_below_what_a_container_that_has_ended_left_in_memory() {
+        create("heir", """
+                    resources: {requests: {memory: 16Mi}, limits: {memory: 64Mi}}
+                  initContainers:
+                  - {name: before, image: '%s', command: [dd, if=/dev/zero, of=/dev/shm/full, bs=1M, count=40], resources: {requests: {memory: 16Mi}, limits: {memory: 64Mi}}}
+                """.formatted(Manifests.IMAGE));
+        ready("heir");
+
+        String smaller = "'resources':{'limits':{'memory':'32Mi'}}";
+        resize(
+                "heir",
+                "{'initContainers':[{'name':'before',%s}],'containers':[{'name':'main',%1$s}]}".formatted(smaller));
+        eventually(() -> assertThat(events("heir")).contains("pod memory limit (33554432) below current usage"));
+        in("heir", "rm /dev/shm/full");
+        eventually(() ->
+                assertThat(ofPod("heir", "memory.limit_in_bytes", "memory.max")).isEqualTo("33554432"));
+        kubectl.ok("delete pod heir");
+    }
+
+    @Test
     @Order(4)
     void a_guaranteed_pod_has_a_processor_to_itself_unthrottled_and_keeps_its_size() {
         String all = cpus("first");
@@ -317,5 +347,24 @@ class DevicesIT {
         eventually(() -> assertThat(cluster.pid("run/node.pid")).isNotEqualTo(agent));
         eventually(() -> assertThat(podResources("allocatable").orFail()).contains("Dev-1"));
         eventually(() -> assertThat(counts() + " " + health("first")).isEqualTo("2 of 2 Healthy"));
+    }
+
+    /** The driver writes into a folder that only the runtime reads. */
+    @Test
+    @Order(9)
+    void containerd_2_is_left_to_look_up_cdi_devices_and_moves_containers_too() throws IOException {
+        itGoes();
+        cluster = TestCluster.prepare(NAME, ADDRESS, Containerd2.programs());
+        cluster.nakhoda("up", "--cgroup-root", GROUP, "--cpu-manager", "static", "--reserved-cpus", "0")
+                .orFail();
+        installDrivers(cluster.data().resolve("cdi"));
+        create("sharer", SHARED);
+        ready("sharer");
+        assertThat(in("sharer", "env")).contains("claim_shared_one=true");
+
+        String all = cpus("sharer");
+        create("alone", "    resources: {limits: {cpu: 1, memory: 64Mi}}\n");
+        ready("alone");
+        assertThat(cpus("sharer")).isNotEqualTo(all);
     }
 }

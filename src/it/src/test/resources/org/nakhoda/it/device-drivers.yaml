@@ -1,5 +1,5 @@
 # Kubernetes' sample device plugin and its test driver of dynamic resources, from the folder TOOLS, on a node whose kubelet-dir is KUBELET.
-# Each starts again when the file /go of its container is there, so that a test can keep it away.
+# The driver writes its CDI files to SPECS. Each starts again when the file /go of its container is there, so that a test can keep it away.
 apiVersion: v1
 kind: Pod
 metadata: {name: plugin}
@@ -61,7 +61,7 @@ spec:
   - {name: tools, hostPath: {path: TOOLS}}
   - {name: registry, hostPath: {path: KUBELET/plugins_registry, type: Directory}}
   - {name: plugins, hostPath: {path: KUBELET/plugins, type: Directory}}
-  - {name: cdi, hostPath: {path: /var/run/cdi, type: DirectoryOrCreate}}
+  - {name: cdi, hostPath: {path: SPECS, type: DirectoryOrCreate}}
 ---
 apiVersion: resource.k8s.io/v1
 kind: DeviceClass

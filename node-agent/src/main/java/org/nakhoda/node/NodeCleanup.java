@@ -15,6 +15,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import java.util.function.Predicate;
 import org.nakhoda.api.settings.Settings;
 import org.nakhoda.node.cgroup.PodCgroups;
 import org.nakhoda.node.cri.Cri;
@@ -22,7 +23,9 @@ import org.nakhoda.node.cri.CriException;
 import org.nakhoda.node.cri.v1.Container;
 import org.nakhoda.node.cri.v1.ContainerState;
 import org.nakhoda.node.cri.v1.PodSandbox;
+import org.nakhoda.node.csi.CsiCleanup;
 import org.nakhoda.node.network.NodeNetwork;
+import org.nakhoda.node.runtime.RuntimeLabels;
 import org.nakhoda.node.volume.MemoryMounts;
 import org.nakhoda.node.volume.PodFiles;
 import org.nakhoda.node.volume.Trees;
@@ -31,7 +34,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Takes everything of the agent's off this machine: pods (asked to end, and then made to), their files, mounts and control
- * groups, and the node's network. Every step is tried whatever became of the others.
+ * groups, and the node's network. Pods with volumes of CSI drivers end first, so that the drivers can unmount them.
+ * Every step is tried whatever became of the others.
  */
 final class NodeCleanup {
     private static final Logger LOG = LoggerFactory.getLogger(NodeCleanup.class);
@@ -54,11 +58,18 @@ final class NodeCleanup {
             thread.setDaemon(true);
             return thread;
         });
+        CsiCleanup csi = new CsiCleanup(settings.node().kubeletDir(), files);
         boolean systemd = false;
         if (Files.exists(NodeAgent.criSocket(settings))) {
             try (Cri cri = new Cri(NodeAgent.criSocket(settings), executor)) {
                 systemd = RuntimeFacts.await(cri).systemdCgroups();
-                removePods(cri, uids);
+                Set<String> users = csi.users();
+                stopContainers(cri, users::contains);
+                if (faults.isEmpty()) {
+                    csi.askDrivers(executor);
+                }
+                stopContainers(cri, any -> true);
+                removeSandboxes(cri, uids);
             } catch (CriException e) {
                 faults.add("the container runtime does not answer: " + e.getMessage());
             } catch (InterruptedException e) {
@@ -75,6 +86,7 @@ final class NodeCleanup {
         for (String uid : uids) {
             attempt("control group of pod " + uid, () -> cgroups.remove(uid));
         }
+        attempt("volumes of CSI drivers", csi::unmountTheRest);
         attempt("mounts below " + files.node(), () -> MemoryMounts.removeAll(files.node()));
         attempt("files of pods", () -> Trees.delete(files.pods()));
         attempt("memory volumes", () -> Trees.delete(files.memory()));
@@ -86,10 +98,12 @@ final class NodeCleanup {
         LOG.info("{} pods are removed", uids.size());
     }
 
-    private void removePods(Cri cri, Set<String> uids) {
+    /** @param pods by uid */
+    private void stopContainers(Cri cri, Predicate<String> pods) {
         List<Callable<Void>> stops = new ArrayList<>();
         for (Container container : cri.listContainers(Map.of())) {
-            if (container.getState() == ContainerState.CONTAINER_RUNNING) {
+            if (container.getState() == ContainerState.CONTAINER_RUNNING
+                    && pods.test(container.getLabelsOrDefault(RuntimeLabels.POD_UID, ""))) {
                 stops.add(() -> {
                     cri.stopContainer(container.getId(), GRACE);
                     return null;
@@ -97,6 +111,9 @@ final class NodeCleanup {
             }
         }
         all("container", stops);
+    }
+
+    private void removeSandboxes(Cri cri, Set<String> uids) {
         List<Callable<Void>> removals = new ArrayList<>();
         for (PodSandbox sandbox : cri.listPodSandboxes(Map.of())) {
             uids.add(sandbox.getMetadata().getUid());

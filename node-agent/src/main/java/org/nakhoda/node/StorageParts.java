@@ -1,18 +1,36 @@
 package org.nakhoda.node;
 
+import java.io.IOException;
 import java.util.List;
+import org.nakhoda.node.csi.CsiVolumes;
 import org.nakhoda.node.equipment.Equipment;
 import org.nakhoda.node.volume.Volumes;
 
 /** What gives pods their volumes. */
 final class StorageParts {
+    final CsiVolumes drivers;
     final Volumes volumes;
 
-    StorageParts(Surroundings around) {
-        volumes = new Volumes(around.files(), around.objects(), around.node());
+    StorageParts(Surroundings around) throws IOException {
+        drivers = new CsiVolumes(new CsiVolumes.Means(
+                around.settings().nodeName(),
+                around.settings().node().kubeletDir(),
+                around.files(),
+                around.client(),
+                around.objects(),
+                around.cri(),
+                around.node(),
+                around.events(),
+                around.wake(),
+                around.executor(),
+                around.timer(),
+                around.clock()));
+        around.opened().accept(drivers);
+        around.plugins().handle(CsiVolumes.PLUGIN_TYPE, drivers.registrar());
+        volumes = new Volumes(around.files(), around.objects(), around.node(), drivers);
     }
 
     List<Equipment> equipment() {
-        return List.of();
+        return List.of(drivers);
     }
 }

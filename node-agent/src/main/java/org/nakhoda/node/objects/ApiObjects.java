@@ -9,6 +9,8 @@ import io.fabric8.kubernetes.api.model.Service;
 import io.fabric8.kubernetes.api.model.authentication.TokenRequest;
 import io.fabric8.kubernetes.api.model.authentication.TokenRequestBuilder;
 import io.fabric8.kubernetes.api.model.node.v1.RuntimeClass;
+import io.fabric8.kubernetes.api.model.storage.CSIDriver;
+import io.fabric8.kubernetes.api.model.storage.CSIDriverSpec;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.time.Duration;
 import java.time.Instant;
@@ -43,7 +45,8 @@ public final class ApiObjects implements ClusterObjects {
 
     private record TokenKey(PodIdentity pod, String account, String audience, long seconds) {}
 
-    private record Token(String text, Instant renewAt) {}
+    /** @param renewAt from when another is asked for */
+    public record Token(String text, Instant expires, Instant renewAt) {}
 
     /** @param services what an informer holds now */
     public ApiObjects(
@@ -94,6 +97,14 @@ public final class ApiObjects implements ClusterObjects {
                 .map(RuntimeClass::getHandler);
     }
 
+    /** What a CSIDriver says. */
+    public Optional<CSIDriverSpec> driver(String name) {
+        return recent(
+                        new Key(CSIDriver.class, "", name),
+                        () -> client.resources(CSIDriver.class).withName(name).get())
+                .map(CSIDriver::getSpec);
+    }
+
     @SuppressWarnings("unchecked")
     private <T> Optional<T> recent(Key key, Supplier<T> ask) {
         Instant now = clock.instant();
@@ -118,6 +129,11 @@ public final class ApiObjects implements ClusterObjects {
 
     @Override
     public String token(PodIdentity pod, String serviceAccount, String audience, long expirationSeconds) {
+        return datedToken(pod, serviceAccount, audience, expirationSeconds).text;
+    }
+
+    /** As {@link #token}, with its end. */
+    public Token datedToken(PodIdentity pod, String serviceAccount, String audience, long expirationSeconds) {
         TokenKey key = new TokenKey(pod, serviceAccount, audience, expirationSeconds);
         Instant now = clock.instant();
         Token token = tokens.get(key);
@@ -125,7 +141,7 @@ public final class ApiObjects implements ClusterObjects {
             token = request(key, now);
             tokens.put(key, token);
         }
-        return token.text;
+        return token;
     }
 
     private Token request(TokenKey key, Instant now) {
@@ -147,7 +163,8 @@ public final class ApiObjects implements ClusterObjects {
         Instant expires =
                 Timestamps.parse(answer.getStatus().getExpirationTimestamp()).orElse(now.plusSeconds(key.seconds));
         Duration use = Duration.between(now, expires).multipliedBy(4).dividedBy(5);
-        return new Token(answer.getStatus().getToken(), now.plus(use.compareTo(LONGEST_USE) < 0 ? use : LONGEST_USE));
+        return new Token(
+                answer.getStatus().getToken(), expires, now.plus(use.compareTo(LONGEST_USE) < 0 ? use : LONGEST_USE));
     }
 
     @Override

@@ -24,6 +24,7 @@ import org.nakhoda.node.registration.Machine;
 import org.nakhoda.node.runtime.RunningPod;
 import org.nakhoda.node.runtime.RunningPods;
 import org.nakhoda.node.runtime.RuntimeLabels;
+import org.nakhoda.node.volume.DriverVolumes;
 import org.nakhoda.node.volume.PodFiles;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -64,7 +65,19 @@ public final class NodeFigures implements AutoCloseable {
             PodCgroups cgroups,
             PodFiles files,
             Supplier<Collection<Pod>> pods,
-            ProbeTally probes) {}
+            ProbeTally probes,
+            DriverVolumes drivers) {
+        /** Of a node without storage drivers. */
+        public Sources(
+                Cri cri,
+                GroupReader groups,
+                PodCgroups cgroups,
+                PodFiles files,
+                Supplier<Collection<Pod>> pods,
+                ProbeTally probes) {
+            this(cri, groups, cgroups, files, pods, probes, DriverVolumes.NONE);
+        }
+    }
 
     public NodeFigures(Sources sources, String nodeName, InstantSource clock) {
         this.sources = sources;
@@ -74,7 +87,7 @@ public final class NodeFigures implements AutoCloseable {
         this.running = new RunningPods(sources.cri, sources.pods);
         this.meter = new NodeMeter(sources.groups, sources.cgroups, new ProcessFiles(Path.of("/proc")));
         this.disks = new Disks(clock);
-        this.volumes = new VolumeSizes(sources.files, disks, sources.pods);
+        this.volumes = new VolumeSizes(sources.files, disks, sources.drivers, sources.pods);
         this.storage = new StorageMeter(sources.cri, sources.files, disks, volumes);
     }
 

@@ -9,21 +9,24 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
-import org.nakhoda.client.volume.PodClaims;
+import org.nakhoda.node.volume.BoundClaim;
+import org.nakhoda.node.volume.DriverVolumes;
 import org.nakhoda.node.volume.PodFiles;
 
 /**
  * What the volumes of all pods take. Counting files may take long, so it is done beside requests, which get what was counted
- * last. Volumes that pods have by a claim are told by their file system, without counting; the node's own paths are nobody's to
+ * last. Volumes that pods have by a claim are told by their driver or their file system, without counting; the node's own paths are nobody's to
  * count.
  */
 final class VolumeSizes {
     private final PodFiles files;
     private final Disks disks;
+    private final DriverVolumes drivers;
     private final Supplier<Collection<Pod>> pods;
     private volatile Map<String, List<VolumeUse>> byPod = Map.of();
 
-    VolumeSizes(PodFiles files, Disks disks, Supplier<Collection<Pod>> pods) {
+    VolumeSizes(PodFiles files, Disks disks, DriverVolumes drivers, Supplier<Collection<Pod>> pods) {
+        this.drivers = drivers;
         this.files = files;
         this.disks = disks;
         this.pods = pods;
@@ -49,11 +52,12 @@ final class VolumeSizes {
     private Optional<VolumeUse> measure(Pod pod, Volume volume) {
         String uid = pod.getMetadata().getUid();
         String name = volume.getName();
-        if (volume.getPersistentVolumeClaim() != null) {
-            return claimed(uid, name, volume.getPersistentVolumeClaim().getClaimName());
-        }
-        if (volume.getEphemeral() != null) {
-            return claimed(uid, name, PodClaims.ephemeralName(pod, volume));
+        Optional<String> claim = BoundClaim.nameIn(pod, volume);
+        if (claim.isPresent() || volume.getCsi() != null) {
+            return drivers.usage(pod, name)
+                    .map(VolumeSizes::disk)
+                    .or(() -> disks.holding(files.claimed(uid, name)))
+                    .map(disk -> new VolumeUse(name, claim, disk, new FileUse(disk.used(), disk.usedInodes()), false));
         }
         if (volume.getEmptyDir() != null) {
             return counted(
@@ -78,9 +82,10 @@ final class VolumeSizes {
                 .map(disk -> new VolumeUse(name, Optional.empty(), disk, FileUse.under(folder), ephemeral));
     }
 
-    private Optional<VolumeUse> claimed(String uid, String name, String claim) {
-        return disks.holding(files.pod(uid).resolve("claimed").resolve(name))
-                .map(disk -> new VolumeUse(
-                        name, Optional.of(claim), disk, new FileUse(disk.used(), disk.usedInodes()), false));
+    private static Disks.Disk disk(DriverVolumes.Usage usage) {
+        DriverVolumes.Amount bytes = usage.bytes();
+        DriverVolumes.Amount inodes = usage.inodes();
+        return new Disks.Disk(
+                "", bytes.total(), bytes.total() - bytes.used(), bytes.available(), inodes.total(), inodes.available());
     }
 }

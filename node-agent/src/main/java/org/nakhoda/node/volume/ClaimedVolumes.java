@@ -2,20 +2,15 @@ package org.nakhoda.node.volume;
 
 import io.fabric8.kubernetes.api.model.Node;
 import io.fabric8.kubernetes.api.model.PersistentVolume;
-import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.Volume;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
-import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
-import org.nakhoda.client.meta.Owners;
 import org.nakhoda.client.volume.NodeDirectory;
-import org.nakhoda.client.volume.PodClaims;
-import org.nakhoda.client.volume.VolumeMatch;
 import org.nakhoda.node.objects.ClusterObjects;
 
 /**
@@ -35,40 +30,19 @@ final class ClaimedVolumes {
     }
 
     Path prepare(Pod pod, Volume volume, Optional<Long> group) throws IOException, VolumeException {
-        boolean ephemeral = volume.getEphemeral() != null;
-        String name = ephemeral
-                ? PodClaims.ephemeralName(pod, volume)
-                : volume.getPersistentVolumeClaim().getClaimName();
-        PersistentVolumeClaim claim = objects.claim(pod.getMetadata().getNamespace(), name)
-                .orElseThrow(() -> new VolumeException("persistentvolumeclaim \"" + name + "\" not found"));
-        if (ephemeral && !Owners.isControlledBy(claim, pod)) {
-            throw new VolumeException("persistentvolumeclaim \"" + name + "\" was not made for this pod");
-        }
-        if (!VolumeMatch.isBound(claim)) {
-            throw new VolumeException("persistentvolumeclaim \"" + name + "\" is not bound");
-        }
-        String volumeName = claim.getSpec().getVolumeName();
-        PersistentVolume persistent = objects.volume(volumeName)
-                .orElseThrow(() -> new VolumeException("persistentvolume \"" + volumeName + "\" not found"));
-        if (!VolumeMatch.isReservedFor(persistent, claim)) {
-            throw new VolumeException("persistentvolume \"" + volumeName + "\" is bound to another claim");
-        }
-        Path path = path(persistent, group);
+        Path path = path(BoundClaim.of(pod, volume, objects, node).volume(), group);
         remember(pod, volume.getName(), path);
         return path;
     }
 
     private Path path(PersistentVolume volume, Optional<Long> group) throws IOException, VolumeException {
         String name = "persistentvolume \"" + volume.getMetadata().getName() + "\"";
-        if ("Block".equals(volume.getSpec().getVolumeMode())) {
-            throw new VolumeException(name + " is of volumeMode Block, which this node does not support");
+        if (volume.getSpec().getCsi() != null) {
+            throw new VolumeException(name + " is not mounted yet");
         }
-        if (volume.getSpec().getNodeAffinity() != null) {
-            Node here = node.get().orElseThrow(() -> new VolumeException("this node is not registered yet"));
-            Map<String, String> labels = here.getMetadata().getLabels();
-            if (!VolumeMatch.isReachable(volume, here.getMetadata().getName(), labels == null ? Map.of() : labels)) {
-                throw new VolumeException(name + " is not on this node");
-            }
+        if ("Block".equals(volume.getSpec().getVolumeMode())) {
+            throw new VolumeException(
+                    name + " is of volumeMode Block, which this node does not support but by a CSI driver");
         }
         if (volume.getSpec().getHostPath() != null) {
             return HostPaths.resolve(
@@ -77,7 +51,7 @@ final class ClaimedVolumes {
         }
         if (volume.getSpec().getLocal() == null) {
             throw new VolumeException(
-                    name + " is of a type that this node does not support; it supports hostPath and local");
+                    name + " is of a type that this node does not support; it supports csi, hostPath and local");
         }
         String path = volume.getSpec().getLocal().getPath();
         Optional<String> uid = NodeDirectory.uid(path);
@@ -122,6 +96,6 @@ final class ClaimedVolumes {
     }
 
     private Path link(Pod pod, String volume) {
-        return files.pod(pod.getMetadata().getUid()).resolve("claimed").resolve(volume);
+        return files.claimed(pod.getMetadata().getUid(), volume);
     }
 }

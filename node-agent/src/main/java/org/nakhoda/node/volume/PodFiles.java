@@ -34,6 +34,16 @@ public record PodFiles(Path node, Path memory, Path logs, Path persistent) {
         return persistent.resolve(claimUid);
     }
 
+    /** A link to the directory of this node that the pod has by a claim. */
+    public Path claimed(String uid, String volume) {
+        return pod(uid).resolve("claimed").resolve(volume);
+    }
+
+    /** What is written down about the volumes of CSI drivers. It outlasts their pods' folders. */
+    public Path csi() {
+        return node.resolve("csi");
+    }
+
     public Path memoryOf(String uid) {
         return memory.resolve(uid);
     }

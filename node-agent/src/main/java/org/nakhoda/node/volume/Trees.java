@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.nio.file.FileVisitResult;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.SimpleFileVisitor;
 import java.nio.file.attribute.BasicFileAttributes;
@@ -39,9 +40,22 @@ public final class Trees {
                 return FileVisitResult.CONTINUE;
             }
 
+            /** Another pod may be at work in the volume. */
+            @Override
+            public FileVisitResult visitFileFailed(Path file, IOException failure) throws IOException {
+                if (failure instanceof NoSuchFileException && !file.equals(root)) {
+                    return FileVisitResult.CONTINUE;
+                }
+                throw failure;
+            }
+
             private void change(Path path, int bits) throws IOException {
-                Files.setAttribute(path, "unix:gid", (int) group, LinkOption.NOFOLLOW_LINKS);
-                Modes.set(path, Modes.get(path) | bits);
+                try {
+                    Files.setAttribute(path, "unix:gid", (int) group, LinkOption.NOFOLLOW_LINKS);
+                    Modes.set(path, Modes.get(path) | bits);
+                } catch (NoSuchFileException e) {
+                    visitFileFailed(path, e);
+                }
             }
         });
     }

@@ -28,9 +28,11 @@ public final class Volumes {
     private final ClusterObjects objects;
     private final ClusterContent content;
     private final ClaimedVolumes claimed;
+    private final DriverVolumes drivers;
 
     /** @param node this one; empty while it is not known */
-    public Volumes(PodFiles files, ClusterObjects objects, Supplier<Optional<Node>> node) {
+    public Volumes(PodFiles files, ClusterObjects objects, Supplier<Optional<Node>> node, DriverVolumes drivers) {
+        this.drivers = drivers;
         this.files = files;
         this.objects = objects;
         this.content = new ClusterContent(objects);
@@ -100,12 +102,16 @@ public final class Volumes {
             Payload payload = content.of(pod, placement, volume.getProjected());
             return written(files.memoryVolume(uid, volume.getName()), payload, group);
         }
+        Optional<Path> ofDriver = drivers.path(pod, volume.getName());
+        if (ofDriver.isPresent() || volume.getCsi() != null) {
+            return ofDriver.orElseThrow(() -> new VolumeException("its driver has not mounted it yet"));
+        }
         if (volume.getPersistentVolumeClaim() != null || volume.getEphemeral() != null) {
             return claimed.prepare(pod, volume, group);
         }
         throw new VolumeException(
                 "this node supports volumes of the types emptyDir, hostPath, configMap, secret,"
-                        + " downwardAPI, projected, image, ephemeral and persistentVolumeClaim (of hostPath and local volumes)");
+                        + " downwardAPI, projected, image, csi, ephemeral and persistentVolumeClaim (of csi, hostPath and local volumes)");
     }
 
     private static Path emptyDir(Pod pod, Path folder, EmptyDirVolumeSource source, Optional<Long> group)
@@ -146,7 +152,7 @@ public final class Volumes {
         return folder;
     }
 
-    /** Whatever its containers say: what the agent writes, and a claim that the pod uses for reading only. */
+    /** Whatever its containers say: what the agent writes, and a claim or a driver's volume that the pod uses for reading only. */
     public static boolean isReadOnly(Pod pod, String volume) {
         return pod.getSpec().getVolumes().stream()
                 .filter(one -> one.getName().equals(volume))
@@ -154,6 +160,8 @@ public final class Volumes {
                         || one.getSecret() != null
                         || one.getDownwardAPI() != null
                         || one.getProjected() != null
+                        || (one.getCsi() != null
+                                && Boolean.TRUE.equals(one.getCsi().getReadOnly()))
                         || (one.getPersistentVolumeClaim() != null
                                 && Boolean.TRUE.equals(
                                         one.getPersistentVolumeClaim().getReadOnly())));

@@ -12,6 +12,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.nakhoda.node.spec.PodFixtures;
+import org.nakhoda.node.volume.DriverVolumes;
 import org.nakhoda.node.volume.PodFiles;
 
 class VolumeSizesTest {
@@ -50,7 +51,8 @@ class VolumeSizesTest {
         Files.createDirectories(files.persistent("claim"));
         Files.createDirectories(files.pod("uid-1").resolve("claimed"));
         Files.createSymbolicLink(files.pod("uid-1").resolve("claimed/data"), files.persistent("claim"));
-        VolumeSizes sizes = new VolumeSizes(files, new Disks(InstantSource.system()), () -> List.of(pod()));
+        VolumeSizes sizes =
+                new VolumeSizes(files, new Disks(InstantSource.system()), DriverVolumes.NONE, () -> List.of(pod()));
 
         assertThat(sizes.of("uid-1")).isEmpty();
         sizes.count();
@@ -79,7 +81,7 @@ class VolumeSizesTest {
                 .endMetadata()
                 .build();
         List<Pod> pods = List.of(pod(), other);
-        VolumeSizes sizes = new VolumeSizes(files, new Disks(InstantSource.system()), () -> pods);
+        VolumeSizes sizes = new VolumeSizes(files, new Disks(InstantSource.system()), DriverVolumes.NONE, () -> pods);
         sizes.count();
         MetricText text = new MetricText();
 

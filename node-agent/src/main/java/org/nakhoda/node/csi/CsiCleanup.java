@@ -1,0 +1,79 @@
+package org.nakhoda.node.csi;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.HashSet;
+import java.util.Set;
+import java.util.concurrent.ExecutorService;
+import java.util.stream.Collectors;
+import org.nakhoda.client.host.Command;
+import org.nakhoda.client.host.Mount;
+import org.nakhoda.node.csi.Publication.Phase;
+import org.nakhoda.node.volume.PodFiles;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Takes drivers' volumes off a node whose agent has ended. */
+public final class CsiCleanup {
+    private static final Logger LOG = LoggerFactory.getLogger(CsiCleanup.class);
+    private static final Duration PATIENCE = Duration.ofSeconds(15);
+
+    private final Publications publications;
+    private final KubeletFolder folder;
+
+    public CsiCleanup(Path kubeletDir, PodFiles files) throws IOException {
+        publications = new Publications(files.csi());
+        folder = new KubeletFolder(kubeletDir, files.csi());
+    }
+
+    /** The uids of the pods that have such volumes. */
+    public Set<String> users() {
+        return publications.all().stream().map(one -> one.subject().podUid()).collect(Collectors.toSet());
+    }
+
+    /** When those pods' containers have ended and the drivers' still run. A driver that has failed to answer is not asked again. */
+    public void askDrivers(ExecutorService executor) {
+        Unpublisher unpublisher = new Unpublisher(publications);
+        Set<String> silent = new HashSet<>();
+        for (Publication publication : publications.all()) {
+            try {
+                if (publication.phase() == Phase.WANTED) {
+                    unpublisher.forget(publication);
+                } else if (!silent.contains(publication.endpoint())) {
+                    try (Driver driver = new Driver(Path.of(publication.endpoint()), executor, PATIENCE)) {
+                        unpublisher.undo(publication, driver);
+                    }
+                }
+            } catch (IOException e) {
+                if (e instanceof DriverException failure && !failure.isFinal()) {
+                    silent.add(publication.endpoint());
+                }
+                LOG.warn(
+                        "volume {} is not given back to its driver: {}",
+                        publication.subject().name(),
+                        e.getMessage());
+            }
+        }
+    }
+
+    /** What the drivers have not done stays written down, so that the agent asks them when it is started again. */
+    public void unmountTheRest() throws IOException {
+        for (Publication publication : publications.all()) {
+            if (publication.phase() != Phase.WANTED) {
+                publications.put(publication.in(Phase.UNCERTAIN));
+                unmount(publication.target());
+                if (!publication.staging().isEmpty()) {
+                    unmount(Path.of(publication.staging()));
+                }
+            }
+        }
+        folder.unshare();
+    }
+
+    private static void unmount(Path path) throws IOException {
+        while (Mount.isAt(path)) {
+            Command.run("umount", "--lazy", path.toString());
+        }
+    }
+}

@@ -1,0 +1,126 @@
+package org.nakhoda.node.csi;
+
+import io.fabric8.kubernetes.api.model.storage.CSIDriverSpec;
+import io.fabric8.kubernetes.client.KubernetesClientException;
+import java.io.IOException;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ExecutorService;
+import java.util.function.Consumer;
+import java.util.regex.Pattern;
+import org.nakhoda.node.csi.grpc.NodeGetInfoResponse;
+import org.nakhoda.node.objects.ApiObjects;
+import org.nakhoda.node.plugin.Plugin;
+import org.nakhoda.node.plugin.PluginException;
+import org.nakhoda.node.plugin.PluginHandler;
+import org.nakhoda.node.volume.VolumeException;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** The drivers that are registered on this node. */
+final class Drivers implements PluginHandler, AutoCloseable {
+    private static final Logger LOG = LoggerFactory.getLogger(Drivers.class);
+    private static final Duration PATIENCE = Duration.ofMinutes(2);
+    private static final Pattern VERSION_ONE = Pattern.compile("v?1(\\..*)?");
+
+    private final Map<String, Registered> registered = new ConcurrentHashMap<>();
+    private final DriverListing listing;
+    private final ApiObjects objects;
+    private final ExecutorService executor;
+    private final InstantSource clock;
+    private final Consumer<String> arrived;
+
+    private record Registered(Driver driver, Instant asked) {}
+
+    /** @param arrived is told the name of a driver that can be called from now on */
+    Drivers(
+            DriverListing listing,
+            ApiObjects objects,
+            ExecutorService executor,
+            InstantSource clock,
+            Consumer<String> arrived) {
+        this.listing = listing;
+        this.objects = objects;
+        this.executor = executor;
+        this.clock = clock;
+        this.arrived = arrived;
+    }
+
+    boolean has(String name) {
+        return registered.containsKey(name);
+    }
+
+    Driver named(String name) throws VolumeException {
+        return Optional.ofNullable(registered.get(name))
+                .map(Registered::driver)
+                .orElseThrow(() -> new VolumeException("driver name " + name
+                        + " not found in the list of registered CSI drivers; see whether its pod runs on this node"));
+    }
+
+    @Override
+    public void register(Plugin plugin) throws PluginException {
+        if (plugin.versions().stream().noneMatch(VERSION_ONE.asMatchPredicate())) {
+            throw new PluginException("it speaks the versions " + plugin.versions() + " of CSI, and this node 1.x");
+        }
+        Driver driver = new Driver(plugin.endpoint(), executor, PATIENCE);
+        try {
+            list(plugin.name(), driver);
+        } catch (IOException | KubernetesClientException e) {
+            driver.close();
+            throw new PluginException(e.getMessage(), e);
+        }
+        Registered former = registered.put(plugin.name(), new Registered(driver, clock.instant()));
+        if (former != null) {
+            former.driver.close();
+        }
+        arrived.accept(plugin.name());
+    }
+
+    private void list(String name, Driver driver) throws IOException {
+        NodeGetInfoResponse info = driver.info();
+        if (info.getNodeId().isEmpty()) {
+            throw new IOException("its answer to NodeGetInfo has no node_id");
+        }
+        listing.add(name, info);
+    }
+
+    @Override
+    public void deregister(Plugin plugin) {
+        Registered gone = registered.remove(plugin.name());
+        if (gone != null) {
+            gone.driver.close();
+        }
+        try {
+            listing.remove(plugin.name());
+        } catch (KubernetesClientException e) {
+            LOG.warn("driver {} is still listed for this node, trying on: {}", plugin.name(), e.getMessage());
+        }
+    }
+
+    /** Asks those again whose CSIDriver says that their limit of volumes changes. */
+    void refreshLimits() {
+        Instant now = clock.instant();
+        registered.forEach((name, one) -> {
+            try {
+                boolean due = objects.driver(name)
+                        .map(CSIDriverSpec::getNodeAllocatableUpdatePeriodSeconds)
+                        .filter(seconds -> !now.isBefore(one.asked.plusSeconds(seconds)))
+                        .isPresent();
+                if (due && registered.replace(name, one, new Registered(one.driver, now))) {
+                    listing.setLimit(name, one.driver.info().getMaxVolumesPerNode());
+                }
+            } catch (DriverException e) {
+                LOG.warn("driver {} does not tell its limit of volumes: {}", name, e.getMessage());
+            }
+        });
+    }
+
+    @Override
+    public void close() {
+        registered.values().forEach(one -> one.driver.close());
+    }
+}

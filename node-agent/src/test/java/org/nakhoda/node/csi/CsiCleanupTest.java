@@ -1,0 +1,106 @@
+package org.nakhoda.node.csi;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import io.grpc.Status;
+import io.grpc.stub.StreamObserver;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.nakhoda.client.host.Command;
+import org.nakhoda.client.host.Mount;
+import org.nakhoda.client.volume.CsiVolumeId;
+import org.nakhoda.node.csi.grpc.Done;
+import org.nakhoda.node.csi.grpc.NodeGrpc;
+import org.nakhoda.node.csi.grpc.NodeUnpublishVolumeRequest;
+import org.nakhoda.node.grpc.UnixServer;
+import org.nakhoda.node.volume.PodFiles;
+
+/** Data outlast drivers that do not do their part. */
+class CsiCleanupTest {
+    private final ExecutorService executor = Executors.newCachedThreadPool();
+
+    @TempDir
+    private Path data;
+
+    private PodFiles files;
+    private Path kubelet;
+    private Publication publication;
+
+    @BeforeEach
+    void aPublishedVolume() throws IOException {
+        files = PodFiles.under(data);
+        kubelet = data.resolve("kubelet");
+        Path target = Files.createDirectories(new KubeletFolder(kubelet, files.csi()).target("u", "pv", false));
+        publication = new Publications(files.csi())
+                .put(Publication.wanted(new Publication.Subject(
+                                "u", "v", new CsiVolumeId("d", "h"), "pv", false, false, target.toString()))
+                        .begun("", data.resolve("csi.sock"))
+                        .published(true));
+    }
+
+    @AfterEach
+    void end() {
+        executor.shutdownNow();
+    }
+
+    private void askADriverThatKnowsNoVolume() throws IOException {
+        NodeGrpc.NodeImplBase ignorant = new NodeGrpc.NodeImplBase() {
+            @Override
+            public void nodeUnpublishVolume(NodeUnpublishVolumeRequest request, StreamObserver<Done> answer) {
+                answer.onError(Status.NOT_FOUND.asException());
+            }
+        };
+        try (UnixServer driver = new UnixServer(data.resolve("csi.sock"), executor, ignorant)) {
+            new CsiCleanup(kubelet, files).askDrivers(executor);
+        }
+    }
+
+    @Test
+    void what_a_driver_leaves_mounted_is_unmounted_whole_and_stays_written_down() throws IOException {
+        assumeTrue("root".equals(System.getProperty("user.name")), "mounting needs root");
+        Path file =
+                Files.writeString(Files.createDirectory(data.resolve("disk")).resolve("file"), "precious");
+        Command.run(
+                "mount",
+                "--bind",
+                file.getParent().toString(),
+                publication.target().toString());
+        try {
+            assertThat(publication.usable()).isTrue();
+            askADriverThatKnowsNoVolume();
+        } finally {
+            new CsiCleanup(kubelet, files).unmountTheRest();
+        }
+
+        assertThat(Mount.isAt(publication.target())).isFalse();
+        assertThat(publication.usable()).isFalse();
+        assertThat(file).hasContent("precious");
+        assertThat(new Publications(files.csi()).all()).containsExactly(publication.in(Publication.Phase.UNCERTAIN));
+    }
+
+    @Test
+    void files_in_the_bare_folder_stay() throws IOException {
+        Path stray = Files.writeString(publication.target().resolve("file"), "the only copy");
+
+        askADriverThatKnowsNoVolume();
+
+        assertThat(stray).exists();
+        assertThat(files.csi()).isEmptyDirectory();
+    }
+
+    @Test
+    void a_record_that_cannot_be_read_does_not_hide_the_others() throws IOException {
+        Files.writeString(files.csi().resolve("torn.json"), "{\"subject\": {");
+        Files.writeString(files.csi().resolve("empty.json"), "");
+
+        assertThat(new CsiCleanup(kubelet, files).users()).containsExactly("u");
+    }
+}

@@ -1,7 +1,7 @@
 package org.nakhoda.dist.cluster;
 
-import org.nakhoda.client.host.Command;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.FileVisitResult;
 import java.nio.file.Files;
@@ -17,6 +17,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Stream;
+import org.nakhoda.client.host.Command;
 import org.nakhoda.client.host.Layout;
 import org.nakhoda.client.host.ProcessRef;
 
@@ -50,6 +51,7 @@ public final class Leftovers {
         deleteNamespaces(namespaces, removed);
         deleteNetwork(removed);
         deleteControlGroups(removed);
+        deleteSlices(removed);
         return removed;
     }
 
@@ -168,6 +170,54 @@ public final class Leftovers {
         if (count > 0) {
             removed.add("removed " + count + " control groups");
         }
+    }
+
+    /** The same under the names that they have where the runtime leaves them to systemd; not while anything runs in them. */
+    private void deleteSlices(List<String> removed) throws IOException, InterruptedException {
+        String slice = (cgroupRoot.isEmpty() ? "" : cgroupRoot + "-") + CONTROL_GROUP + ".slice";
+        String path = cgroupRoot.isEmpty() ? slice : cgroupRoot + ".slice/" + slice;
+        Path root = Path.of("/sys/fs/cgroup");
+        List<Path> groups;
+        try (Stream<Path> hierarchies = Files.list(root)) {
+            groups = Stream.concat(Stream.of(root), hierarchies)
+                    .map(hierarchy -> hierarchy.resolve(path))
+                    .filter(Files::isDirectory)
+                    .toList();
+        }
+        if (groups.isEmpty() || hasProcesses(groups)) {
+            return;
+        }
+        if (Files.isDirectory(Path.of("/run/systemd/system"))) {
+            // it would not notice groups that go behind its back
+            if (Command.attempt("systemctl", "stop", slice).ok()) {
+                removed.add("stopped " + slice);
+            }
+            return;
+        }
+        for (Path group : groups) {
+            deleteGroups(group);
+            if (!cgroupRoot.isEmpty()) {
+                // it stays if others have groups in it
+                group.getParent().toFile().delete();
+            }
+        }
+        removed.add("removed " + slice);
+    }
+
+    private static boolean hasProcesses(List<Path> groups) {
+        for (Path group : groups) {
+            try (Stream<Path> lists =
+                    Files.find(group, Integer.MAX_VALUE, (file, attributes) -> file.endsWith("cgroup.procs"))) {
+                for (Path list : lists.toList()) {
+                    if (!Files.readAllLines(list).isEmpty()) {
+                        return true;
+                    }
+                }
+            } catch (IOException | UncheckedIOException changing) {
+                return true;
+            }
+        }
+        return false;
     }
 
     private static int deleteGroups(Path top) throws IOException {

@@ -171,9 +171,17 @@ public final class PullRecords {
     }
 
     /** Between {@link #begin} and {@link #end}. */
-    void succeeded(String name, String imageId, Set<String> proofs) throws IOException {
+    void succeeded(String name, Image image, Set<String> proofs) throws IOException {
         synchronized (lock) {
-            Set<String> accepted = noteLocked(ImageReferences.whole(name), imageId).proofs;
+            Set<String> names = names(image);
+            if (names.stream().map(ImageReferences::repository).noneMatch(ImageReferences.repository(name)::equals)) {
+                // CRI-O completes short names by a list of its own: under the name that it has chosen the image is not
+                // preloaded either
+                for (String chosen : names) {
+                    noteLocked(chosen, image.getId());
+                }
+            }
+            Set<String> accepted = noteLocked(ImageReferences.whole(name), image.getId()).proofs;
             if (!accepted.contains(Login.EVERYBODY)) {
                 accepted.addAll(proofs);
                 // the oldest go; their pods have to ask the registry once more

@@ -43,14 +43,15 @@ record Registries(Cri cri, Credentials credentials, PullRecords records) {
 
     private boolean pull(String image, Login login, Set<String> faults) throws IOException {
         try {
-            String reference = cri.pullImage(image, login.equals(Login.ANONYMOUS) ? Optional.empty() : Optional.of(login.auth()));
+            String reference =
+                    cri.pullImage(image, login.equals(Login.ANONYMOUS) ? Optional.empty() : Optional.of(login.auth()));
             // an id from some runtimes, a digest from others
             Optional<Image> pulled = cri.imageStatus(reference);
             if (pulled.isEmpty()) {
                 faults.add("the runtime has pulled " + reference + ", but does not have it");
                 return false;
             }
-            records.succeeded(image, pulled.get().getId(), login.proofs());
+            records.succeeded(image, pulled.get(), login.proofs());
             return true;
         } catch (CriException e) {
             faults.add(e.getMessage());

@@ -1,25 +1,28 @@
 package org.nakhoda.node.sandbox;
 
-import org.nakhoda.node.runtime.Handlers;
-import org.nakhoda.node.container.RuntimeNeeds;
-import org.nakhoda.node.container.Sysctls;
-import java.util.List;
-import org.nakhoda.node.status.PodFacts.Failure;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodSecurityContext;
 import io.fabric8.kubernetes.client.KubernetesClientException;
+import java.util.List;
 import java.util.Optional;
-import java.util.function.Function;
+import org.nakhoda.api.quantity.ResourceList;
+import org.nakhoda.client.pod.Amounts;
+import org.nakhoda.node.cgroup.CpuUnits;
 import org.nakhoda.node.container.Confinement;
+import org.nakhoda.node.container.RuntimeNeeds;
 import org.nakhoda.node.container.SecurityContexts;
+import org.nakhoda.node.container.Sysctls;
 import org.nakhoda.node.cri.Cri;
+import org.nakhoda.node.cri.v1.LinuxContainerResources;
 import org.nakhoda.node.cri.v1.LinuxPodSandboxConfig;
 import org.nakhoda.node.cri.v1.LinuxSandboxSecurityContext;
 import org.nakhoda.node.cri.v1.PodSandboxConfig;
 import org.nakhoda.node.cri.v1.PodSandboxMetadata;
+import org.nakhoda.node.runtime.Handlers;
 import org.nakhoda.node.runtime.RuntimeLabels;
 import org.nakhoda.node.runtime.RuntimeReader;
 import org.nakhoda.node.spec.PodSpecs;
+import org.nakhoda.node.status.PodFacts.Failure;
 import org.nakhoda.node.volume.PodFiles;
 
 /** Makes pods' sandboxes. */
@@ -31,7 +34,6 @@ public final class Sandboxes {
     private final SecurityContexts securityContexts;
     private final Handlers handlers;
 
-    
     public Sandboxes(
             Cri cri,
             PodFiles files,
@@ -64,16 +66,22 @@ public final class Sandboxes {
      */
     public String run(Pod pod, int attempt, String cgroupParent) throws NoHandlerException {
         String handler = handler(pod);
-RuntimeNeeds needs = new RuntimeNeeds(pod, List.of());
-Optional<Failure> lack = needs.none() ? Optional.empty() : needs.unmet(handlers.abilities(handler));
-if (lack.isPresent()) { throw new NoHandlerException(lack.get().message()); }
-return cri.runPodSandbox(config(pod, attempt, cgroupParent), handler); }
+        RuntimeNeeds needs = new RuntimeNeeds(pod, List.of());
+        Optional<Failure> lack = needs.none() ? Optional.empty() : needs.unmet(handlers.abilities(handler));
+        if (lack.isPresent()) {
+            throw new NoHandlerException(lack.get().message());
+        }
+        return cri.runPodSandbox(config(pod, attempt, cgroupParent), handler);
+    }
 
-private String handler(Pod pod) throws NoHandlerException {
-String runtimeClass = "RuntimeClass \"" + pod.getSpec().getRuntimeClassName() + "\"";
-try { return handlers.of(pod).orElseThrow(() -> new NoHandlerException(runtimeClass + " not found")); }
-catch (KubernetesClientException e) { throw new NoHandlerException(runtimeClass + " cannot be read: " + e.getMessage()); }
-}
+    private String handler(Pod pod) throws NoHandlerException {
+        String runtimeClass = "RuntimeClass \"" + pod.getSpec().getRuntimeClassName() + "\"";
+        try {
+            return handlers.of(pod).orElseThrow(() -> new NoHandlerException(runtimeClass + " not found"));
+        } catch (KubernetesClientException e) {
+            throw new NoHandlerException(runtimeClass + " cannot be read: " + e.getMessage());
+        }
+    }
 
     /** The pod's RuntimeClass cannot be had, or its handler cannot do what the pod asks for. */
     public static final class NoHandlerException extends Exception {
@@ -109,10 +117,25 @@ catch (KubernetesClientException e) { throw new NoHandlerException(runtimeClass 
                         .setCgroupParent(cgroupParent)
                         .setSecurityContext(security(pod))
                         .putAllSysctls(Sysctls.of(pod)));
+        if (!pod.getSpec().getOverhead().isEmpty()) {
+            config.getLinuxBuilder()
+                    .setOverhead(overhead(Amounts.of(pod.getSpec().getOverhead())));
+        }
         if (!PodSpecs.hostNetwork(pod)) {
             config.setHostname(hostNames.hostname(pod));
         }
         return config.build();
+    }
+
+    /** For handlers that size a machine of their own by it; the pod's control group has it in any case. */
+    private static LinuxContainerResources overhead(ResourceList amounts) {
+        long cpu = amounts.get("cpu").milliValue();
+        return LinuxContainerResources.newBuilder()
+                .setCpuShares(CpuUnits.shares(cpu))
+                .setCpuPeriod(CpuUnits.PERIOD)
+                .setCpuQuota(CpuUnits.quota(cpu))
+                .setMemoryLimitInBytes(amounts.get("memory").value())
+                .build();
     }
 
     private LinuxSandboxSecurityContext security(Pod pod) {
@@ -122,10 +145,10 @@ catch (KubernetesClientException e) { throw new NoHandlerException(runtimeClass 
                         && Boolean.TRUE.equals(c.getSecurityContext().getPrivileged()));
         LinuxSandboxSecurityContext.Builder security = LinuxSandboxSecurityContext.newBuilder();
         Confinement.seLinuxOf(pod).ifPresent(security::setSelinuxOptions);
-        return security.setPrivileged(privileged).setSupplementalGroupsPolicy(SecurityContexts.groupsPolicy(pod))
+        return security.setPrivileged(privileged)
+                .setSupplementalGroupsPolicy(SecurityContexts.groupsPolicy(pod))
                 .setNamespaceOptions(securityContexts.namespaces(pod, Optional.empty()))
                 .setSeccomp(securityContexts.seccomp(context.getSeccompProfile(), privileged))
                 .build();
     }
-
 }

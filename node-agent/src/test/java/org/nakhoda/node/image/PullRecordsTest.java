@@ -42,9 +42,18 @@ class PullRecordsTest {
     private static void pull(PullRecords records, Optional<Image> before, Image after, String proof)
             throws IOException {
         records.begin(NAME, before);
-        records.succeeded(NAME, after.getId(), Set.of(proof));
+        records.succeeded(NAME, after, Set.of(proof));
         records.end(NAME);
         records.tidy(() -> List.of(after));
+    }
+
+    @Test
+    void an_image_that_the_runtime_has_named_otherwise_is_not_open_under_that_name() throws IOException {
+        Image renamed = image("sha256:aa", "example.com/app:1");
+        pull(records(), Optional.empty(), renamed, "ann");
+
+        assertThat(records().mayUse(NAME, renamed, () -> Set.of("ann"))).isTrue();
+        assertThat(records().mayUse("example.com/app:1", renamed, Set::of)).isFalse();
     }
 
     @Test

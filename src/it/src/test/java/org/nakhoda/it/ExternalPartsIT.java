@@ -5,6 +5,7 @@ import static org.nakhoda.it.cluster.Eventually.eventually;
 
 import java.io.IOException;
 import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -28,7 +29,10 @@ class ExternalPartsIT {
         TestCluster donor = TestCluster.shared();
         cluster = TestCluster.prepare("nakhoda-ext", "172.31.254.1");
         database = ExternalPostgresServer.start(cluster.onNode(), donor.data().resolve("postgres"), "127.0.0.1");
-        runtime = ExternalContainerd.start(cluster.onNode(), cluster.data().resolve("cni/net.d"));
+        runtime = ExternalContainerd.start(
+                cluster.onNode(),
+                Path.of("/var/tmp/nakhoda-ext-cri"),
+                cluster.data().resolve("cni/net.d"));
         for (String image : List.of("pause-latest", "nakhoda-demo-1")) {
             runtime.importImage(TestCluster.HOME.resolve("src/dist/target/nakhoda/images/localhost-" + image + ".tar"));
         }

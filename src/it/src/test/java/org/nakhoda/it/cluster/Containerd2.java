@@ -15,7 +15,10 @@ public final class Containerd2 {
         Path programs = GoTools.of("runtimes");
         String tags = "-tags=" + (Files.exists(Path.of("/usr/include/seccomp.h")) ? "seccomp" : "");
         new Shell(List.of(), Map.of("CGO_ENABLED", "1"), TestCluster.HOME.resolve("src/it/runtimes/runc"))
-                .run(Duration.ofMinutes(20), "", List.of("go", "build", "-buildvcs=false", tags, "-ldflags=-s -w", "-o", programs + "/", "tool"))
+                .run(
+                        Duration.ofMinutes(20),
+                        "",
+                        List.of("go", "build", "-buildvcs=false", tags, "-ldflags=-s -w", "-o", programs + "/", "tool"))
                 .orFail();
         return programs;
     }

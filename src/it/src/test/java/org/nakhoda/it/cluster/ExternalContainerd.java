@@ -8,24 +8,28 @@ import java.util.concurrent.TimeUnit;
 
 /** A containerd as an administrator would run it, without regard to Nakhoda but for the folder of its CNI configuration. */
 public final class ExternalContainerd implements AutoCloseable {
-    private static final Path FOLDER = Path.of("/var/tmp/nakhoda-ext-cri");
+    private final Path folder;
 
     private final Shell shell;
     private final Process process;
 
-    private ExternalContainerd(Shell shell, Process process) {
+    private ExternalContainerd(Shell shell, Path folder, Process process) {
+        this.folder = folder;
         this.shell = shell;
         this.process = process;
     }
 
-    public static ExternalContainerd start(Shell shell, Path cniConfiguration) throws IOException {
-        shell.run("rm", "-rf", FOLDER.toString());
-        Files.createDirectories(FOLDER);
-        Path configuration = FOLDER.resolve("config.toml");
+    /** @param folder for all of its files; what is there is removed */
+    public static ExternalContainerd start(Shell shell, Path folder, Path cniConfiguration) throws IOException {
+        shell.run("rm", "-rf", folder.toString());
+        Files.createDirectories(folder);
+        Path configuration = folder.resolve("config.toml");
         Files.writeString(configuration, """
                 version = 2
                 root = "%1$s/root"
                 state = "%1$s/state"
+                [plugins."io.containerd.nri.v1.nri"]
+                  disable = true
                 [grpc]
                   address = "%1$s/cri.sock"
                 [plugins."io.containerd.grpc.v1.cri"]
@@ -34,16 +38,16 @@ public final class ExternalContainerd implements AutoCloseable {
                   [plugins."io.containerd.grpc.v1.cri".cni]
                     conf_dir = "%2$s"
                     bin_dir = "/usr/lib/cni"
-                """.formatted(FOLDER, cniConfiguration));
+                """.formatted(folder, cniConfiguration));
         Process process = shell.start(
-                List.of("sh", "-c", "exec containerd --config " + configuration + " > " + FOLDER + "/log 2>&1"));
-        ExternalContainerd containerd = new ExternalContainerd(shell, process);
+                List.of("sh", "-c", "exec containerd --config " + configuration + " > " + folder + "/log 2>&1"));
+        ExternalContainerd containerd = new ExternalContainerd(shell, folder, process);
         Eventually.eventually(() -> containerd.ctr("version"));
         return containerd;
     }
 
     public Path socket() {
-        return FOLDER.resolve("cri.sock");
+        return folder.resolve("cri.sock");
     }
 
     public void importImage(Path archive) {
@@ -72,6 +76,6 @@ public final class ExternalContainerd implements AutoCloseable {
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
-        shell.run("rm", "-rf", FOLDER.toString());
+        shell.run("rm", "-rf", folder.toString());
     }
 }

@@ -1,6 +1,5 @@
 package org.nakhoda.node.balancer;
 
-import org.nakhoda.client.host.Command;
 import java.io.IOException;
 import java.net.DatagramPacket;
 import java.net.DatagramSocket;
@@ -13,6 +12,7 @@ import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.nakhoda.api.settings.IpRange.Family;
+import org.nakhoda.client.host.Command;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 

@@ -1,7 +1,5 @@
 package org.nakhoda.node.container;
 
-import org.nakhoda.node.runtime.Abilities;
-import java.util.function.Function;
 import io.fabric8.kubernetes.api.model.AppArmorProfile;
 import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.Pod;
@@ -14,8 +12,10 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Function;
 import org.nakhoda.node.cri.v1.SELinuxOption;
 import org.nakhoda.node.cri.v1.SecurityProfile;
+import org.nakhoda.node.runtime.Abilities;
 import org.nakhoda.node.spec.PodSpecs;
 import org.nakhoda.node.status.PodFacts.Failure;
 
@@ -26,7 +26,8 @@ import org.nakhoda.node.status.PodFacts.Failure;
  * @param appArmor whether the kernel enforces it, and {@code seLinux} the same
  * @param abilities of a pod's handler; while that is not known the pod is taken, and waits for its sandbox
  */
-public record Confinement(boolean appArmor, boolean seLinux, Sysctls sysctls, Function<Pod, Optional<Abilities>> abilities) {
+public record Confinement(
+        boolean appArmor, boolean seLinux, Sysctls sysctls, Function<Pod, Optional<Abilities>> abilities) {
     private static final String ANNOTATION = "container.apparmor.security.beta.kubernetes.io/";
     private static final String LOCALHOST = "localhost/";
 
@@ -50,13 +51,17 @@ public record Confinement(boolean appArmor, boolean seLinux, Sysctls sysctls, Fu
                         .anyMatch(profile -> profile.getProfileType() != SecurityProfile.ProfileType.Unconfined)) {
             return refused("AppArmor", "Cannot enforce AppArmor: AppArmor is not enabled on the host");
         }
-    Optional<String> forbidden = sysctls.fault(pod);
-if (forbidden.isPresent()) { return refused("SysctlForbidden", forbidden.get()); }
-RuntimeNeeds needs = new RuntimeNeeds(pod, containers);
-return needs.none() ? Optional.empty() : abilities.apply(pod).flatMap(needs::unmet).flatMap(lack -> refused(lack.reason(), lack.message()));
-}
+        Optional<String> forbidden = sysctls.fault(pod);
+        if (forbidden.isPresent()) {
+            return refused("SysctlForbidden", forbidden.get());
+        }
+        RuntimeNeeds needs = new RuntimeNeeds(pod, containers);
+        return needs.none()
+                ? Optional.empty()
+                : abilities.apply(pod).flatMap(needs::unmet).flatMap(lack -> refused(lack.reason(), lack.message()));
+    }
 
-private static Optional<Failure> refused(String reason, String message) {
+    private static Optional<Failure> refused(String reason, String message) {
         return Optional.of(new Failure(reason, "Pod was rejected: " + message));
     }
 

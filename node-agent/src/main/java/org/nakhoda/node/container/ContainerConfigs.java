@@ -1,48 +1,36 @@
 package org.nakhoda.node.container;
 
-import org.nakhoda.node.runtime.Handlers;
-import org.nakhoda.node.runtime.Abilities;
-import org.nakhoda.node.cri.v1.UserNamespace;
-import org.nakhoda.node.status.PodFacts.Failure;
 import com.google.protobuf.ByteString;
 import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.Pod;
-import io.fabric8.kubernetes.api.model.VolumeMount;
-import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.UUID;
 import org.nakhoda.node.cri.v1.ContainerConfig;
 import org.nakhoda.node.cri.v1.ContainerMetadata;
 import org.nakhoda.node.cri.v1.Image;
 import org.nakhoda.node.cri.v1.ImageSpec;
 import org.nakhoda.node.cri.v1.KeyValue;
 import org.nakhoda.node.cri.v1.LinuxContainerConfig;
-import org.nakhoda.node.cri.v1.Mount;
-import org.nakhoda.node.cri.v1.MountPropagation;
+import org.nakhoda.node.cri.v1.UserNamespace;
 import org.nakhoda.node.equipment.Equipment;
 import org.nakhoda.node.equipment.EquipmentException;
 import org.nakhoda.node.objects.ClusterObjects;
+import org.nakhoda.node.runtime.Abilities;
+import org.nakhoda.node.runtime.Handlers;
 import org.nakhoda.node.runtime.RuntimeLabels;
 import org.nakhoda.node.spec.FieldValues;
 import org.nakhoda.node.spec.PodSpecs;
-import org.nakhoda.node.volume.Modes;
+import org.nakhoda.node.status.PodFacts.Failure;
 import org.nakhoda.node.volume.PodFiles;
-import org.nakhoda.node.volume.SubPaths;
-import org.nakhoda.node.volume.VolumeException;
-import org.nakhoda.node.volume.Volumes;
 
 /** A container's configuration for the runtime, out of the pod's specification and what is on the node. */
 public final class ContainerConfigs {
-    
 
     private final ContainerMounts mounts;
-private final Handlers handlers;
+    private final Handlers handlers;
     private final Environment environment;
     private final SecurityContexts securityContexts;
     private final LinuxResources resources;
@@ -53,9 +41,10 @@ private final Handlers handlers;
             ClusterObjects objects,
             SecurityContexts securityContexts,
             LinuxResources resources,
-            Handlers handlers, Equipment equipment) {
+            Handlers handlers,
+            Equipment equipment) {
         this.mounts = new ContainerMounts(files);
-this.handlers = handlers;
+        this.handlers = handlers;
         this.environment = new Environment(objects);
         this.securityContexts = securityContexts;
         this.resources = resources;
@@ -78,8 +67,9 @@ this.handlers = handlers;
             Optional<String> debugTarget) {}
 
     /** @param images those of its image volumes, by the volume's name */
-public ContainerConfig of(Inputs in, Map<String, Image> images) throws StartException { Container container = in.container;
-boolean recursive = abilities(in).filter(Abilities::recursiveReadOnly).isPresent();
+    public ContainerConfig of(Inputs in, Map<String, Image> images) throws StartException {
+        Container container = in.container;
+        boolean recursive = abilities(in).filter(Abilities::recursiveReadOnly).isPresent();
         Map<String, ByteString> variables = environment.of(in.pod, container, in.placement);
         ContainerConfig.Builder config = ContainerConfig.newBuilder()
                 .setMetadata(ContainerMetadata.newBuilder()
@@ -106,20 +96,29 @@ boolean recursive = abilities(in).filter(Abilities::recursiveReadOnly).isPresent
         } catch (EquipmentException e) {
             throw StartException.config(e.getMessage());
         }
-        UserNamespace users = config.getLinux().getSecurityContext().getNamespaceOptions().getUsernsOptions();
-// so that files keep their owners, whichever of the machine's ids the pod has
-config.getMountsBuilderList().forEach(mount -> mount.addAllUidMappings(users.getUidsList()).addAllGidMappings(users.getGidsList()));
-return config.build(); }
+        UserNamespace users =
+                config.getLinux().getSecurityContext().getNamespaceOptions().getUsernsOptions();
+        // so that files keep their owners, whichever of the machine's ids the pod has
+        config.getMountsBuilderList()
+                .forEach(mount -> mount.addAllUidMappings(users.getUidsList()).addAllGidMappings(users.getGidsList()));
+        return config.build();
+    }
 
-/** Empty if the container asks for nothing that depends on them. */
-private Optional<Abilities> abilities(Inputs in) throws StartException {
- RuntimeNeeds needs = new RuntimeNeeds(in.pod, List.of(in.container));
- if (needs.none() && in.container.getVolumeMounts().stream().noneMatch(ContainerMounts::wantsRecursion)) { return Optional.empty(); }
- Abilities abilities = handlers.abilities(in.pod).orElseThrow(() -> StartException.config("RuntimeClass \"" + in.pod.getSpec().getRuntimeClassName() + "\" cannot be read"));
- Optional<String> lack = needs.unmet(abilities).map(Failure::message);
- if (lack.isPresent()) { throw StartException.config(lack.get()); }
- return Optional.of(abilities);
-}
+    /** Empty if the container asks for nothing that depends on them. */
+    private Optional<Abilities> abilities(Inputs in) throws StartException {
+        RuntimeNeeds needs = new RuntimeNeeds(in.pod, List.of(in.container));
+        if (needs.none() && in.container.getVolumeMounts().stream().noneMatch(ContainerMounts::wantsRecursion)) {
+            return Optional.empty();
+        }
+        Abilities abilities = handlers.abilities(in.pod)
+                .orElseThrow(() -> StartException.config(
+                        "RuntimeClass \"" + in.pod.getSpec().getRuntimeClassName() + "\" cannot be read"));
+        Optional<String> lack = needs.unmet(abilities).map(Failure::message);
+        if (lack.isPresent()) {
+            throw StartException.config(lack.get());
+        }
+        return Optional.of(abilities);
+    }
 
     private static List<String> expanded(List<String> words, Map<String, ByteString> variables) {
         return words == null
@@ -152,5 +151,4 @@ private Optional<Abilities> abilities(Inputs in) throws StartException {
                 RuntimeLabels.POD_GRACE,
                 Long.toString(grace.toSeconds()));
     }
-
 }

@@ -1,33 +1,22 @@
 package org.nakhoda.node.container;
 
-import java.util.stream.Stream;
 import com.google.protobuf.ByteString;
-import org.nakhoda.node.container.ContainerConfigs.Inputs;
 import io.fabric8.kubernetes.api.model.Container;
-import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.VolumeMount;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.UUID;
+import java.util.stream.Stream;
+import org.nakhoda.node.container.ContainerConfigs.Inputs;
 import org.nakhoda.node.cri.v1.ContainerConfig;
-import org.nakhoda.node.cri.v1.ContainerMetadata;
 import org.nakhoda.node.cri.v1.Image;
 import org.nakhoda.node.cri.v1.ImageSpec;
-import org.nakhoda.node.cri.v1.KeyValue;
-import org.nakhoda.node.cri.v1.LinuxContainerConfig;
 import org.nakhoda.node.cri.v1.Mount;
 import org.nakhoda.node.cri.v1.MountPropagation;
-import org.nakhoda.node.equipment.Equipment;
-import org.nakhoda.node.equipment.EquipmentException;
-import org.nakhoda.node.objects.ClusterObjects;
-import org.nakhoda.node.runtime.RuntimeLabels;
-import org.nakhoda.node.spec.FieldValues;
 import org.nakhoda.node.spec.PodSpecs;
 import org.nakhoda.node.volume.Modes;
 import org.nakhoda.node.volume.PodFiles;
@@ -37,12 +26,14 @@ import org.nakhoda.node.volume.Volumes;
 
 /** What is mounted into a container: its volumes, the pod's hosts file, and the file for its last words. */
 final class ContainerMounts {
-private static final String DEFAULT_MESSAGE_PATH = "/dev/termination-log";
-private static final String HOSTS = "/etc/hosts";
+    private static final String DEFAULT_MESSAGE_PATH = "/dev/termination-log";
+    private static final String HOSTS = "/etc/hosts";
 
-private final PodFiles files;
+    private final PodFiles files;
 
-ContainerMounts(PodFiles files) { this.files = files; }
+    ContainerMounts(PodFiles files) {
+        this.files = files;
+    }
 
     static String messagePath(Container container) {
         String path = container.getTerminationMessagePath();
@@ -50,12 +41,21 @@ ContainerMounts(PodFiles files) { this.files = files; }
     }
 
     /** @param recursive whether the runtime can make a mount read-only with all that is mounted below it */
-void add(Inputs in, Map<String, Image> images, Map<String, ByteString> variables, boolean recursive, ContainerConfig.Builder config)
+    void add(
+            Inputs in,
+            Map<String, Image> images,
+            Map<String, ByteString> variables,
+            boolean recursive,
+            ContainerConfig.Builder config)
             throws StartException {
         List<String> taken = new ArrayList<>();
         for (VolumeMount mount : in.container().getVolumeMounts()) {
-            Mount.Builder made = images.containsKey(mount.getName()) ? ofImage(in, mount, images.get(mount.getName()), variables) : ofHost(in, mount, variables);
-config.addMounts(made.setContainerPath(mount.getMountPath().startsWith("/") ? mount.getMountPath() : "/" + mount.getMountPath()).setRecursiveReadOnly(recursive && wantsRecursion(mount)));
+            Mount.Builder made = images.containsKey(mount.getName())
+                    ? ofImage(in, mount, images.get(mount.getName()), variables)
+                    : ofHost(in, mount, variables);
+            config.addMounts(made.setContainerPath(
+                            mount.getMountPath().startsWith("/") ? mount.getMountPath() : "/" + mount.getMountPath())
+                    .setRecursiveReadOnly(recursive && wantsRecursion(mount)));
             taken.add(mount.getMountPath().replaceFirst("/+$", ""));
         }
         String uid = in.pod().getMetadata().getUid();
@@ -86,27 +86,42 @@ config.addMounts(made.setContainerPath(mount.getMountPath().startsWith("/") ? mo
         }
     }
 
-    static boolean wantsRecursion(VolumeMount mount) { return "Enabled".equals(mount.getRecursiveReadOnly()) || "IfPossible".equals(mount.getRecursiveReadOnly()); }
+    static boolean wantsRecursion(VolumeMount mount) {
+        return "Enabled".equals(mount.getRecursiveReadOnly()) || "IfPossible".equals(mount.getRecursiveReadOnly());
+    }
 
-/** As the pod has it, with its variables; empty for none. */
-static String subPath(VolumeMount mount) {
- return Stream.of(mount.getSubPathExpr(), mount.getSubPath()).filter(path -> path != null && !path.isEmpty()).findFirst().orElse("");
-}
+    /** As the pod has it, with its variables; empty for none. */
+    static String subPath(VolumeMount mount) {
+        return Stream.of(mount.getSubPathExpr(), mount.getSubPath())
+                .filter(path -> path != null && !path.isEmpty())
+                .findFirst()
+                .orElse("");
+    }
 
-private static String subPath(VolumeMount mount, Map<String, ByteString> variables) {
- String given = subPath(mount);
- return given.equals(mount.getSubPathExpr()) ? Expansion.text(given, variables) : given;
-}
+    private static String subPath(VolumeMount mount, Map<String, ByteString> variables) {
+        String given = subPath(mount);
+        return given.equals(mount.getSubPathExpr()) ? Expansion.text(given, variables) : given;
+    }
 
-private static Mount.Builder ofImage(Inputs in, VolumeMount mount, Image image, Map<String, ByteString> variables) throws StartException {
- String subPath = subPath(mount, variables);
- if (subPath.startsWith("/") || Path.of(subPath).normalize().startsWith("..")) {
-  throw StartException.config("subPath \"" + subPath + "\" of volumeMount \"" + mount.getName() + "\" must be relative and without '..'");
- }
- return Mount.newBuilder().setImage(ImageSpec.newBuilder().setImage(image.getId()).setUserSpecifiedImage(PodSpecs.imageVolume(in.pod(), mount.getName()).orElseThrow().getReference())).setImageSubPath(subPath).setReadonly(true);
-}
+    private static Mount.Builder ofImage(Inputs in, VolumeMount mount, Image image, Map<String, ByteString> variables)
+            throws StartException {
+        String subPath = subPath(mount, variables);
+        if (subPath.startsWith("/") || Path.of(subPath).normalize().startsWith("..")) {
+            throw StartException.config("subPath \"" + subPath + "\" of volumeMount \"" + mount.getName()
+                    + "\" must be relative and without '..'");
+        }
+        return Mount.newBuilder()
+                .setImage(ImageSpec.newBuilder()
+                        .setImage(image.getId())
+                        .setUserSpecifiedImage(PodSpecs.imageVolume(in.pod(), mount.getName())
+                                .orElseThrow()
+                                .getReference()))
+                .setImageSubPath(subPath)
+                .setReadonly(true);
+    }
 
-private static Mount.Builder ofHost(Inputs in, VolumeMount mount, Map<String, ByteString> variables) throws StartException {
+    private static Mount.Builder ofHost(Inputs in, VolumeMount mount, Map<String, ByteString> variables)
+            throws StartException {
         Path volume = in.volumes().get(mount.getName());
         if (volume == null) {
             throw StartException.config("cannot find volume \"" + mount.getName() + "\" to mount into container \""
@@ -122,15 +137,15 @@ private static Mount.Builder ofHost(Inputs in, VolumeMount mount, Map<String, By
                         + "\" of container \"" + in.container().getName() + "\": " + e.getMessage());
             }
         }
-        
+
         return Mount.newBuilder()
-                
                 .setHostPath(source.toString())
                 .setReadonly(Boolean.TRUE.equals(mount.getReadOnly()) || Volumes.isReadOnly(in.pod(), mount.getName()))
                 .setPropagation(
                         switch (mount.getMountPropagation() == null ? "None" : mount.getMountPropagation()) {
                             case "HostToContainer" -> MountPropagation.PROPAGATION_HOST_TO_CONTAINER;
                             case "Bidirectional" -> MountPropagation.PROPAGATION_BIDIRECTIONAL;
-                            default -> MountPropagation.PROPAGATION_PRIVATE; });
+                            default -> MountPropagation.PROPAGATION_PRIVATE;
+                        });
     }
 }

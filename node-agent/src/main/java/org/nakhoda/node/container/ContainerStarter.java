@@ -1,15 +1,14 @@
 package org.nakhoda.node.container;
 
-import org.nakhoda.node.image.ImageWish;
-import java.util.Map;
-import java.util.List;
-import java.util.HashMap;
-import java.util.LinkedHashMap;
 import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.Pod;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
@@ -20,6 +19,7 @@ import org.nakhoda.node.cri.v1.Image;
 import org.nakhoda.node.cri.v1.PodSandboxConfig;
 import org.nakhoda.node.event.PodEvents;
 import org.nakhoda.node.image.ImagePuller;
+import org.nakhoda.node.image.ImageWish;
 
 /** Brings one container from nothing to running: image, configuration, creation, start, and the hook after the start. */
 public final class ContainerStarter {
@@ -69,22 +69,28 @@ public final class ContainerStarter {
             Pod pod, Container container, Place place, InputsForImage inputs, CompletableFuture<Void> abandoned)
             throws StartException {
         Map<ImageWish, ImagePuller.Answer.Ready> ready = new LinkedHashMap<>();
-List<ImageWish> wishes = ImageWish.of(pod, container);
-for (ImageWish wish : wishes) {
- ImagePuller.Answer answer = images.ask(pod, wish);
- if (answer instanceof ImagePuller.Answer.Unavailable unavailable) { return unavailable(pod, wish, unavailable); }
- if (answer instanceof ImagePuller.Answer.Ready there) { ready.put(wish, there); }
-}
-if (ready.size() < wishes.size()) { return new Outcome.Pulling(); }
-images.used(pod.getMetadata().getUid(), container.getName());
-Map<String, Image> volumes = new HashMap<>();
-ready.forEach((wish, there) -> {
- events.normal(pod, container.getName(), "Pulled", pulledMessage(wish, there));
- volumes.put(wish.volume(), there.image());
-});
-Image own = volumes.remove("");
-String id = create(pod, container, place, inputs.with(own), volumes);
-runIn(pod, container, id);
+        List<ImageWish> wishes = ImageWish.of(pod, container);
+        for (ImageWish wish : wishes) {
+            ImagePuller.Answer answer = images.ask(pod, wish);
+            if (answer instanceof ImagePuller.Answer.Unavailable unavailable) {
+                return unavailable(pod, wish, unavailable);
+            }
+            if (answer instanceof ImagePuller.Answer.Ready there) {
+                ready.put(wish, there);
+            }
+        }
+        if (ready.size() < wishes.size()) {
+            return new Outcome.Pulling();
+        }
+        images.used(pod.getMetadata().getUid(), container.getName());
+        Map<String, Image> volumes = new HashMap<>();
+        ready.forEach((wish, there) -> {
+            events.normal(pod, container.getName(), "Pulled", pulledMessage(wish, there));
+            volumes.put(wish.volume(), there.image());
+        });
+        Image own = volumes.remove("");
+        String id = create(pod, container, place, inputs.with(own), volumes);
+        runIn(pod, container, id);
         if (container.getLifecycle() != null && container.getLifecycle().getPostStart() != null) {
             postStart(pod, container, id, place.address(), abandoned);
         }
@@ -93,8 +99,7 @@ runIn(pod, container, id);
 
     private Outcome unavailable(Pod pod, ImageWish wish, ImagePuller.Answer.Unavailable unavailable) {
         if (unavailable.reason().equals("ImagePullBackOff")) {
-            events.normal(
-                    pod, wish.container(), "BackOff", "Back-off pulling image \"" + wish.image() + "\"");
+            events.normal(pod, wish.container(), "BackOff", "Back-off pulling image \"" + wish.image() + "\"");
             events.warning(pod, wish.container(), "Failed", "Error: ImagePullBackOff");
         } else if (unavailable.fresh()) {
             String reason =
@@ -121,13 +126,18 @@ runIn(pod, container, id);
             return "Container image \"" + wish.image() + "\" already present on machine and can be accessed by the pod";
         }
         ImagePuller.Took took = ready.pulled().get();
-        return "Successfully pulled image \"" + wish.image() + "\" in " + readable(took.pulling()) + " (" + readable(took.waited())
-                + " including waiting). Image size: " + ready.image().getSize() + " bytes.";
+        return "Successfully pulled image \"" + wish.image() + "\" in " + readable(took.pulling()) + " ("
+                + readable(took.waited()) + " including waiting). Image size: "
+                + ready.image().getSize() + " bytes.";
     }
 
-    private static String readable(Duration time) { return time.toMillis() < 1000 ? time.toMillis() + "ms" : time.toMillis() / 1000.0 + "s"; }
+    private static String readable(Duration time) {
+        return time.toMillis() < 1000 ? time.toMillis() + "ms" : time.toMillis() / 1000.0 + "s";
+    }
 
-private String create(Pod pod, Container container, Place place, ContainerConfigs.Inputs inputs, Map<String, Image> volumes) throws StartException {
+    private String create(
+            Pod pod, Container container, Place place, ContainerConfigs.Inputs inputs, Map<String, Image> volumes)
+            throws StartException {
         try {
             String id = cri.createContainer(place.sandboxId(), configs.of(inputs, volumes), place.sandbox());
             events.normal(pod, container.getName(), "Created", "Created container: " + container.getName());

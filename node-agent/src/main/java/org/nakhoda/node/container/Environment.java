@@ -10,7 +10,6 @@ import io.fabric8.kubernetes.api.model.EnvVarSource;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.Secret;
 import io.fabric8.kubernetes.api.model.SecretKeySelector;
-import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -34,7 +33,8 @@ final class Environment {
         String namespace = pod.getMetadata().getNamespace();
         boolean links = !Boolean.FALSE.equals(pod.getSpec().getEnableServiceLinks());
         Map<String, ByteString> services = new LinkedHashMap<>();
-ServiceVariables.of(objects.services(), namespace, links).forEach((name, value) -> services.put(name, ByteString.copyFromUtf8(value)));
+        ServiceVariables.of(objects.services(), namespace, links)
+                .forEach((name, value) -> services.put(name, ByteString.copyFromUtf8(value)));
         Map<String, ByteString> own = new LinkedHashMap<>();
         for (EnvFromSource source : container.getEnvFrom()) {
             addAll(namespace, source, own);
@@ -47,9 +47,12 @@ ServiceVariables.of(objects.services(), namespace, links).forEach((name, value) 
         }
         Map<String, ByteString> all = new LinkedHashMap<>(services);
         all.putAll(own);
-for (Map.Entry<String, ByteString> variable : own.entrySet()) {
- if (variable.getValue().toStringUtf8().indexOf(0) >= 0) { throw StartException.config("variable " + variable.getKey() + " has a zero byte, which no environment can hold; mount it as a file"); }
-}
+        for (Map.Entry<String, ByteString> variable : own.entrySet()) {
+            if (variable.getValue().toStringUtf8().indexOf(0) >= 0) {
+                throw StartException.config("variable " + variable.getKey()
+                        + " has a zero byte, which no environment can hold; mount it as a file");
+            }
+        }
         return all;
     }
 
@@ -61,7 +64,9 @@ for (Map.Entry<String, ByteString> variable : own.entrySet()) {
             if (map.isEmpty() && !Boolean.TRUE.equals(source.getConfigMapRef().getOptional())) {
                 throw StartException.config("configmap \"" + name + "\" not found");
             }
-            map.map(ConfigMap::getData).ifPresent(data -> data.forEach((key, value) -> into.put(prefix + key, ByteString.copyFromUtf8(value))));
+            map.map(ConfigMap::getData)
+                    .ifPresent(data ->
+                            data.forEach((key, value) -> into.put(prefix + key, ByteString.copyFromUtf8(value))));
         } else if (source.getSecretRef() != null) {
             String name = source.getSecretRef().getName();
             Optional<Secret> secret = objects.secret(namespace, name);
@@ -74,7 +79,11 @@ for (Map.Entry<String, ByteString> variable : own.entrySet()) {
     }
 
     private Optional<ByteString> value(
-            Pod pod, Container container, FieldValues.Placement placement, EnvVar variable, Map<String, ByteString> known)
+            Pod pod,
+            Container container,
+            FieldValues.Placement placement,
+            EnvVar variable,
+            Map<String, ByteString> known)
             throws StartException {
         EnvVarSource from = variable.getValueFrom();
         if (from == null) {
@@ -83,12 +92,14 @@ for (Map.Entry<String, ByteString> variable : own.entrySet()) {
         }
         try {
             if (from.getFieldRef() != null) {
-                return Optional.of(
-                        FieldValues.field(pod, placement, from.getFieldRef().getFieldPath())).map(ByteString::copyFromUtf8);
+                return Optional.of(FieldValues.field(
+                                pod, placement, from.getFieldRef().getFieldPath()))
+                        .map(ByteString::copyFromUtf8);
             }
             if (from.getResourceFieldRef() != null) {
                 return Optional.of(FieldValues.resource(
-                        pod, from.getResourceFieldRef(), Optional.of(container), objects.allocatable())).map(ByteString::copyFromUtf8);
+                                pod, from.getResourceFieldRef(), Optional.of(container), objects.allocatable()))
+                        .map(ByteString::copyFromUtf8);
             }
         } catch (IllegalArgumentException e) {
             throw StartException.config(e.getMessage());
@@ -109,7 +120,9 @@ for (Map.Entry<String, ByteString> variable : own.entrySet()) {
         if (map.isEmpty() && !optional) {
             throw StartException.config("configmap \"" + selector.getName() + "\" not found");
         }
-        Optional<ByteString> value = map.map(ConfigMap::getData).map(data -> data.get(selector.getKey())).map(ByteString::copyFromUtf8);
+        Optional<ByteString> value = map.map(ConfigMap::getData)
+                .map(data -> data.get(selector.getKey()))
+                .map(ByteString::copyFromUtf8);
         if (value.isEmpty() && !optional) {
             throw StartException.config(
                     "couldn't find key " + selector.getKey() + " in ConfigMap " + namespace + "/" + selector.getName());

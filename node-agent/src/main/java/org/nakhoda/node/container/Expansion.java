@@ -12,12 +12,14 @@ final class Expansion {
     private Expansion() {}
 
     /** For where CRI wants text. */
-static String text(String text, Map<String, ByteString> variables) { return expand(text, variables).toStringUtf8(); }
+    static String text(String text, Map<String, ByteString> variables) {
+        return expand(text, variables).toStringUtf8();
+    }
 
-static ByteString expand(String given, Map<String, ByteString> variables) {
-// a character for each byte, so that values which are no text stay as they are
-String text = ByteString.copyFromUtf8(given).toString(StandardCharsets.ISO_8859_1);
-StringBuilder result = new StringBuilder(text.length());
+    static ByteString expand(String given, Map<String, ByteString> variables) {
+        // a character for each byte, so that values which are no text stay as they are
+        String text = ByteString.copyFromUtf8(given).toString(StandardCharsets.ISO_8859_1);
+        StringBuilder result = new StringBuilder(text.length());
         int at = 0;
         while (at < text.length()) {
             char c = text.charAt(at);

@@ -14,10 +14,11 @@ import org.nakhoda.node.cri.v1.LinuxContainerResources;
 public final class LinuxResources {
     private final long memoryCapacity;
     private final boolean unified;
-private final Swap swap;
+    private final Swap swap;
 
     /** @param unified whether the node has cgroup v2 */
-    public LinuxResources(long memoryCapacity, boolean unified, Swap swap) { this.swap = swap;
+    public LinuxResources(long memoryCapacity, boolean unified, Swap swap) {
+        this.swap = swap;
         this.memoryCapacity = memoryCapacity;
         this.unified = unified;
     }
@@ -42,6 +43,6 @@ private final Swap swap;
             resources.putAllUnified(Map.of("memory.oom.group", "1"));
         }
         swap.limit(pod, container, memoryCapacity, unified, resources);
-return resources.build();
+        return resources.build();
     }
 }

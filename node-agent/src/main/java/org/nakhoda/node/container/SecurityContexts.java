@@ -1,6 +1,5 @@
 package org.nakhoda.node.container;
 
-import org.nakhoda.node.cri.v1.SupplementalGroupsPolicy;
 import io.fabric8.kubernetes.api.model.Capabilities;
 import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.Pod;
@@ -17,6 +16,7 @@ import org.nakhoda.node.cri.v1.LinuxContainerSecurityContext;
 import org.nakhoda.node.cri.v1.NamespaceMode;
 import org.nakhoda.node.cri.v1.NamespaceOption;
 import org.nakhoda.node.cri.v1.SecurityProfile;
+import org.nakhoda.node.cri.v1.SupplementalGroupsPolicy;
 
 /** What a container may do: its own security context, and the pod's where its own says nothing. */
 public final class SecurityContexts {
@@ -37,10 +37,11 @@ public final class SecurityContexts {
             List.of("/proc/bus", "/proc/fs", "/proc/irq", "/proc/sys", "/proc/sysrq-trigger");
 
     private final Path seccompProfiles;
-private final UserRanges users;
+    private final UserRanges users;
 
     /** @param seccompProfiles where profiles of type Localhost are */
-    public SecurityContexts(Path seccompProfiles, UserRanges users) { this.users = users;
+    public SecurityContexts(Path seccompProfiles, UserRanges users) {
+        this.users = users;
         this.seccompProfiles = seccompProfiles;
     }
 
@@ -52,7 +53,8 @@ private final UserRanges users;
         PodSecurityContext shared = podContext(pod);
         boolean privileged = Boolean.TRUE.equals(own.getPrivileged());
         LinuxContainerSecurityContext.Builder context = LinuxContainerSecurityContext.newBuilder()
-                .setPrivileged(privileged).setSupplementalGroupsPolicy(groupsPolicy(pod))
+                .setPrivileged(privileged)
+                .setSupplementalGroupsPolicy(groupsPolicy(pod))
                 .setReadonlyRootfs(Boolean.TRUE.equals(own.getReadOnlyRootFilesystem()))
                 .setNoNewPrivs(Boolean.FALSE.equals(own.getAllowPrivilegeEscalation()))
                 .setNamespaceOptions(namespaces(pod, debugTarget))
@@ -126,7 +128,7 @@ private final UserRanges users;
             options.setPid(NamespaceMode.CONTAINER);
         }
         users.namespace(pod).ifPresent(options::setUsernsOptions);
-return options.build();
+        return options.build();
     }
 
     private static NamespaceMode mode(Boolean ofHost) {
@@ -148,12 +150,16 @@ return options.build();
         return result.setProfileType(SecurityProfile.ProfileType.RuntimeDefault).build();
     }
 
-    static boolean hasStrictGroups(Pod pod) { return "Strict".equals(podContext(pod).getSupplementalGroupsPolicy()); }
+    static boolean hasStrictGroups(Pod pod) {
+        return "Strict".equals(podContext(pod).getSupplementalGroupsPolicy());
+    }
 
-/** Whether the groups that the image gives its user count, too. */
-public static SupplementalGroupsPolicy groupsPolicy(Pod pod) { return hasStrictGroups(pod) ? SupplementalGroupsPolicy.Strict : SupplementalGroupsPolicy.Merge; }
+    /** Whether the groups that the image gives its user count, too. */
+    public static SupplementalGroupsPolicy groupsPolicy(Pod pod) {
+        return hasStrictGroups(pod) ? SupplementalGroupsPolicy.Strict : SupplementalGroupsPolicy.Merge;
+    }
 
-public static PodSecurityContext podContext(Pod pod) {
+    public static PodSecurityContext podContext(Pod pod) {
         PodSecurityContext context = pod.getSpec().getSecurityContext();
         return context == null ? new PodSecurityContext() : context;
     }

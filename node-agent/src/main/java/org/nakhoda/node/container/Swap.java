@@ -1,9 +1,5 @@
 package org.nakhoda.node.container;
 
-import org.nakhoda.api.pod.Requirements;
-import org.nakhoda.client.pod.PodNeeds;
-import org.nakhoda.client.pod.PodNeeds;
-import org.nakhoda.api.pod.QosClass;
 import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.NodeStatus;
 import io.fabric8.kubernetes.api.model.NodeSwapStatus;
@@ -13,6 +9,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.function.LongSupplier;
 import java.util.stream.Stream;
+import org.nakhoda.api.pod.QosClass;
+import org.nakhoda.api.pod.Requirements;
+import org.nakhoda.client.pod.PodNeeds;
 import org.nakhoda.node.cri.v1.LinuxContainerResources;
 import org.nakhoda.node.equipment.Equipment;
 import org.nakhoda.node.spec.PodSpecs;

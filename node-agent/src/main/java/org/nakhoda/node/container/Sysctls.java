@@ -40,7 +40,9 @@ public record Sysctls(List<String> unsafe) {
 
     /** Where a slash comes first, dots and slashes have each other's meaning. */
     private static String dotted(String name) {
-        return name.matches("[^.]*/.*") ? name.replace('.', ' ').replace('/', '.').replace(' ', '/') : name;
+        return name.matches("[^.]*/.*")
+                ? name.replace('.', ' ').replace('/', '.').replace(' ', '/')
+                : name;
     }
 
     Optional<String> fault(Pod pod) {
@@ -50,7 +52,9 @@ public record Sysctls(List<String> unsafe) {
                 return Optional.of(forbidden + "not allowlisted; see the node's setting allowed-unsafe-sysctls");
             }
             boolean network = name.startsWith("net.");
-            if (network ? PodSpecs.hostNetwork(pod) : Boolean.TRUE.equals(pod.getSpec().getHostIPC())) {
+            if (network
+                    ? PodSpecs.hostNetwork(pod)
+                    : Boolean.TRUE.equals(pod.getSpec().getHostIPC())) {
                 return Optional.of(forbidden + "not allowed with host " + (network ? "net" : "ipc") + " enabled");
             }
         }
@@ -58,6 +62,8 @@ public record Sysctls(List<String> unsafe) {
     }
 
     private static boolean covers(String pattern, String name) {
-        return pattern.endsWith("*") ? name.startsWith(pattern.substring(0, pattern.length() - 1)) : pattern.equals(name);
+        return pattern.endsWith("*")
+                ? name.startsWith(pattern.substring(0, pattern.length() - 1))
+                : pattern.equals(name);
     }
 }

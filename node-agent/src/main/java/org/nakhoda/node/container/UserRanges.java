@@ -107,7 +107,8 @@ public final class UserRanges implements Equipment {
         synchronized (lock) {
             if (!taken.containsKey(uid)) {
                 // by lines: a file of /proc/sys gives nothing to a second read
-                if (!Files.exists(mostNamespaces) || Files.readAllLines(mostNamespaces).equals(List.of("0"))) {
+                if (!Files.exists(mostNamespaces)
+                        || Files.readAllLines(mostNamespaces).equals(List.of("0"))) {
                     throw new IOException("the node's kernel allows no user namespaces; see user.max_user_namespaces");
                 }
                 long first = free(pool(), Set.copyOf(taken.values()));
@@ -142,7 +143,9 @@ public final class UserRanges implements Equipment {
     private Optional<Pool> subordinate(String name) throws IOException {
         Path file = etc.resolve(name);
         List<String> lines = Files.exists(file)
-                ? Files.readAllLines(file).stream().filter(line -> line.startsWith(OWNER + ":")).toList()
+                ? Files.readAllLines(file).stream()
+                        .filter(line -> line.startsWith(OWNER + ":"))
+                        .toList()
                 : List.of();
         if (lines.isEmpty()) {
             return Optional.empty();
@@ -150,12 +153,16 @@ public final class UserRanges implements Equipment {
         if (lines.size() == 1 && lines.get(0).strip().matches(OWNER + "(:\\d{1,10}){2}")) {
             String[] fields = lines.get(0).strip().split(":", -1);
             Pool pool = new Pool(Long.parseLong(fields[1]), Long.parseLong(fields[2]));
-            if (pool.first > 0 && pool.first % LENGTH == 0 && pool.count % LENGTH == 0 && pool.first + pool.count <= 1L << 32) {
+            if (pool.first > 0
+                    && pool.first % LENGTH == 0
+                    && pool.count % LENGTH == 0
+                    && pool.first + pool.count <= 1L << 32) {
                 // the very last id is none
                 return Optional.of(new Pool(pool.first, Math.min(pool.count, (1L << 32) - LENGTH - pool.first)));
             }
         }
-        throw new IOException("/etc/" + name + " must give " + OWNER + " one range, whose start and length are multiples of " + LENGTH);
+        throw new IOException("/etc/" + name + " must give " + OWNER
+                + " one range, whose start and length are multiples of " + LENGTH);
     }
 
     @Override

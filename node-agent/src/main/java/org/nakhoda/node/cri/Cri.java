@@ -279,7 +279,9 @@ public final class Cri implements AutoCloseable {
      */
     public void followEvents(BiConsumer<String, String> sink) {
         follow(() -> runtime.getContainerEvents(GetEventsRequest.getDefaultInstance())
-                .forEachRemaining(event -> sink.accept(event.getContainerId(), event.getPodSandboxStatus().getMetadata().getUid())));
+                .forEachRemaining(event -> sink.accept(
+                        event.getContainerId(),
+                        event.getPodSandboxStatus().getMetadata().getUid())));
     }
 
     /** The ids alone, from containerd's own service on the same socket. */

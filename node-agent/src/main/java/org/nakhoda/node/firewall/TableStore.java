@@ -1,7 +1,7 @@
 package org.nakhoda.node.firewall;
 
-import org.nakhoda.client.host.Command;
 import java.io.IOException;
+import org.nakhoda.client.host.Command;
 
 /** One table of the kernel's. Every change is one transaction: all of it takes effect at once, or nothing. */
 public final class TableStore {

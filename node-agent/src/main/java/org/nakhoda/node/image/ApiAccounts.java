@@ -10,11 +10,21 @@ import org.nakhoda.node.runtime.PodIdentity;
 
 /** Pods' service accounts as the API has them. */
 public record ApiAccounts(KubernetesClient client, ClusterObjects objects) implements CredentialProviders.Accounts {
-private static final Duration LIFETIME = Duration.ofHours(1);
+    private static final Duration LIFETIME = Duration.ofHours(1);
 
-@Override public Optional<ServiceAccount> of(Pod pod) {
- return Optional.ofNullable(pod.getSpec().getServiceAccountName()).filter(name -> !name.isEmpty()).map(name -> client.serviceAccounts().inNamespace(pod.getMetadata().getNamespace()).withName(name).get());
-}
+    @Override
+    public Optional<ServiceAccount> of(Pod pod) {
+        return Optional.ofNullable(pod.getSpec().getServiceAccountName())
+                .filter(name -> !name.isEmpty())
+                .map(name -> client.serviceAccounts()
+                        .inNamespace(pod.getMetadata().getNamespace())
+                        .withName(name)
+                        .get());
+    }
 
-@Override public String token(Pod pod, String audience) { return objects.token(PodIdentity.of(pod), pod.getSpec().getServiceAccountName(), audience, LIFETIME.toSeconds()); }
+    @Override
+    public String token(Pod pod, String audience) {
+        return objects.token(
+                PodIdentity.of(pod), pod.getSpec().getServiceAccountName(), audience, LIFETIME.toSeconds());
+    }
 }

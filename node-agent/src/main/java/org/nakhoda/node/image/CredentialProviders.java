@@ -53,7 +53,9 @@ public final class CredentialProviders {
     public CredentialProviders(ImageSettings settings, Accounts accounts, InstantSource clock) throws IOException {
         this.providers = settings.providerConfig().isEmpty()
                 ? List.of()
-                : ProviderConfig.read(settings.providerConfig().orElseThrow(), settings.providerFolder().orElseThrow());
+                : ProviderConfig.read(
+                        settings.providerConfig().orElseThrow(),
+                        settings.providerFolder().orElseThrow());
         this.accounts = accounts;
         this.clock = clock;
     }
@@ -72,17 +74,19 @@ public final class CredentialProviders {
                         account.getAnnotations() == null ? Map.of() : Map.copyOf(account.getAnnotations())));
     }
 
-    void addTo(Keyring keyring, Pod pod, String image, Optional<PodAccount> account, Consumer<String> faults) throws InterruptedException {
+    void addTo(Keyring keyring, Pod pod, String image, Optional<PodAccount> account, Consumer<String> faults)
+            throws InterruptedException {
         for (ProviderConfig provider : providers) {
-            boolean needsAccount = provider.token().filter(ProviderConfig.Token::required).isPresent();
+            boolean needsAccount =
+                    provider.token().filter(ProviderConfig.Token::required).isPresent();
             if (!provider.matches(image) || (needsAccount && account.isEmpty())) {
                 continue;
             }
             Optional<PodAccount> told = provider.token().flatMap(token -> account);
             try {
-                keyring.add(
-                        auths(provider, pod, image, told),
-                        auth -> told.map(known -> new Login(auth, Set.of(known.proof()))).orElse(Login.ofNode(auth)));
+                keyring.add(auths(provider, pod, image, told), auth -> told.map(
+                                known -> new Login(auth, Set.of(known.proof())))
+                        .orElse(Login.ofNode(auth)));
             } catch (IOException | KubernetesClientException | IllegalArgumentException e) {
                 String fault = "credential provider " + provider.name() + ": " + e.getMessage();
                 LOG.warn("{}: {}", image, fault);
@@ -91,9 +95,13 @@ public final class CredentialProviders {
         }
     }
 
-    private JsonNode auths(ProviderConfig provider, Pod pod, String image, Optional<PodAccount> account) throws IOException, InterruptedException {
+    private JsonNode auths(ProviderConfig provider, Pod pod, String image, Optional<PodAccount> account)
+            throws IOException, InterruptedException {
         String repository = ImageReferences.repository(image);
-        ObjectNode request = Json.object().put("apiVersion", provider.apiVersion()).put("kind", "CredentialProviderRequest").put("image", repository);
+        ObjectNode request = Json.object()
+                .put("apiVersion", provider.apiVersion())
+                .put("kind", "CredentialProviderRequest")
+                .put("image", repository);
         String asker = account.isEmpty() ? "" : introduce(provider.token().orElseThrow(), pod, account.get(), request);
         Map<String, Key> keys = Map.of(
                 "Image", new Key(provider.name(), asker, repository),
@@ -101,7 +109,9 @@ public final class CredentialProviders {
                 "Global", new Key(provider.name(), asker, ""));
         Instant now = clock.instant();
         kept.values().removeIf(one -> !now.isBefore(one.until));
-        Optional<Kept> known = Stream.of("Image", "Registry", "Global").flatMap(type -> Stream.ofNullable(kept.get(keys.get(type)))).findFirst();
+        Optional<Kept> known = Stream.of("Image", "Registry", "Global")
+                .flatMap(type -> Stream.ofNullable(kept.get(keys.get(type))))
+                .findFirst();
         if (known.isPresent()) {
             return known.get().auths;
         }
@@ -121,7 +131,8 @@ public final class CredentialProviders {
     }
 
     /** @return whom the answer is kept for */
-    private String introduce(ProviderConfig.Token wanted, Pod pod, PodAccount account, ObjectNode request) throws IOException {
+    private String introduce(ProviderConfig.Token wanted, Pod pod, PodAccount account, ObjectNode request)
+            throws IOException {
         for (String key : wanted.requiredAnnotations()) {
             if (!account.annotations().containsKey(key)) {
                 throw new IOException("the service account " + account.name() + " lacks the annotation " + key);
@@ -151,7 +162,8 @@ public final class CredentialProviders {
         }
         try {
             JsonNode answer = Json.parse(result.output());
-            if (answer.path("kind").asString("").equals("CredentialProviderResponse") && answer.path("apiVersion").asString("").equals(provider.apiVersion())) {
+            if (answer.path("kind").asString("").equals("CredentialProviderResponse")
+                    && answer.path("apiVersion").asString("").equals(provider.apiVersion())) {
                 return answer;
             }
         } catch (JacksonException e) {

@@ -55,8 +55,11 @@ public final class Credentials {
         Keyring keyring = new Keyring();
         for (LocalObjectReference reference : pod.getSpec().getImagePullSecrets()) {
             String name = reference.getName();
-            if (name != null && !name.isEmpty()
-                    && !objects.secret(pod.getMetadata().getNamespace(), name).map(secret -> add(secret, keyring)).orElse(false)) {
+            if (name != null
+                    && !name.isEmpty()
+                    && !objects.secret(pod.getMetadata().getNamespace(), name)
+                            .map(secret -> add(secret, keyring))
+                            .orElse(false)) {
                 unusable.accept(name);
             }
         }
@@ -83,10 +86,13 @@ public final class Credentials {
     /** The same secret with a new password is as good as the same password in another secret. */
     private static Login login(ObjectMeta secret, AuthConfig auth) {
         try {
-            String hash = HexFormat.of().formatHex(MessageDigest.getInstance("SHA-256").digest(auth.toByteArray()));
+            String hash = HexFormat.of()
+                    .formatHex(MessageDigest.getInstance("SHA-256").digest(auth.toByteArray()));
             return new Login(
                     auth,
-                    Set.of("secret " + secret.getNamespace() + "/" + secret.getName() + " " + secret.getUid(), "login " + hash));
+                    Set.of(
+                            "secret " + secret.getNamespace() + "/" + secret.getName() + " " + secret.getUid(),
+                            "login " + hash));
         } catch (NoSuchAlgorithmException e) {
             throw new AssertionError(e);
         }

@@ -1,6 +1,5 @@
 package org.nakhoda.node.image;
 
-import org.nakhoda.client.queue.Backoff;
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.fabric8.kubernetes.api.model.Pod;
 import java.time.Duration;
@@ -17,6 +16,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
+import org.nakhoda.client.queue.Backoff;
 import org.nakhoda.node.cri.Cri;
 import org.nakhoda.node.cri.v1.Image;
 import org.nakhoda.node.event.PodEvents;
@@ -103,7 +103,15 @@ public final class ImagePuller {
      * @param most how many are pulled at once
      * @param wake gets the uid of each pod that waited for a pull which has ended
      */
-    public ImagePuller(Cri cri, Credentials credentials, PullRecords records, int most, Executor executor, PodEvents events, InstantSource clock, Consumer<String> wake) {
+    public ImagePuller(
+            Cri cri,
+            Credentials credentials,
+            PullRecords records,
+            int most,
+            Executor executor,
+            PodEvents events,
+            InstantSource clock,
+            Consumer<String> wake) {
         this.cri = cri;
         this.credentials = credentials;
         this.records = records;
@@ -127,8 +135,11 @@ public final class ImagePuller {
         Optional<Took> served = served(asker);
         Optional<Image> present = cri.imageStatus(image);
         if (present.isPresent()
-                && (served.isPresent() || (!wish.policy().equals("Always")
-                        && records.mayUse(image, present.get(), () -> credentials.of(pod, image, name -> {}).proofs())))) {
+                && (served.isPresent()
+                        || (!wish.policy().equals("Always")
+                                && records.mayUse(image, present.get(), () -> credentials
+                                        .of(pod, image, name -> {})
+                                        .proofs())))) {
             return new Answer.Ready(present.get(), served.or(() -> served(asker)));
         }
         if (wish.policy().equals("Never")) {
@@ -139,18 +150,23 @@ public final class ImagePuller {
         List<String> unusable = new ArrayList<>();
         Source source = new Source(image, credentials.of(pod, image, unusable::add));
         List<Runnable> afterwards = new ArrayList<>();
-        
+
         synchronized (lock) {
             Pull pull = pulls.computeIfAbsent(source, Pull::new);
-            if (served.isEmpty() && pull.served.containsKey(asker)) { return new Answer.Pulling(); // it has just ended, and the pod is woken
-}
-pull.served.remove(asker);
+            if (served.isEmpty() && pull.served.containsKey(asker)) {
+                return new Answer.Pulling(); // it has just ended, and the pod is woken
+            }
+            pull.served.remove(asker);
             if (!pull.underWay && now.isBefore(pull.retryAt)) {
                 return failedLocked(pull, asker);
             }
             if (!pull.waiting.containsKey(asker) && !unusable.isEmpty()) {
-                afterwards.add(() -> events.warning(pod, "", "FailedToRetrieveImagePullSecret",
-                        "Unable to retrieve some image pull secrets (" + String.join(", ", unusable) + "); attempting to pull the image may not succeed."));
+                afterwards.add(() -> events.warning(
+                        pod,
+                        "",
+                        "FailedToRetrieveImagePullSecret",
+                        "Unable to retrieve some image pull secrets (" + String.join(", ", unusable)
+                                + "); attempting to pull the image may not succeed."));
             }
             waitLocked(pull, pod, asker, now, afterwards);
         }
@@ -160,7 +176,10 @@ pull.served.remove(asker);
 
     private Optional<Took> served(Asker asker) {
         synchronized (lock) {
-            return pulls.values().stream().map(pull -> pull.served.get(asker)).filter(took -> took != null).findFirst();
+            return pulls.values().stream()
+                    .map(pull -> pull.served.get(asker))
+                    .filter(took -> took != null)
+                    .findFirst();
         }
     }
 
@@ -170,7 +189,11 @@ pull.served.remove(asker);
         String cause = "failed to pull image \"" + image + "\": " + pull.error;
         return pull.toldOfFailure.add(asker)
                 ? new Answer.Unavailable("ErrImagePull", cause, pull.retryAt, true)
-                : new Answer.Unavailable("ImagePullBackOff", "Back-off pulling image \"" + image + "\": ErrImagePull: " + cause, pull.retryAt, false);
+                : new Answer.Unavailable(
+                        "ImagePullBackOff",
+                        "Back-off pulling image \"" + image + "\": ErrImagePull: " + cause,
+                        pull.retryAt,
+                        false);
     }
 
     @GuardedBy("lock")
@@ -182,7 +205,10 @@ pull.served.remove(asker);
             if (now.isAfter(before.told.plus(BETWEEN_NEWS))) {
                 pull.waiting.put(asker, new Waiter(pod, before.since, now));
                 long seconds = Duration.between(before.since, now).toSeconds();
-                afterwards.add(pull.running ? () -> tell(pod, asker, "Still pulling " + named + " after " + seconds + "s") : queued);
+                afterwards.add(
+                        pull.running
+                                ? () -> tell(pod, asker, "Still pulling " + named + " after " + seconds + "s")
+                                : queued);
             }
             return;
         }
@@ -239,8 +265,11 @@ pull.served.remove(asker);
             if (failure.isEmpty()) {
                 pull.failures = 0;
                 pull.retryAt = Instant.MIN;
-                waiting.forEach((asker, waiter) -> pull.served.put(asker, new Took(
-                        Duration.between(began, now), Duration.between(waiter.since.isBefore(began) ? waiter.since : began, now))));
+                waiting.forEach((asker, waiter) -> pull.served.put(
+                        asker,
+                        new Took(
+                                Duration.between(began, now),
+                                Duration.between(waiter.since.isBefore(began) ? waiter.since : began, now))));
             } else if (!waiting.isEmpty()) {
                 pull.retryAt = now.plus(BACKOFF.delay(pull.failures++));
             }
@@ -266,7 +295,11 @@ pull.served.remove(asker);
                 pull.waiting.keySet().removeIf(over);
             }
             Instant now = clock.instant();
-            pulls.values().removeIf(pull -> !pull.underWay && pull.served.isEmpty() && pull.toldOfFailure.isEmpty() && now.isAfter(pull.retryAt));
+            pulls.values()
+                    .removeIf(pull -> !pull.underWay
+                            && pull.served.isEmpty()
+                            && pull.toldOfFailure.isEmpty()
+                            && now.isAfter(pull.retryAt));
         }
         queue.makeRoom();
     }

@@ -1,6 +1,5 @@
 package org.nakhoda.node.image;
 
-
 import java.util.Locale;
 
 /** Parts of an image's name. */
@@ -28,25 +27,30 @@ public final class ImageReferences {
         if (colon > name.lastIndexOf('/')) {
             name = name.substring(0, colon);
         }
-        if (!registry(image).equals(DEFAULT_REGISTRY)) { return name; }
-name = name.replaceFirst("^(index\\.)?docker\\.io/", "");
+        if (!registry(image).equals(DEFAULT_REGISTRY)) {
+            return name;
+        }
+        name = name.replaceFirst("^(index\\.)?docker\\.io/", "");
         return DEFAULT_REGISTRY + "/" + (name.contains("/") ? name : "library/" + name);
     }
 
     /** As runtimes list it: with its registry, and with its digest or else its tag. */
-static String whole(String image) {
- int at = image.indexOf('@');
- int colon = image.lastIndexOf(':');
- return repository(image) + (at >= 0 ? image.substring(at) : colon > image.lastIndexOf('/') ? image.substring(colon) : ":latest");
-}
+    static String whole(String image) {
+        int at = image.indexOf('@');
+        int colon = image.lastIndexOf(':');
+        return repository(image)
+                + (at >= 0 ? image.substring(at) : colon > image.lastIndexOf('/') ? image.substring(colon) : ":latest");
+    }
 
-/** Upper case is for hosts and tags only. */
-static boolean isName(String image) {
- String path = repository(image).substring(registry(image).length());
- return !image.isEmpty() && image.chars().noneMatch(c -> Character.isWhitespace(c) || c < ' ') && path.equals(path.toLowerCase(Locale.ROOT));
-}
+    /** Upper case is for hosts and tags only. */
+    static boolean isName(String image) {
+        String path = repository(image).substring(registry(image).length());
+        return !image.isEmpty()
+                && image.chars().noneMatch(c -> Character.isWhitespace(c) || c < ' ')
+                && path.equals(path.toLowerCase(Locale.ROOT));
+    }
 
-/** The policy that holds if a container has none: names that may move are asked for each time. */
+    /** The policy that holds if a container has none: names that may move are asked for each time. */
     static String defaultPolicy(String image) {
         if (image.contains("@")) {
             return "IfNotPresent";

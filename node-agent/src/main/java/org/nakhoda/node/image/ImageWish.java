@@ -22,12 +22,17 @@ public record ImageWish(String container, String volume, String image, String po
                 .map(VolumeMount::getName)
                 .distinct()
                 .forEach(name -> PodSpecs.imageVolume(pod, name)
-                        .ifPresent(source -> wishes.add(of(container, name, source.getReference(), source.getPullPolicy()))));
+                        .ifPresent(source ->
+                                wishes.add(of(container, name, source.getReference(), source.getPullPolicy()))));
         return wishes;
     }
 
     private static ImageWish of(Container container, String volume, String given, String policy) {
         String image = given == null ? "" : given.strip();
-        return new ImageWish(container.getName(), volume, image, policy == null || policy.isEmpty() ? ImageReferences.defaultPolicy(image) : policy);
+        return new ImageWish(
+                container.getName(),
+                volume,
+                image,
+                policy == null || policy.isEmpty() ? ImageReferences.defaultPolicy(image) : policy);
     }
 }

@@ -35,7 +35,12 @@ record ProviderConfig(
     private static final Set<String> VERSIONS = Set.of(GROUP + "v1", GROUP + "v1beta1", GROUP + "v1alpha1");
 
     /** @param cachedByToken whether an answer holds for that token only, and not for the whole account */
-    record Token(String audience, boolean cachedByToken, boolean required, List<String> requiredAnnotations, List<String> optionalAnnotations) {}
+    record Token(
+            String audience,
+            boolean cachedByToken,
+            boolean required,
+            List<String> requiredAnnotations,
+            List<String> optionalAnnotations) {}
 
     boolean matches(String image) {
         return matchImages.stream().anyMatch(pattern -> Keyring.covers(pattern, ImageReferences.repository(image)));
@@ -56,7 +61,8 @@ record ProviderConfig(
                 faults.add(file + " cannot be read: " + e);
                 continue;
             }
-            if (!tree.path("kind").asString("").equals("CredentialProviderConfig") || tree.path("providers").isEmpty()) {
+            if (!tree.path("kind").asString("").equals("CredentialProviderConfig")
+                    || tree.path("providers").isEmpty()) {
                 faults.add(file + " is no CredentialProviderConfig with providers");
             }
             for (JsonNode entry : tree.path("providers")) {
@@ -78,12 +84,16 @@ record ProviderConfig(
             return List.of(config);
         }
         try (Stream<Path> files = Files.list(config)) {
-            return files.filter(file -> file.toString().matches(".*\\.(json|ya?ml)")).sorted().toList();
+            return files.filter(file -> file.toString().matches(".*\\.(json|ya?ml)"))
+                    .sorted()
+                    .toList();
         }
     }
 
     private static ProviderConfig of(String name, JsonNode entry, Path programs, Consumer<String> fault) {
-        if (!name.matches("[^/ ]+") || !Files.isRegularFile(programs.resolve(name)) || !Files.isExecutable(programs.resolve(name))) {
+        if (!name.matches("[^/ ]+")
+                || !Files.isRegularFile(programs.resolve(name))
+                || !Files.isExecutable(programs.resolve(name))) {
             fault.accept("name: is no program in " + programs);
         }
         if (entry.path("matchImages").isEmpty()) {
@@ -100,7 +110,9 @@ record ProviderConfig(
         List<String> command = new ArrayList<>(List.of(programs.resolve(name).toString()));
         command.addAll(texts(entry.path("args")));
         Map<String, String> environment = new LinkedHashMap<>();
-        entry.path("env").forEach(one -> environment.put(one.path("name").asString(""), one.path("value").asString("")));
+        entry.path("env")
+                .forEach(one -> environment.put(
+                        one.path("name").asString(""), one.path("value").asString("")));
         if (environment.keySet().stream().anyMatch(variable -> !variable.matches("[^=]+"))) {
             fault.accept("env: a variable has no proper name");
         }
@@ -111,14 +123,19 @@ record ProviderConfig(
                 apiVersion,
                 command,
                 environment,
-                entry.hasNonNull("tokenAttributes") ? Optional.of(token(entry.get("tokenAttributes"), fault)) : Optional.empty());
+                entry.hasNonNull("tokenAttributes")
+                        ? Optional.of(token(entry.get("tokenAttributes"), fault))
+                        : Optional.empty());
     }
 
     private static Token token(JsonNode given, Consumer<String> fault) {
         String audience = given.path("serviceAccountTokenAudience").asString("");
         String cacheType = given.path("cacheType").asString("");
-        if (audience.isEmpty() || !Set.of("Token", "ServiceAccount").contains(cacheType) || !given.path("requireServiceAccount").isBoolean()) {
-            fault.accept("tokenAttributes: needs serviceAccountTokenAudience, requireServiceAccount, and the cacheType Token or ServiceAccount");
+        if (audience.isEmpty()
+                || !Set.of("Token", "ServiceAccount").contains(cacheType)
+                || !given.path("requireServiceAccount").isBoolean()) {
+            fault.accept(
+                    "tokenAttributes: needs serviceAccountTokenAudience, requireServiceAccount, and the cacheType Token or ServiceAccount");
         }
         return new Token(
                 audience,
@@ -130,7 +147,9 @@ record ProviderConfig(
 
     static Optional<Duration> duration(JsonNode text) {
         try {
-            return Optional.of(Duration.ofMillis(FormattedDuration.parse(text.asString("")).toMillis())).filter(time -> !time.isNegative());
+            return Optional.of(Duration.ofMillis(
+                            FormattedDuration.parse(text.asString("")).toMillis()))
+                    .filter(time -> !time.isNegative());
         } catch (IllegalArgumentException e) {
             return Optional.empty();
         }

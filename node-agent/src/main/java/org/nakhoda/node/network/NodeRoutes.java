@@ -1,6 +1,5 @@
 package org.nakhoda.node.network;
 
-import org.nakhoda.client.host.Command;
 import java.io.IOException;
 import java.net.NetworkInterface;
 import java.util.ArrayList;
@@ -9,6 +8,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import org.nakhoda.api.settings.IpRange;
 import org.nakhoda.api.settings.IpRange.Family;
+import org.nakhoda.client.host.Command;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 

@@ -1,6 +1,5 @@
 package org.nakhoda.node.network;
 
-import org.nakhoda.client.host.Command;
 import java.io.IOException;
 import java.net.NetworkInterface;
 import java.nio.file.Files;
@@ -11,6 +10,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import org.nakhoda.api.settings.IpRange;
 import org.nakhoda.api.settings.IpRange.Family;
+import org.nakhoda.client.host.Command;
 
 /**
  * What services need of a node whose pods another network connects: the device of {@link Bridge} has the cluster DNS address

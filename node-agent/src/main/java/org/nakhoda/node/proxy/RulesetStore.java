@@ -1,9 +1,9 @@
 package org.nakhoda.node.proxy;
 
-import org.nakhoda.client.host.Command;
 import java.io.IOException;
 import java.util.Map;
 import org.nakhoda.api.settings.IpRange.Family;
+import org.nakhoda.client.host.Command;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 

@@ -1,6 +1,5 @@
 package org.nakhoda.node.proxy;
 
-import org.nakhoda.client.host.Command;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -11,6 +10,7 @@ import java.util.TreeSet;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.nakhoda.api.settings.IpRange.Family;
+import org.nakhoda.client.host.Command;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 

@@ -43,6 +43,9 @@ public record Abilities(
         Matcher release = RELEASE.matcher(version.getRuntimeVersion());
         return version.getRuntimeName().equals(name)
                 && release.lookingAt()
-                && Arrays.compare(new int[] {Integer.parseInt(release.group(1)), Integer.parseInt(release.group(2))}, least) >= 0;
+                && Arrays.compare(
+                                new int[] {Integer.parseInt(release.group(1)), Integer.parseInt(release.group(2))},
+                                least)
+                        >= 0;
     }
 }

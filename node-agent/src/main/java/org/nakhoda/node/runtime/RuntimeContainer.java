@@ -31,26 +31,45 @@ public record RuntimeContainer(
         String imageRef,
         String logPath,
         Optional<Path> messageFile,
-        Map<String, String> annotations, Granted granted) {
+        Map<String, String> annotations,
+        Granted granted) {
 
-public RuntimeContainer(
-        String id,
-        String name,
-        int attempt,
-        String sandboxId,
-        State state,
-        Instant createdAt,
-        Optional<Instant> startedAt,
-        Optional<Instant> finishedAt,
-        int exitCode,
-        String reason,
-        String message,
-        String image,
-        String imageRef,
-        String logPath,
-        Optional<Path> messageFile,
-        Map<String, String> annotations) { this(id, name, attempt, sandboxId, state, createdAt, startedAt, finishedAt, exitCode, reason, message, image, imageRef, logPath, messageFile, annotations, Granted.UNTOLD); }
-
+    public RuntimeContainer(
+            String id,
+            String name,
+            int attempt,
+            String sandboxId,
+            State state,
+            Instant createdAt,
+            Optional<Instant> startedAt,
+            Optional<Instant> finishedAt,
+            int exitCode,
+            String reason,
+            String message,
+            String image,
+            String imageRef,
+            String logPath,
+            Optional<Path> messageFile,
+            Map<String, String> annotations) {
+        this(
+                id,
+                name,
+                attempt,
+                sandboxId,
+                state,
+                createdAt,
+                startedAt,
+                finishedAt,
+                exitCode,
+                reason,
+                message,
+                image,
+                imageRef,
+                logPath,
+                messageFile,
+                annotations,
+                Granted.UNTOLD);
+    }
 
     /** In the order of its life. */
     public enum State {

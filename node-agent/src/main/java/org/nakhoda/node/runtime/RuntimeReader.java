@@ -88,7 +88,8 @@ public final class RuntimeReader {
                 status.getImageRef(),
                 status.getLogPath(),
                 messageFile(status),
-                Map.copyOf(status.getAnnotationsMap()), Granted.of(status));
+                Map.copyOf(status.getAnnotationsMap()),
+                Granted.of(status));
     }
 
     private static Optional<Path> messageFile(ContainerStatus status) {

@@ -141,7 +141,8 @@ public final class RuntimeWatch implements AutoCloseable {
         }
     }
 
-    private void onEvent(String id, String told) { String uid = told.isEmpty() ? owners.get(id) : told;
+    private void onEvent(String id, String told) {
+        String uid = told.isEmpty() ? owners.get(id) : told;
         if (uid == null) {
             uid = find(id);
         }

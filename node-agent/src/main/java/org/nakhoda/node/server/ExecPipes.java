@@ -1,12 +1,12 @@
 package org.nakhoda.node.server;
 
-import org.nakhoda.client.host.Command;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.nakhoda.client.host.Command;
 
 /**
  * The named pipes between containerd and a command that it runs in a container; it removes them when it is done with the

@@ -1,12 +1,12 @@
 package org.nakhoda.node.spec;
 
-import io.fabric8.kubernetes.api.model.ImageVolumeSource;
-import io.fabric8.kubernetes.api.model.Volume;
 import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.ContainerBuilder;
 import io.fabric8.kubernetes.api.model.EphemeralContainer;
+import io.fabric8.kubernetes.api.model.ImageVolumeSource;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodSecurityContext;
+import io.fabric8.kubernetes.api.model.Volume;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -63,10 +63,13 @@ public final class PodSpecs {
     }
 
     public static Optional<ImageVolumeSource> imageVolume(Pod pod, String name) {
- return pod.getSpec().getVolumes().stream().filter(volume -> volume.getName().equals(name)).findFirst().map(Volume::getImage);
-}
+        return pod.getSpec().getVolumes().stream()
+                .filter(volume -> volume.getName().equals(name))
+                .findFirst()
+                .map(Volume::getImage);
+    }
 
-public static boolean hostNetwork(Pod pod) {
+    public static boolean hostNetwork(Pod pod) {
         return Boolean.TRUE.equals(pod.getSpec().getHostNetwork());
     }
 

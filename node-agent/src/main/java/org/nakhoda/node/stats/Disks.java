@@ -1,6 +1,5 @@
 package org.nakhoda.node.stats;
 
-import org.nakhoda.client.host.Command;
 import java.io.IOException;
 import java.nio.file.FileStore;
 import java.nio.file.Files;
@@ -11,6 +10,7 @@ import java.time.InstantSource;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import org.nakhoda.client.host.Command;
 
 /** How full the file systems are. Inodes take a process to count, so they are asked for once a minute at most. */
 final class Disks {

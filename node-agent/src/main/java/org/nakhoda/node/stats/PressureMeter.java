@@ -1,6 +1,5 @@
 package org.nakhoda.node.stats;
 
-import org.nakhoda.client.host.Command;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.Volume;
 import java.io.IOException;
@@ -13,6 +12,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import org.nakhoda.api.settings.NodeSettings.Signal;
+import org.nakhoda.client.host.Command;
 import org.nakhoda.client.pod.PodNeeds;
 import org.nakhoda.node.cgroup.GroupReader;
 import org.nakhoda.node.cgroup.GroupUsage;

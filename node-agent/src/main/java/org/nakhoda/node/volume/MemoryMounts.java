@@ -1,10 +1,10 @@
 package org.nakhoda.node.volume;
 
-import org.nakhoda.client.host.Command;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import org.nakhoda.client.host.Command;
 
 /** Memory file systems. */
 public final class MemoryMounts {

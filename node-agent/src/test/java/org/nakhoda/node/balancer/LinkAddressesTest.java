@@ -3,7 +3,6 @@ package org.nakhoda.node.balancer;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import org.nakhoda.client.host.Command;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -11,6 +10,7 @@ import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.nakhoda.client.host.Command;
 
 /** Two nodes and a router on one link, all of them network namespaces of the test's own. */
 class LinkAddressesTest {

@@ -1,12 +1,9 @@
 package org.nakhoda.node.container;
 
-import java.util.List;
-import org.nakhoda.node.runtime.Abilities;
-import org.nakhoda.node.cri.v1.VersionResponse;
-import org.nakhoda.node.cri.v1.StatusResponse;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.fabric8.kubernetes.api.model.Pod;
+import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -14,6 +11,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.nakhoda.api.json.Yaml;
 import org.nakhoda.client.connect.Serialization;
+import org.nakhoda.node.cri.v1.StatusResponse;
+import org.nakhoda.node.cri.v1.VersionResponse;
+import org.nakhoda.node.runtime.Abilities;
 import org.nakhoda.node.status.PodFacts.Failure;
 
 class ConfinementTest {
@@ -26,21 +26,38 @@ class ConfinementTest {
     }
 
     private static Abilities silent(String runtime, String release) {
- return Abilities.of(VersionResponse.newBuilder().setRuntimeName(runtime).setRuntimeVersion(release).build(), StatusResponse.getDefaultInstance(), "");
-}
+        return Abilities.of(
+                VersionResponse.newBuilder()
+                        .setRuntimeName(runtime)
+                        .setRuntimeVersion(release)
+                        .build(),
+                StatusResponse.getDefaultInstance(),
+                "");
+    }
 
-private static Confinement confinement(boolean appArmor, boolean seLinux) {
- return new Confinement(appArmor, seLinux, new Sysctls(List.of("kernel.msg*")), pod -> Optional.of(silent("containerd", "1.6.20~ds1")));
-}
+    private static Confinement confinement(boolean appArmor, boolean seLinux) {
+        return new Confinement(
+                appArmor,
+                seLinux,
+                new Sysctls(List.of("kernel.msg*")),
+                pod -> Optional.of(silent("containerd", "1.6.20~ds1")));
+    }
 
-@ParameterizedTest
-@CsvSource({"containerd, v2.0.7, false, false", "containerd, v2.1.0, true, false", "containerd, 2.10.1+unknown, true, true", "cri-o, 1.30.4, false, false", "cri-o, 1.33.0, true, true", "docker, 28.1.0, false, false"})
-void image_volumes_go_by_the_runtimes_release(String runtime, String release, boolean whole, boolean part) {
- assertThat(silent(runtime, release).imageVolumes()).isEqualTo(whole);
- assertThat(silent(runtime, release).imageSubPaths()).isEqualTo(part);
-}
+    @ParameterizedTest
+    @CsvSource({
+        "containerd, v2.0.7, false, false",
+        "containerd, v2.1.0, true, false",
+        "containerd, 2.10.1+unknown, true, true",
+        "cri-o, 1.30.4, false, false",
+        "cri-o, 1.33.0, true, true",
+        "docker, 28.1.0, false, false"
+    })
+    void image_volumes_go_by_the_runtimes_release(String runtime, String release, boolean whole, boolean part) {
+        assertThat(silent(runtime, release).imageVolumes()).isEqualTo(whole);
+        assertThat(silent(runtime, release).imageSubPaths()).isEqualTo(part);
+    }
 
-@ParameterizedTest
+    @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
                             | hostUsers: true                                             |  |
                             | hostUsers: false                                            |  | PodFeatureUnsupported

@@ -1,10 +1,10 @@
 package org.nakhoda.node.container;
 
-import com.google.protobuf.ByteString;
-import org.junit.jupiter.api.Test;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.google.protobuf.ByteString;
 import java.util.Map;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -26,12 +26,15 @@ class ExpansionTest {
                 "$(EMPTY).         | .",
             })
     void knownNamesAreReplacedAndNothingElse(String text, String expected) {
-        Map<String, ByteString> variables = Map.of("A", ByteString.copyFromUtf8("1"), "B", ByteString.copyFromUtf8("two"), "EMPTY", ByteString.EMPTY);
+        Map<String, ByteString> variables = Map.of(
+                "A", ByteString.copyFromUtf8("1"), "B", ByteString.copyFromUtf8("two"), "EMPTY", ByteString.EMPTY);
 
-        assertThat(Expansion.text(text, variables)).isEqualTo(expected); }
+        assertThat(Expansion.text(text, variables)).isEqualTo(expected);
+    }
 
-@Test
-void aValueThatIsNoTextKeepsItsBytes() {
- assertThat(Expansion.expand("é$(KEY)", Map.of("KEY", ByteString.fromHex("ff80")))).isEqualTo(ByteString.fromHex("c3a9ff80"));
-}
+    @Test
+    void aValueThatIsNoTextKeepsItsBytes() {
+        assertThat(Expansion.expand("é$(KEY)", Map.of("KEY", ByteString.fromHex("ff80"))))
+                .isEqualTo(ByteString.fromHex("c3a9ff80"));
+    }
 }

@@ -1,6 +1,5 @@
 package org.nakhoda.node.container;
 
-import java.util.Map;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.nakhoda.node.spec.PodFixtures.container;
 import static org.nakhoda.node.spec.PodFixtures.pod;
@@ -12,6 +11,7 @@ import io.fabric8.kubernetes.api.model.ContainerBuilder;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodBuilder;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.nakhoda.node.cri.v1.LinuxContainerResources;
 
@@ -25,28 +25,36 @@ class LinuxResourcesTest {
     }
 
     @Test
-void onVersion2AContainerEndsAsAWholeAndDoesNotSwap() {
- Container burstable = using("a", "memory=100Mi", "memory=200Mi");
+    void onVersion2AContainerEndsAsAWholeAndDoesNotSwap() {
+        Container burstable = using("a", "memory=100Mi", "memory=200Mi");
 
- assertThat(resources.of(pod(burstable), burstable).getUnifiedMap()).isEqualTo(Map.of("memory.oom.group", "1", "memory.swap.max", "0"));
-}
+        assertThat(resources.of(pod(burstable), burstable).getUnifiedMap())
+                .isEqualTo(Map.of("memory.oom.group", "1", "memory.swap.max", "0"));
+    }
 
-@Test
-void limitedSwapIsTheShareOfTheMemoryForThoseThatCanBurst() {
- Swap swap = new Swap(true, true, () -> 2 * MEMORY);
- LinuxResources limited = new LinuxResources(MEMORY, true, swap);
- Container burstable = using("a", "memory=250Mi", "memory=400Mi");
- Container fixed = using("b", "memory=100Mi", "memory=100Mi");
- Container silent = container("c");
- Pod pod = pod(burstable, fixed, silent);
- Pod critical = new PodBuilder(pod).editSpec().withPriority(2_000_000_000).endSpec().build();
+    @Test
+    void limitedSwapIsTheShareOfTheMemoryForThoseThatCanBurst() {
+        Swap swap = new Swap(true, true, () -> 2 * MEMORY);
+        LinuxResources limited = new LinuxResources(MEMORY, true, swap);
+        Container burstable = using("a", "memory=250Mi", "memory=400Mi");
+        Container fixed = using("b", "memory=100Mi", "memory=100Mi");
+        Container silent = container("c");
+        Pod pod = pod(burstable, fixed, silent);
+        Pod critical = new PodBuilder(pod)
+                .editSpec()
+                .withPriority(2_000_000_000)
+                .endSpec()
+                .build();
 
- assertThat(limited.of(pod, burstable).getUnifiedMap()).containsEntry("memory.swap.max", "" + (500L << 20));
- assertThat(List.of(limited.of(pod, fixed), limited.of(pod, silent), limited.of(critical, burstable))).allSatisfy(none -> assertThat(none.getUnifiedMap()).containsEntry("memory.swap.max", "0"));
- assertThat(new LinuxResources(MEMORY, false, swap).of(pod, burstable).getMemorySwapLimitInBytes()).as("on version 1").isEqualTo(400L << 20);
-}
+        assertThat(limited.of(pod, burstable).getUnifiedMap()).containsEntry("memory.swap.max", "" + (500L << 20));
+        assertThat(List.of(limited.of(pod, fixed), limited.of(pod, silent), limited.of(critical, burstable)))
+                .allSatisfy(none -> assertThat(none.getUnifiedMap()).containsEntry("memory.swap.max", "0"));
+        assertThat(new LinuxResources(MEMORY, false, swap).of(pod, burstable).getMemorySwapLimitInBytes())
+                .as("on version 1")
+                .isEqualTo(400L << 20);
+    }
 
-@Test
+    @Test
     void aContainerWithoutLimitsMayUseAllThatItsPodMay() {
         Container silent = container("silent");
         Container modest = using("modest", "cpu=100m", "cpu=500m");

@@ -3,7 +3,6 @@ package org.nakhoda.node.firewall;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import org.nakhoda.client.host.Command;
 import java.io.IOException;
 import java.util.List;
 import java.util.Random;
@@ -12,6 +11,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.nakhoda.client.host.Command;
 import org.nakhoda.node.firewall.Table.Chain;
 import org.nakhoda.node.firewall.Table.Elements;
 

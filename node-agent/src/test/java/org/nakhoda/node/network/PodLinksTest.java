@@ -3,7 +3,6 @@ package org.nakhoda.node.network;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import org.nakhoda.client.host.Command;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -20,6 +19,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import org.nakhoda.api.json.Json;
 import org.nakhoda.api.settings.IpRange;
 import org.nakhoda.api.settings.IpRange.Family;
+import org.nakhoda.client.host.Command;
 import org.nakhoda.node.network.Bridge.Present;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ArrayNode;

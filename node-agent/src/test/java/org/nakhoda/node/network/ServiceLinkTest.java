@@ -3,7 +3,6 @@ package org.nakhoda.node.network;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import org.nakhoda.client.host.Command;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -11,6 +10,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.nakhoda.api.settings.IpRange;
+import org.nakhoda.client.host.Command;
 
 /** A node, as a network namespace of the test's own, that has an address and no default route. */
 class ServiceLinkTest {

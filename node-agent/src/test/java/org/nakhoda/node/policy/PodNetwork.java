@@ -1,6 +1,5 @@
 package org.nakhoda.node.policy;
 
-import org.nakhoda.client.host.Command;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -10,6 +9,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import org.nakhoda.client.host.Command;
 import org.nakhoda.node.firewall.Table;
 
 /**

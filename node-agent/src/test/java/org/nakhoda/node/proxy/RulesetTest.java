@@ -3,7 +3,6 @@ package org.nakhoda.node.proxy;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import org.nakhoda.client.host.Command;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -21,6 +20,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.nakhoda.api.settings.IpRange.Family;
+import org.nakhoda.client.host.Command;
 
 /** The rules, loaded by the real nft into network namespaces of the test's own. */
 class RulesetTest {

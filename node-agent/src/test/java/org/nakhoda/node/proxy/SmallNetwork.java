@@ -1,6 +1,5 @@
 package org.nakhoda.node.proxy;
 
-import org.nakhoda.client.host.Command;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
@@ -8,6 +7,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import org.nakhoda.client.host.Command;
 
 /**
  * A node with two pods, which answer at port 8080, and a client outside: four network namespaces with links of their own.

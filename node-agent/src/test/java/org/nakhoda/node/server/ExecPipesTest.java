@@ -2,7 +2,6 @@ package org.nakhoda.node.server;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import org.nakhoda.client.host.Command;
 import java.io.FileInputStream;
 import java.io.IOException;
 import java.io.RandomAccessFile;
@@ -10,6 +9,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.nakhoda.client.host.Command;
 
 /** With real pipes, laid out as containerd does. */
 class ExecPipesTest {

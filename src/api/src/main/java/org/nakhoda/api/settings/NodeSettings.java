@@ -43,7 +43,7 @@ public record NodeSettings(
         ImageSettings images) {
     private static final String NONE = "none";
     private static final Duration LONGEST_SHUTDOWN = Duration.ofMinutes(4);
-private static final Set<String> RESERVABLE = Set.of("cpu", "memory", "ephemeral-storage");
+    private static final Set<String> RESERVABLE = Set.of("cpu", "memory", "ephemeral-storage");
     private static final Pattern PERCENT = Pattern.compile("\\d{1,2}(\\.\\d+)?%");
 
     /** What can run short, in the order in which it is seen to. */
@@ -104,8 +104,11 @@ private static final Set<String> RESERVABLE = Set.of("cpu", "memory", "ephemeral
         }
         Duration grace = reader.durationOrZero(Setting.SHUTDOWN_GRACE);
         Duration critical = reader.durationOrZero(Setting.SHUTDOWN_GRACE_CRITICAL);
-        if (grace.compareTo(LONGEST_SHUTDOWN) > 0) { faults.add("shutdown-grace: " + reader.text(Setting.SHUTDOWN_GRACE) + " is more than 4m, after which systemd would not wait much longer"); }
-if (critical.compareTo(grace) > 0) {
+        if (grace.compareTo(LONGEST_SHUTDOWN) > 0) {
+            faults.add("shutdown-grace: " + reader.text(Setting.SHUTDOWN_GRACE)
+                    + " is more than 4m, after which systemd would not wait much longer");
+        }
+        if (critical.compareTo(grace) > 0) {
             faults.add("shutdown-grace-critical: " + reader.text(Setting.SHUTDOWN_GRACE_CRITICAL)
                     + " is more than shutdown-grace, of which it is a part");
         }

@@ -62,13 +62,14 @@ class SettingsTest {
                         "0, 2-4",
                         "topology-manager",
                         "single-numa-node",
-                        "shutdown-grace", "30s"))
+                        "shutdown-grace",
+                        "30s"))
                 .node();
 
         assertThat(node.hardware().reservedCpus()).containsExactly(0, 2, 3, 4);
         assertThat(node.hardware().topologyManager()).isEqualTo(HardwareSettings.TopologyPolicy.SINGLE_NUMA_NODE);
         assertThat(node.shutdownGrace()).hasSeconds(30);
-assertThat(node.shutdownGraceCritical()).isZero();
+        assertThat(node.shutdownGraceCritical()).isZero();
     }
 
     @Test
@@ -105,7 +106,7 @@ assertThat(node.shutdownGraceCritical()).isZero();
                 "cpu-manager-options | full-pcpus-only | are those of the cpu-manager static",
                 "reserved-cpus | 0,3-2 | reserved-cpus: \"3-2\" is no processor",
                 "shutdown-grace | 5m | is more than 4m",
-"shutdown-grace-critical | 10s | shutdown-grace-critical: 10s is more than shutdown-grace",
+                "shutdown-grace-critical | 10s | shutdown-grace-critical: 10s is more than shutdown-grace",
                 "allowed-unsafe-sysctls | net.*,vm.swappiness | \"vm.swappiness\" would change the whole machine",
                 "registry-mirrors | https://mirror.example.com | is not REGISTRY=URL",
                 "registry-mirrors | ../a=https://mirror.example.com | is not REGISTRY=URL",

@@ -53,9 +53,11 @@ public record Layout(Path data) {
     }
 
     /** The names of the images that came from the folder of archives, one a line. */
-public Path archivedImages() { return containerd().resolve("archived-images"); }
+    public Path archivedImages() {
+        return containerd().resolve("archived-images");
+    }
 
-public Path cniConfig() {
+    public Path cniConfig() {
         return data.resolve("cni/net.d");
     }
 

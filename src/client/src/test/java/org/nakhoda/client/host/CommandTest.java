@@ -8,12 +8,12 @@ import org.junit.jupiter.api.Test;
 
 class CommandTest {
     @Test
-void more_input_than_a_pipe_holds_comes_back() throws Exception {
-String much = "line\n".repeat(200_000);
-assertThat(Command.runWithInput(much, "cat")).isEqualTo(much);
-}
+    void more_input_than_a_pipe_holds_comes_back() throws Exception {
+        String much = "line\n".repeat(200_000);
+        assertThat(Command.runWithInput(much, "cat")).isEqualTo(much);
+    }
 
-@Test
+    @Test
     void a_program_that_keeps_its_output_open_is_ended_at_the_limit() {
         assertThatThrownBy(
                         () -> Command.run(Duration.ofSeconds(1), "", "sh", "-c", "echo begun; sleep 3600; echo never"))
@@ -22,7 +22,7 @@ assertThat(Command.runWithInput(much, "cat")).isEqualTo(much);
 
     @Test
     void one_that_is_killed_by_somebody_else_is_no_time_out() throws Exception {
-assertThat(Command.attempt("sh", "-c", "kill -9 $$").exitCode()).isEqualTo(137);
+        assertThat(Command.attempt("sh", "-c", "kill -9 $$").exitCode()).isEqualTo(137);
         assertThatThrownBy(() -> Command.run("sh", "-c", "echo begun; kill -9 $$"))
                 .hasMessageEndingWith("exit 137: begun");
     }

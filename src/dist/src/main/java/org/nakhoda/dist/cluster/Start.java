@@ -1,8 +1,5 @@
 package org.nakhoda.dist.cluster;
 
-import java.util.Optional;
-import org.nakhoda.client.host.ProcessRef;
-import org.nakhoda.dist.runtime.ImageArchives;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
@@ -13,6 +10,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ExecutionException;
@@ -23,6 +21,7 @@ import org.nakhoda.client.host.FileTree;
 import org.nakhoda.client.host.Layout;
 import org.nakhoda.client.host.PidFile;
 import org.nakhoda.client.host.PrivateFiles;
+import org.nakhoda.client.host.ProcessRef;
 import org.nakhoda.client.pki.ClusterPki;
 import org.nakhoda.client.pki.Kubeconfig;
 import org.nakhoda.client.pki.Pem;
@@ -33,6 +32,7 @@ import org.nakhoda.dist.host.FullDisk;
 import org.nakhoda.dist.image.BundledImages;
 import org.nakhoda.dist.progress.Progress;
 import org.nakhoda.dist.runtime.Containerd;
+import org.nakhoda.dist.runtime.ImageArchives;
 import org.nakhoda.dist.supervise.Supervisor;
 
 /**
@@ -140,15 +140,19 @@ public final class Start {
         }
         SettingsFile.write(layout.settingsFile(), settings);
         if (ownContainerd()) {
-            configureContainerd(); } }
+            configureContainerd();
+        }
+    }
 
-/** One that has stayed for the pods' sake is started anew if it has other settings; the pods outlive that, too. */
-private void configureContainerd() throws IOException, InterruptedException {
-Containerd containerd = new Containerd(layout);
-Optional<ProcessRef> running = pidFile(ClusterProcesses.CONTAINERD).running();
-if (running.isPresent() && !containerd.isConfigured(settings)) { running.get().stop(Duration.ofSeconds(30)); }
-containerd.configure(settings);
-}
+    /** One that has stayed for the pods' sake is started anew if it has other settings; the pods outlive that, too. */
+    private void configureContainerd() throws IOException, InterruptedException {
+        Containerd containerd = new Containerd(layout);
+        Optional<ProcessRef> running = pidFile(ClusterProcesses.CONTAINERD).running();
+        if (running.isPresent() && !containerd.isConfigured(settings)) {
+            running.get().stop(Duration.ofSeconds(30));
+        }
+        containerd.configure(settings);
+    }
 
     private void prepareMaster() throws Exception {
         if (pidFile(ClusterProcesses.MASTER).running().isEmpty()) {
@@ -263,12 +267,14 @@ containerd.configure(settings);
                 Thread.sleep(POLL.toMillis());
             }
             containerd.admitUserNamespaces();
-BundledImages.assemble(distribution.images());
+            BundledImages.assemble(distribution.images());
             List<String> present = containerd.images();
             for (var image : BundledImages.archives(distribution.images()).entrySet()) {
                 if (!present.contains(image.getKey())) {
-                    containerd.importImage(image.getValue()); } }
-new ImageArchives(layout).importAll(settings.node().images().archives());
+                    containerd.importImage(image.getValue());
+                }
+            }
+            new ImageArchives(layout).importAll(settings.node().images().archives());
         } catch (IOException e) {
             throw new java.io.UncheckedIOException(e.getMessage(), e);
         } catch (Failure e) {

@@ -1,6 +1,5 @@
 package org.nakhoda.dist.cluster;
 
-import org.nakhoda.client.host.Command;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -9,6 +8,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.nakhoda.api.settings.Settings;
+import org.nakhoda.client.host.Command;
 import org.nakhoda.client.host.CommandLock;
 import org.nakhoda.client.host.FileTree;
 import org.nakhoda.client.host.Layout;
@@ -106,9 +106,9 @@ public final class Stop {
     /** As {@link #runKeepingPods}, for who has the lock. */
     List<String> keepPods() throws Exception {
         Optional<Settings> settings = SettingsFile.readIfThere(layout.settingsFile());
-// while the machine shuts down, the agent ends its pods first
-Duration grace = settings.map(known -> known.node().shutdownGrace()).orElse(Duration.ZERO);
-handLeadershipOver(settings);
+        // while the machine shuts down, the agent ends its pods first
+        Duration grace = settings.map(known -> known.node().shutdownGrace()).orElse(Duration.ZERO);
+        handLeadershipOver(settings);
         attempt("supervisor", () -> stop(Supervisor.COMPONENT));
         attempt("node agent", () -> stop(ClusterProcesses.NODE, PATIENCE.plus(grace)));
         attempt("master and database", this::stopMaster);
@@ -142,9 +142,11 @@ handLeadershipOver(settings);
         }
     }
 
-    private void stop(String component) throws IOException, InterruptedException { stop(component, PATIENCE); }
+    private void stop(String component) throws IOException, InterruptedException {
+        stop(component, PATIENCE);
+    }
 
-private void stop(String component, Duration patience) throws IOException, InterruptedException {
+    private void stop(String component, Duration patience) throws IOException, InterruptedException {
         PidFile file = new PidFile(layout.run(), component);
         Optional<ProcessRef> running = file.running();
         if (running.isPresent()) {
@@ -192,8 +194,8 @@ private void stop(String component, Duration patience) throws IOException, Inter
     }
 
     private void cleanUpNode(Settings settings) throws IOException, InterruptedException {
-        Command.Result result =
-                Command.attempt(Duration.ofMinutes(2), ClusterProcesses.agentCommand(settings, distribution, "cleanup"));
+        Command.Result result = Command.attempt(
+                Duration.ofMinutes(2), ClusterProcesses.agentCommand(settings, distribution, "cleanup"));
         if (!result.ok()) {
             List<String> lines = result.lines();
             throw new IOException("cleaning up did not succeed: "

@@ -1,12 +1,12 @@
 package org.nakhoda.dist.host;
 
-import org.nakhoda.client.host.Command;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import org.nakhoda.client.host.Command;
 
 /**
  * The application server gives up where the machine's name has no address, as on many a fresh one, although nothing here goes by

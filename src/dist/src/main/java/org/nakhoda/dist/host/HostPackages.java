@@ -1,6 +1,5 @@
 package org.nakhoda.dist.host;
 
-import org.nakhoda.client.host.Command;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -11,6 +10,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
+import org.nakhoda.client.host.Command;
 import org.nakhoda.dist.image.BundledImages;
 
 /** The host's packages that a node needs, named as Debian and Ubuntu name them. */

@@ -1,12 +1,12 @@
 package org.nakhoda.dist.host;
 
-import org.nakhoda.client.host.Command;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import org.nakhoda.client.host.Command;
 
 /**
  * What the kernel has for containers. Modules come when they are first used, and what a process may do depends on more than the

@@ -1,6 +1,5 @@
 package org.nakhoda.dist.image;
 
-import org.nakhoda.client.host.Command;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
@@ -11,6 +10,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Stream;
+import org.nakhoda.client.host.Command;
 
 /** The images that every node has: pause, and the demo application in two versions. All are made of a static busybox. */
 public final class BundledImages {

@@ -1,11 +1,11 @@
 package org.nakhoda.dist.packaging;
 
-import org.nakhoda.client.host.Command;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import org.nakhoda.client.host.Command;
 import org.nakhoda.client.host.Failure;
 
 /** A Java runtime with no more than the cluster's processes use. */

@@ -1,11 +1,11 @@
 package org.nakhoda.dist.packaging;
 
-import org.nakhoda.client.host.Command;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import org.nakhoda.client.host.Command;
 import org.nakhoda.client.host.FileTree;
 import org.nakhoda.client.join.ServerVersion;
 import org.nakhoda.dist.cluster.Distribution;

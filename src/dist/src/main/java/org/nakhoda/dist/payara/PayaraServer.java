@@ -1,6 +1,5 @@
 package org.nakhoda.dist.payara;
 
-import org.nakhoda.client.host.Command;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -9,6 +8,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import org.nakhoda.client.host.Command;
 
 /**
  * The unpacked application server. Unpacked, its libraries are on the JVM's own class path: it starts in half the time,

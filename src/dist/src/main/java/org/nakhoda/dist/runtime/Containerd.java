@@ -1,19 +1,19 @@
 package org.nakhoda.dist.runtime;
 
-import java.time.Duration;
-import java.util.ArrayList;
-import java.util.Map;
-import java.util.regex.Pattern;
-import java.nio.file.attribute.PosixFilePermissions;
-import org.nakhoda.client.host.FileTree;
-import org.nakhoda.client.host.Command;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.regex.Pattern;
 import org.nakhoda.api.settings.Settings;
+import org.nakhoda.client.host.Command;
+import org.nakhoda.client.host.FileTree;
 import org.nakhoda.client.host.Layout;
 import org.nakhoda.client.host.PrivateFiles;
 import org.nakhoda.dist.host.Capabilities;
@@ -27,12 +27,12 @@ public final class Containerd {
 
     private static final Pattern IMPORTED = Pattern.compile("(?m)^unpacking (\\S+) \\(");
 
-private final Layout layout;
-private final RegistryAccess registries;
+    private final Layout layout;
+    private final RegistryAccess registries;
 
     public Containerd(Layout layout) {
         this.layout = layout;
-this.registries = new RegistryAccess(layout.containerd().resolve("registries"));
+        this.registries = new RegistryAccess(layout.containerd().resolve("registries"));
     }
 
     public Path socket() {
@@ -49,7 +49,14 @@ this.registries = new RegistryAccess(layout.containerd().resolve("registries"));
 
     public List<String> command() {
         // by a file, for a proxy's password must not be among the arguments
-return Files.exists(registries.environment()) ? List.of("sh", "-c", ". \"$0\" && exec containerd --config \"$1\"", registries.environment().toString(), configFile().toString()) : List.of("containerd", "--config", configFile().toString());
+        return Files.exists(registries.environment())
+                ? List.of(
+                        "sh",
+                        "-c",
+                        ". \"$0\" && exec containerd --config \"$1\"",
+                        registries.environment().toString(),
+                        configFile().toString())
+                : List.of("containerd", "--config", configFile().toString());
     }
 
     /** What is wrong with the socket's path, if anything. */
@@ -72,34 +79,40 @@ return Files.exists(registries.environment()) ? List.of("sh", "-c", ". \"$0\" &&
             network.offer(settings.cniBinDir());
         }
         Map<Path, String> files = files(settings);
-FileTree.delete(registries.folder());
-for (Map.Entry<Path, String> file : files.entrySet()) {
- PrivateFiles.createDirectory(file.getKey().getParent());
- PrivateFiles.write(file.getKey(), file.getValue());
-} }
+        FileTree.delete(registries.folder());
+        for (Map.Entry<Path, String> file : files.entrySet()) {
+            PrivateFiles.createDirectory(file.getKey().getParent());
+            PrivateFiles.write(file.getKey(), file.getValue());
+        }
+    }
 
-/** Whether one that runs already has what these settings ask for. */
-public boolean isConfigured(Settings settings) throws IOException {
- Map<Path, String> files = files(settings);
- for (Map.Entry<Path, String> file : files.entrySet()) {
-  if (!Files.exists(file.getKey()) || !Files.readString(file.getKey()).equals(file.getValue())) { return false; }
- }
- return files.containsKey(registries.environment()) || !Files.exists(registries.environment());
-}
+    /** Whether one that runs already has what these settings ask for. */
+    public boolean isConfigured(Settings settings) throws IOException {
+        Map<Path, String> files = files(settings);
+        for (Map.Entry<Path, String> file : files.entrySet()) {
+            if (!Files.exists(file.getKey()) || !Files.readString(file.getKey()).equals(file.getValue())) {
+                return false;
+            }
+        }
+        return files.containsKey(registries.environment()) || !Files.exists(registries.environment());
+    }
 
-private Map<Path, String> files(Settings settings) throws IOException {
- Map<Path, String> files = registries.files(settings.node().images());
- files.put(configFile(), render(settings, Files.isDirectory(Path.of("/run/systemd/system")), Capabilities.mayLowerOomScore()));
- return files;
-}
+    private Map<Path, String> files(Settings settings) throws IOException {
+        Map<Path, String> files = registries.files(settings.node().images());
+        files.put(
+                configFile(),
+                render(settings, Files.isDirectory(Path.of("/run/systemd/system")), Capabilities.mayLowerOomScore()));
+        return files;
+    }
 
-/** The root of a pod with its own users is nobody on the machine, and has to get through to its files. 1.x has no such pods. */
-public void admitUserNamespaces() throws IOException, InterruptedException {
- if (ctr("version").output().matches("(?s).*Server:\\s+Version:\\s+v?[2-9].*")) {
-  Files.setPosixFilePermissions(layout.containerd().resolve("root"), PosixFilePermissions.fromString("rwx------"));
-  Files.setPosixFilePermissions(layout.containerd(), PosixFilePermissions.fromString("rwx--x--x"));
- }
-}
+    /** The root of a pod with its own users is nobody on the machine, and has to get through to its files. 1.x has no such pods. */
+    public void admitUserNamespaces() throws IOException, InterruptedException {
+        if (ctr("version").output().matches("(?s).*Server:\\s+Version:\\s+v?[2-9].*")) {
+            Files.setPosixFilePermissions(
+                    layout.containerd().resolve("root"), PosixFilePermissions.fromString("rwx------"));
+            Files.setPosixFilePermissions(layout.containerd(), PosixFilePermissions.fromString("rwx--x--x"));
+        }
+    }
 
     String render(Settings settings, boolean systemd, boolean mayLowerOomScore) {
         NetworkFolders network = NetworkFolders.of(settings);
@@ -147,17 +160,20 @@ public void admitUserNamespaces() throws IOException, InterruptedException {
                   [plugins."io.containerd.grpc.v1.cri".containerd.runtimes.runc.options]
                     SystemdCgroup = %7$s
             """.formatted(
-                        layout.containerd(),
-                        BundledImages.PAUSE,
-                        !Capabilities.appArmor(),
-                        !mayLowerOomScore,
-                        network.plugins(),
-                        network.configuration(),
-                        systemd, layout.data().resolve("cdi")) + (settings.node().images().mirrors().isEmpty() ? "" : """
+                                layout.containerd(),
+                                BundledImages.PAUSE,
+                                !Capabilities.appArmor(),
+                                !mayLowerOomScore,
+                                network.plugins(),
+                                network.configuration(),
+                                systemd,
+                                layout.data().resolve("cdi"))
+                + (settings.node().images().mirrors().isEmpty() ? "" : """
 
             [plugins."io.containerd.grpc.v1.cri".registry]
               config_path = "%s"
-            """.formatted(registries.hosts())); }
+            """.formatted(registries.hosts()));
+    }
 
     /** The names of the images that are there. */
     public List<String> images() throws IOException, InterruptedException {
@@ -170,16 +186,22 @@ public void admitUserNamespaces() throws IOException, InterruptedException {
     }
 
     /** @return the names of its images */
-public List<String> importImage(Path archive) throws IOException, InterruptedException {
-List<String> arguments = new ArrayList<>(List.of("images", "import"));
-// else ctr 2 leaves it to the daemon, and does not say the whole names
-if (ctr("images", "import", "--help").output().contains("--local")) { arguments.add("--local"); }
-arguments.add(archive.toString());
-Command.Result result = ctr(Duration.ofMinutes(30), arguments);
+    public List<String> importImage(Path archive) throws IOException, InterruptedException {
+        List<String> arguments = new ArrayList<>(List.of("images", "import"));
+        // else ctr 2 leaves it to the daemon, and does not say the whole names
+        if (ctr("images", "import", "--help").output().contains("--local")) {
+            arguments.add("--local");
+        }
+        arguments.add(archive.toString());
+        Command.Result result = ctr(Duration.ofMinutes(30), arguments);
         if (!result.ok()) {
             throw new IOException(
-                    archive + " cannot be imported: " + result.output().strip()); }
-return IMPORTED.matcher(result.output()).results().map(line -> line.group(1)).toList();
+                    archive + " cannot be imported: " + result.output().strip());
+        }
+        return IMPORTED.matcher(result.output())
+                .results()
+                .map(line -> line.group(1))
+                .toList();
     }
 
     /** Whether it answers. */
@@ -188,10 +210,12 @@ return IMPORTED.matcher(result.output()).results().map(line -> line.group(1)).to
     }
 
     private Command.Result ctr(String... arguments) throws IOException, InterruptedException {
-        return ctr(Duration.ofMinutes(2), List.of(arguments)); }
+        return ctr(Duration.ofMinutes(2), List.of(arguments));
+    }
 
-private Command.Result ctr(Duration limit, List<String> arguments) throws IOException, InterruptedException {
-List<String> command = new ArrayList<>(List.of("ctr", "--address", socket().toString(), "--namespace", NAMESPACE));
+    private Command.Result ctr(Duration limit, List<String> arguments) throws IOException, InterruptedException {
+        List<String> command =
+                new ArrayList<>(List.of("ctr", "--address", socket().toString(), "--namespace", NAMESPACE));
         command.addAll(arguments);
         return Command.attempt(limit, command);
     }

@@ -59,7 +59,9 @@ public record ImageArchives(Layout layout) {
             throw new IOException("image-archives: " + folder + " is no folder");
         }
         try (Stream<Path> files = Files.list(folder)) {
-            return files.filter(file -> file.getFileName().toString().matches("[^.].*\\.(tar|tar\\.gz|tgz)")).sorted().toList();
+            return files.filter(file -> file.getFileName().toString().matches("[^.].*\\.(tar|tar\\.gz|tgz)"))
+                    .sorted()
+                    .toList();
         }
     }
 
@@ -82,7 +84,8 @@ public record ImageArchives(Layout layout) {
             Files.deleteIfExists(unpacked);
         }
         if (names.isEmpty()) {
-            throw new IOException("image-archives: " + archive + " has no image with a name; save it by its name, not by its id");
+            throw new IOException(
+                    "image-archives: " + archive + " has no image with a name; save it by its name, not by its id");
         }
         return names;
     }

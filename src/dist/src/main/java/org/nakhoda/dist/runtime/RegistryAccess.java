@@ -23,7 +23,8 @@ import org.nakhoda.api.settings.ImageSettings;
  * @param folder has nothing but these files
  */
 record RegistryAccess(Path folder) {
-    private static final Pattern CERTIFICATE = Pattern.compile("-----BEGIN CERTIFICATE-----[^-]*-----END CERTIFICATE-----");
+    private static final Pattern CERTIFICATE =
+            Pattern.compile("-----BEGIN CERTIFICATE-----[^-]*-----END CERTIFICATE-----");
 
     /** Lines for a shell; it is there only if it has any. */
     Path environment() {
@@ -44,7 +45,9 @@ record RegistryAccess(Path folder) {
         StringBuilder variables = new StringBuilder();
         if (settings.caFile().isPresent()) {
             Path authorities = folder.resolve("authorities");
-            files.put(authorities.resolve("all.pem"), certificates(settings.caFile().get()));
+            files.put(
+                    authorities.resolve("all.pem"),
+                    certificates(settings.caFile().get()));
             variables.append(export("SSL_CERT_DIR", authorities + ":/etc/ssl/certs:/etc/pki/tls/certs"));
         }
         settings.proxy().ifPresent(proxy -> variables
@@ -69,9 +72,14 @@ record RegistryAccess(Path folder) {
 
     private static String certificates(Path file) throws IOException {
         try {
-            List<String> found = CERTIFICATE.matcher(Files.readString(file, StandardCharsets.ISO_8859_1)).results().map(MatchResult::group).toList();
+            List<String> found = CERTIFICATE
+                    .matcher(Files.readString(file, StandardCharsets.ISO_8859_1))
+                    .results()
+                    .map(MatchResult::group)
+                    .toList();
             for (String one : found) {
-                CertificateFactory.getInstance("X.509").generateCertificate(new ByteArrayInputStream(one.getBytes(StandardCharsets.ISO_8859_1)));
+                CertificateFactory.getInstance("X.509")
+                        .generateCertificate(new ByteArrayInputStream(one.getBytes(StandardCharsets.ISO_8859_1)));
             }
             if (!found.isEmpty()) {
                 return found.stream().collect(Collectors.joining("\n", "", "\n"));

@@ -1,12 +1,12 @@
 package org.nakhoda.dist.supervise;
 
-import org.nakhoda.client.host.Command;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
+import org.nakhoda.client.host.Command;
 import org.nakhoda.client.host.ProcessRef;
 
 /**

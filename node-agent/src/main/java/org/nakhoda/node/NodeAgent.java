@@ -303,7 +303,8 @@ final class NodeAgent implements AutoCloseable {
                         parts.cgroups,
                         parts.files,
                         workers::all,
-                        parts.probes.tally()),
+                        parts.probes.tally(),
+                        parts.drivers),
                 settings.nodeName(),
                 clock));
         figures.start();

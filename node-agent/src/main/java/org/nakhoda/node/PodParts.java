@@ -36,6 +36,7 @@ import org.nakhoda.node.resize.Allocations;
 import org.nakhoda.node.resize.Resize;
 import org.nakhoda.node.runtime.RuntimeReader;
 import org.nakhoda.node.shutdown.MachineShutdown;
+import org.nakhoda.node.volume.DriverVolumes;
 import org.nakhoda.node.volume.PodFiles;
 
 /** What the loops of pods work with.  */
@@ -49,6 +50,7 @@ final class PodParts {
     final Probes probes;
     final Optional<PolicyEnforcer> policies;
     final Equipment equipment;
+    final DriverVolumes drivers;
     final PodWorkers workers;
 
     PodParts(Surroundings around, StatusSink statuses, Informer<Pod> ownPods) throws IOException {
@@ -76,6 +78,7 @@ final class PodParts {
         List<Equipment> kinds = new ArrayList<>();
         equipment = new AllEquipment(kinds);
         StorageParts storage = new StorageParts(around);
+        drivers = storage.drivers;
         ContainerParts containers = new ContainerParts(around, cgroups, equipment);
         kinds.addAll(containers.equipment());
         kinds.addAll(storage.equipment());

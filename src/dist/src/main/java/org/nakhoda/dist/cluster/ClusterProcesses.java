@@ -79,7 +79,13 @@ public final class ClusterProcesses {
         }
         List<String> command = new ArrayList<>(List.of(JavaRuntime.command(), "-Xmx192m", "-XX:+UseSerialGC"));
         command.addAll(JavaRuntime.classArchive(distribution.classArchive(NODE)));
+        command.addAll(JavaRuntime.thrifty());
         command.addAll(List.of(
+                // a heap that begins at its limit is all touched in time, however little of it is alive
+                "-Xms32m",
+                "-Xmn12m",
+                "-XX:MinHeapFreeRatio=20",
+                "-XX:MaxHeapFreeRatio=40",
                 "-XX:+ExitOnOutOfMemoryError",
                 // the optimizing compiler took half of an agent's start, for code that never runs again
                 "-XX:Tier4InvocationThreshold=100000",

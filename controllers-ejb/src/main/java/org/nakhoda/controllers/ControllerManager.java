@@ -1,6 +1,5 @@
 package org.nakhoda.controllers;
 
-import org.nakhoda.controllers.attachment.AttachmentController;
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.time.InstantSource;
@@ -14,6 +13,7 @@ import org.nakhoda.client.ControlPlane;
 import org.nakhoda.client.informer.Informers;
 import org.nakhoda.client.reconcile.ControllerRunner;
 import org.nakhoda.client.reconcile.LoopObserver;
+import org.nakhoda.controllers.attachment.AttachmentController;
 import org.nakhoda.controllers.autoscaling.AutoscalingController;
 import org.nakhoda.controllers.certificates.NodeClientApproval;
 import org.nakhoda.controllers.certificates.NodeServingApproval;

@@ -1,12 +1,13 @@
 package org.nakhoda.apiserver.story;
 
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
-import org.nakhoda.client.volume.CsiVolumeId;
-import java.util.List;
-import org.junit.jupiter.api.Test;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.nakhoda.apiserver.story.RunningControllers.eventually;
+
+import java.util.List;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.nakhoda.client.volume.CsiVolumeId;
 
 /** The attach and detach controller. The test writes what a driver's attacher and the nodes' agents would. */
 class AttachmentsTest {
@@ -108,7 +109,9 @@ class AttachmentsTest {
     void a_node_that_is_out_of_service_is_not_waited_for() {
         aPodWaitsForTheVolumeThatAnotherHasLeftMounted();
 
-        api.merge("/api/v1/nodes/" + a, "{spec: {taints: [{key: node.kubernetes.io/out-of-service, effect: NoExecute}]}}")
+        api.merge(
+                        "/api/v1/nodes/" + a,
+                        "{spec: {taints: [{key: node.kubernetes.io/out-of-service, effect: NoExecute}]}}")
                 .expect(200);
 
         itMoves();

@@ -1,35 +1,35 @@
 package org.nakhoda.controllers.attachment;
 
-import java.util.ArrayList;
-import tools.jackson.databind.node.ArrayNode;
-import java.util.stream.Collectors;
-import java.util.concurrent.ConcurrentHashMap;
-import org.nakhoda.controllers.ControllerContext;
-import org.nakhoda.client.reconcile.ControllerRunner;
-import org.nakhoda.client.volume.CsiVolumeId;
-import org.nakhoda.client.write.Deletion;
-import java.time.Duration;
-import org.nakhoda.client.event.EventRecorder;
-import java.util.HashMap;
-import java.util.HashSet;
-import java.time.Instant;
-import java.time.InstantSource;
-import io.fabric8.kubernetes.client.KubernetesClient;
-import java.util.List;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
-import java.util.Map;
-import org.nakhoda.client.write.MergePatch;
 import io.fabric8.kubernetes.api.model.Node;
 import io.fabric8.kubernetes.api.model.ObjectMeta;
-import java.util.Optional;
-import org.nakhoda.client.reconcile.Reconciler;
-import org.nakhoda.client.reconcile.Result;
-import java.util.Set;
-import java.util.stream.Stream;
 import io.fabric8.kubernetes.api.model.storage.VolumeAttachment;
 import io.fabric8.kubernetes.api.model.storage.VolumeAttachmentBuilder;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.nakhoda.client.event.EventRecorder;
+import org.nakhoda.client.reconcile.ControllerRunner;
+import org.nakhoda.client.reconcile.Reconciler;
+import org.nakhoda.client.reconcile.Result;
+import org.nakhoda.client.volume.CsiVolumeId;
+import org.nakhoda.client.write.Deletion;
+import org.nakhoda.client.write.MergePatch;
+import org.nakhoda.controllers.ControllerContext;
 import org.nakhoda.controllers.attachment.Site.Step;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import tools.jackson.databind.node.ArrayNode;
 
 /**
  * Kubernetes' attach and detach controller. The key is the volume, so that two nodes never get it by two workers at once.
@@ -122,7 +122,11 @@ public final class AttachmentController implements Reconciler<CsiVolumeId> {
             case ATTACH -> attach(site);
             case REFUSE -> site.users().forEach(user -> events.warning(user.pod(), FAILED, refusal(user, site, all)));
             case COMPLAIN -> {
-                String why = site.attachment().orElseThrow().getStatus().getAttachError().getMessage();
+                String why = site.attachment()
+                        .orElseThrow()
+                        .getStatus()
+                        .getAttachError()
+                        .getMessage();
                 site.users()
                         .forEach(user -> events.warning(
                                 user.pod(), FAILED, "AttachVolume.Attach failed for " + named(user) + " : " + why));
@@ -181,8 +185,9 @@ public final class AttachmentController implements Reconciler<CsiVolumeId> {
                     Stream.ofNullable(node.getStatus())
                             .flatMap(status -> status.getVolumesAttached().stream())
                             .filter(other -> !name.equals(other.getName()))
-                            .forEach(other ->
-                                    list.addObject().put("name", other.getName()).put("devicePath", other.getDevicePath()));
+                            .forEach(other -> list.addObject()
+                                    .put("name", other.getName())
+                                    .put("devicePath", other.getDevicePath()));
                     if (attached) {
                         list.addObject().put("name", name).put("devicePath", "");
                     }
@@ -194,7 +199,8 @@ public final class AttachmentController implements Reconciler<CsiVolumeId> {
     private static String refusal(Site.User user, Site site, List<Site> all) {
         String namespace = user.pod().getMetadata().getNamespace();
         String holders = all.stream()
-                .filter(other -> !other.name().equals(site.name()) && other.attachment().isPresent())
+                .filter(other ->
+                        !other.name().equals(site.name()) && other.attachment().isPresent())
                 .flatMap(other -> other.users().stream())
                 .map(holder -> holder.pod().getMetadata())
                 .filter(holder -> holder.getNamespace().equals(namespace))

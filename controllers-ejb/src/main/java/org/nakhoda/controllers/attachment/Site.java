@@ -1,16 +1,16 @@
 package org.nakhoda.controllers.attachment;
 
-import org.nakhoda.client.meta.ConditionKind;
-import org.nakhoda.client.volume.CsiVolumeId;
-import java.time.Duration;
-import java.util.List;
 import io.fabric8.kubernetes.api.model.Node;
-import java.util.Optional;
-import org.nakhoda.client.meta.Owners;
 import io.fabric8.kubernetes.api.model.PersistentVolume;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.storage.VolumeAttachment;
 import io.fabric8.kubernetes.api.model.storage.VolumeAttachmentStatus;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import org.nakhoda.client.meta.ConditionKind;
+import org.nakhoda.client.meta.Owners;
+import org.nakhoda.client.volume.CsiVolumeId;
 
 /**
  * One volume and one node, and what is to be done about the two.

@@ -1,28 +1,28 @@
 package org.nakhoda.controllers.attachment;
 
-import io.fabric8.kubernetes.api.model.storage.CSIDriver;
-import java.util.stream.Collectors;
-import org.nakhoda.client.volume.CsiVolumeId;
-import org.nakhoda.client.reconcile.Feed;
-import java.util.HashMap;
-import org.nakhoda.client.informer.Informer;
-import org.nakhoda.client.informer.Informers;
-import java.util.List;
-import java.util.Map;
 import io.fabric8.kubernetes.api.model.Node;
-import org.nakhoda.client.queue.ObjectName;
-import java.util.Optional;
-import org.nakhoda.client.meta.Owners;
 import io.fabric8.kubernetes.api.model.PersistentVolume;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.api.model.Pod;
-import org.nakhoda.client.volume.PodClaims;
-import org.nakhoda.controllers.pod.PodFacts;
-import java.util.Set;
-import java.util.stream.Stream;
-import java.util.TreeSet;
+import io.fabric8.kubernetes.api.model.storage.CSIDriver;
 import io.fabric8.kubernetes.api.model.storage.VolumeAttachment;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.nakhoda.client.informer.Informer;
+import org.nakhoda.client.informer.Informers;
+import org.nakhoda.client.meta.Owners;
+import org.nakhoda.client.queue.ObjectName;
+import org.nakhoda.client.reconcile.Feed;
+import org.nakhoda.client.volume.CsiVolumeId;
+import org.nakhoda.client.volume.PodClaims;
 import org.nakhoda.client.volume.VolumeMatch;
+import org.nakhoda.controllers.pod.PodFacts;
 
 /** Finds in the caches the nodes that have to do with a volume, and the volumes that a change concerns. */
 final class Sites {
@@ -112,10 +112,13 @@ final class Sites {
     private Stream<Site.User> users(PersistentVolume volume) {
         return Optional.ofNullable(volume.getSpec().getClaimRef())
                 .flatMap(owner -> claims.get(new ObjectName(owner.getNamespace(), owner.getName())))
-                .filter(claim -> volume.getMetadata().getName().equals(claim.getSpec().getVolumeName())
-                        && VolumeMatch.isReservedFor(volume, claim))
+                .filter(claim ->
+                        volume.getMetadata().getName().equals(claim.getSpec().getVolumeName())
+                                && VolumeMatch.isReservedFor(volume, claim))
                 .stream()
-                .flatMap(claim -> pods.indexed(PodClaims.INDEX, ObjectName.of(claim).toString()).stream()
+                .flatMap(claim -> pods
+                        .indexed(PodClaims.INDEX, ObjectName.of(claim).toString())
+                        .stream()
                         .filter(pod -> needs(pod, claim)))
                 .map(pod -> new Site.User(pod, volume));
     }

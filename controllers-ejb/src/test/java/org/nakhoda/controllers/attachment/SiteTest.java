@@ -1,15 +1,16 @@
 package org.nakhoda.controllers.attachment;
 
-import org.nakhoda.client.volume.CsiVolumeId;
-import java.time.Duration;
-import java.util.List;
+import static org.assertj.core.api.Assertions.assertThat;
+
 import io.fabric8.kubernetes.api.model.Node;
 import io.fabric8.kubernetes.api.model.NodeBuilder;
-import java.util.Optional;
-import org.junit.jupiter.api.Test;
 import io.fabric8.kubernetes.api.model.storage.VolumeAttachment;
 import io.fabric8.kubernetes.api.model.storage.VolumeAttachmentBuilder;
-import static org.assertj.core.api.Assertions.assertThat;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+import org.nakhoda.client.volume.CsiVolumeId;
 import org.nakhoda.controllers.attachment.Site.Step;
 
 /** What depends on time; the rest is told against an API server, in {@code AttachmentsTest}. */

@@ -1,12 +1,12 @@
 package org.nakhoda.client.volume;
 
-import java.util.HexFormat;
-import java.security.NoSuchAlgorithmException;
 import io.fabric8.kubernetes.api.model.Node;
-import java.util.Optional;
 import io.fabric8.kubernetes.api.model.PersistentVolume;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
+import java.util.HexFormat;
+import java.util.Optional;
 
 /**
  * A volume as its CSI driver knows it, with the names that Kubernetes derives from that. Several PersistentVolumes may stand for

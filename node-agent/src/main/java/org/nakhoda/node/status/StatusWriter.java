@@ -1,6 +1,7 @@
 package org.nakhoda.node.status;
 
 import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.api.model.PodBuilder;
 import io.fabric8.kubernetes.api.model.PodStatus;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
@@ -76,7 +77,14 @@ public final class StatusWriter implements AutoCloseable {
         }
         JsonNode status = tree(want.status);
         Optional<ObjectNode> patch = StatusPatch.between(uid, written.getOrDefault(uid, Json.object()), status);
-        PodResource resource = client.pods().inNamespace(want.pod.namespace()).withName(want.pod.name());
+        // given only a name, the client reads the pod before each patch
+        PodResource resource = client.pods()
+                .resource(new PodBuilder()
+                        .withNewMetadata()
+                        .withNamespace(want.pod.namespace())
+                        .withName(want.pod.name())
+                        .endMetadata()
+                        .build());
         try {
             if (patch.isPresent()) {
                 resource.subresource("status")

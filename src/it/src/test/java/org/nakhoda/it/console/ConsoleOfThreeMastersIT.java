@@ -120,6 +120,32 @@ class ConsoleOfThreeMastersIT {
                 .hasSize(2));
     }
 
+    private void handOver(Machine to) {
+        browser.pressInRow(to.name(), "Hand over").confirm("Hand over");
+        eventually(() -> assertThat(browser.text()).containsPattern(to.name() + "( answers you)? Leader"));
+        allHaveCaughtUp();
+    }
+
+    /** The console leaves a master that is not ready for some seconds, as one may be that has just handed over. */
+    private Machine leaderThatAnswers() {
+        for (int i = 0; i < 5; i++) {
+            String shown = eventually(() -> {
+                String text = browser.text();
+                assertThat(text).contains(" answers you ");
+                return text;
+            });
+            Machine answering = masters.stream()
+                    .filter(one -> shown.contains(one.name() + " answers you"))
+                    .findFirst()
+                    .orElseThrow();
+            if (shown.contains(" answers you Leader")) {
+                return answering;
+            }
+            handOver(answering);
+        }
+        throw new AssertionError("the console does not stay with a leader: " + browser.text());
+    }
+
     /** For who reads the output; nothing is asserted of it. */
     private void timed(String what, Runnable step, String until) {
         browser.script("""
@@ -134,7 +160,6 @@ class ConsoleOfThreeMastersIT {
 
     @Test
     void the_console_goes_on_when_the_master_that_leads_and_answers_it_is_lost() {
-        Machine lost = masters.get(0);
         browser.press("Masters");
         for (Machine other : masters.subList(1, 3)) {
             browser.press("Add a master…").sees("nakhoda join");
@@ -143,19 +168,15 @@ class ConsoleOfThreeMastersIT {
             other.start(List.of(join.split(" "))).orFail();
             browser.press("Close");
         }
-        for (Machine next : List.of(masters.get(1), lost)) {
-            allHaveCaughtUp();
-            browser.pressInRow(next.name(), "Hand over").confirm("Hand over");
-        }
         allHaveCaughtUp();
-        browser.sees(lost.name() + " answers you Leader")
-                .go("list/core/configmaps?ns=default")
-                .sees("kube-root-ca.crt");
+        handOver(masters.get(1));
+        Machine lost = leaderThatAnswers();
+        Machine survivor = masters.get((masters.indexOf(lost) + 1) % masters.size());
+        browser.go("list/core/configmaps?ns=default").sees("kube-root-ca.crt");
 
         lost.killMaster();
 
-        eventually(
-                () -> kubectl(masters.get(1)).apply("apiVersion: v1\nkind: ConfigMap\nmetadata: {name: afterwards}"));
+        eventually(() -> kubectl(survivor).apply("apiVersion: v1\nkind: ConfigMap\nmetadata: {name: afterwards}"));
         browser.sees("afterwards")
                 .press("afterwards")
                 .press("Delete")

@@ -141,7 +141,8 @@ final class TestMasters implements AutoCloseable {
                 } catch (MastersException e) {
                     // after a transfer that failed the leader begins anew, and has heard of nobody yet
                     if (e.reason() != MastersException.Reason.FAILED
-                            && e.reason() != MastersException.Reason.CONFLICT) {
+                            && e.reason() != MastersException.Reason.CONFLICT
+                            && e.reason() != MastersException.Reason.NOT_LEADING) {
                         throw e;
                     }
                 }

@@ -17,6 +17,7 @@ import org.apache.ratis.protocol.SetConfigurationRequest;
 import org.apache.ratis.protocol.exceptions.LeaderNotReadyException;
 import org.apache.ratis.protocol.exceptions.ReconfigurationInProgressException;
 import org.apache.ratis.protocol.exceptions.ReconfigurationTimeoutException;
+import org.apache.ratis.protocol.exceptions.SetConfigurationException;
 import org.apache.ratis.server.RaftServer;
 import org.nakhoda.db.masters.ConsensusException;
 import org.nakhoda.db.masters.Member;
@@ -176,7 +177,9 @@ final class Membership {
     private static boolean later(String what, Throwable failure, long until) throws ConsensusException {
         boolean early = failure instanceof ReconfigurationInProgressException
                 || failure instanceof ReconfigurationTimeoutException
-                || failure instanceof LeaderNotReadyException;
+                || failure instanceof LeaderNotReadyException
+                // a change that nobody waited for any more has come through since the configuration was read
+                || failure instanceof SetConfigurationException;
         if (early && System.nanoTime() < until) {
             return false;
         }

@@ -54,6 +54,7 @@ public final class ContainerConfigs {
     /**
      * What a container is made from.
      *
+     * @param round how often all of the pod's containers have been restarted together
      * @param volumes where the pod's volumes are, by name
      * @param debugTarget id of the container whose processes this one is to see
      */
@@ -61,6 +62,7 @@ public final class ContainerConfigs {
             Pod pod,
             Container container,
             int attempt,
+            int round,
             Image image,
             FieldValues.Placement placement,
             Map<String, Path> volumes,
@@ -142,6 +144,8 @@ public final class ContainerConfigs {
                 PodSpecs.hash(in.container),
                 RuntimeLabels.FIXED_SIZE,
                 PodSpecs.fixedSize(in.container),
+                RuntimeLabels.ROUND,
+                Integer.toString(in.round),
                 RuntimeLabels.RESTART_COUNT,
                 Integer.toString(in.attempt),
                 RuntimeLabels.TERMINATION_MESSAGE_PATH,

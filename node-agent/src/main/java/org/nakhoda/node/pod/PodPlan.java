@@ -11,6 +11,7 @@ import java.util.Map;
 import java.util.Optional;
 import org.nakhoda.node.probe.ProbeVerdicts;
 import org.nakhoda.node.runtime.PodRuntime;
+import org.nakhoda.node.runtime.Round;
 import org.nakhoda.node.runtime.RuntimeContainer;
 import org.nakhoda.node.runtime.RuntimeSandbox;
 import org.nakhoda.node.spec.PodSpecs;
@@ -23,6 +24,8 @@ import org.nakhoda.node.spec.PodSpecs;
  * no sandbox --> init containers, one after the other (those that keep running: until they have started)
  *            --> main containers, all at once --> finished, when all have ended and none is to run again
  * </pre>
+ *
+ * A new {@link Round} takes the same way from the init containers on.
  *
  * @param newSandbox the pod has no usable sandbox; nothing else can be done before it has
  * @param starts containers to start now, in order
@@ -55,6 +58,7 @@ public record PodPlan(
 
     private static final class Planner {
         private final Pod pod;
+        private final Round round;
         private final PodRuntime runtime;
         private final ProbeVerdicts probes;
         private final RestartTimes restarts;
@@ -65,14 +69,15 @@ public record PodPlan(
 
         Planner(Pod pod, PodRuntime runtime, ProbeVerdicts probes, RestartTimes restarts, Instant now) {
             this.pod = pod;
-            this.runtime = runtime;
+            this.round = new Round(pod, runtime);
+            this.runtime = round.runtime();
             this.probes = probes;
             this.restarts = restarts;
             this.now = now;
         }
 
         PodPlan plan() {
-            if (finished()) {
+            if (round.isFinished()) {
                 return new PodPlan(false, List.of(), List.of(), Map.of(), true);
             }
             Optional<RuntimeSandbox> sandbox = usableSandbox();
@@ -82,7 +87,7 @@ public record PodPlan(
                         && !runtime.containers().isEmpty();
                 return new PodPlan(!onlyOnce, List.of(), List.of(), Map.of(), onlyOnce);
             }
-            if (initialized(sandbox.get())) {
+            if (!awaitsRound() && initialized(sandbox.get())) {
                 pod.getSpec().getContainers().forEach(this::keep);
                 debug();
             }
@@ -94,23 +99,21 @@ public record PodPlan(
                     .filter(s -> s.hostNetwork() || !s.addresses().isEmpty());
         }
 
-        private boolean finished() {
-            for (Container init : pod.getSpec().getInitContainers()) {
-                Optional<RuntimeContainer> latest = runtime.latest(init.getName());
-                boolean failedForGood = !PodSpecs.isSidecar(init)
-                        && latest.filter(c -> c.exited() && c.exitCode() != 0).isPresent()
-                        && !PodSpecs.restarts(pod, init, latest.get().exitCode());
-                if (failedForGood) {
-                    return true;
-                }
+        /** The next round waits until all of the last one have ended, and as long as its cause alone would have to. */
+        private boolean awaitsRound() {
+            for (RuntimeContainer left : round.lingering()) {
+                stops.add(new Stop(
+                        left,
+                        "Container " + left.name() + " is restarted with all others",
+                        Optional.of(Duration.ZERO)));
             }
-            return pod.getSpec().getContainers().stream().allMatch(container -> runtime.latest(container.getName())
-                    .filter(c -> c.exited() && !restarts(container, c))
-                    .isPresent());
-        }
-
-        private boolean restarts(Container container, RuntimeContainer ended) {
-            return ended.isOutdatedBy(container) || PodSpecs.restarts(pod, container, ended.exitCode());
+            round.cause().ifPresent(cause -> {
+                Instant at = restarts.restartAt(cause);
+                if (at.isAfter(now)) {
+                    waiting.put(cause.name(), at);
+                }
+            });
+            return !stops.isEmpty() || !waiting.isEmpty();
         }
 
         /** Starts the next init container; true if the main containers may run. */
@@ -160,7 +163,7 @@ public record PodPlan(
             switch (existing.state()) {
                 case RUNNING -> stopIfWrong(container, existing);
                 case EXITED -> {
-                    if (restarts(container, existing)) {
+                    if (round.runsAgain(container, existing)) {
                         startWhenAllowed(container, latest);
                     }
                 }

@@ -17,6 +17,7 @@ import org.nakhoda.node.container.ContainerStarter;
 import org.nakhoda.node.container.StartException;
 import org.nakhoda.node.cri.CriException;
 import org.nakhoda.node.runtime.PodRuntime;
+import org.nakhoda.node.runtime.Round;
 import org.nakhoda.node.runtime.RuntimeContainer;
 import org.nakhoda.node.runtime.RuntimeSandbox;
 import org.nakhoda.node.sandbox.Sandboxes;
@@ -319,6 +320,7 @@ final class PodSync {
         latest.filter(c -> c.state() == RuntimeContainer.State.CREATED)
                 .ifPresent(c -> services.cri().removeContainer(c.id()));
         int attempt = latest.map(c -> c.attempt() + 1).orElseGet(() -> attemptsReported(pod, name));
+        int round = new Round(pod, runtime).number();
         RuntimeSandbox sandbox = runtime.readySandbox().orElseThrow();
         String parent =
                 services.cgroups().parent(uid, PodNeeds.of(pod.getSpec()).qosClass());
@@ -334,7 +336,7 @@ final class PodSync {
                             container,
                             place,
                             image -> new ContainerConfigs.Inputs(
-                                    pod, container, attempt, image, placement, volumes, debugTarget),
+                                    pod, container, attempt, round, image, placement, volumes, debugTarget),
                             state.ending);
             if (outcome instanceof ContainerStarter.Outcome.Waiting waiting) {
                 state.waiting.put(name, new Waiting(waiting.reason(), waiting.message()));

@@ -7,19 +7,10 @@ import io.fabric8.kubernetes.api.model.PodStatus;
 import io.fabric8.kubernetes.api.model.PodStatusBuilder;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Set;
-import org.nakhoda.node.resize.Resize;
+import org.nakhoda.node.status.OwnConditions;
 
 /** Joins what this node knows of a pod's status with what others have added to it in the API. */
 final class StatusMerge {
-    private static final Set<String> OWN = Set.of(
-            "PodReadyToStartContainers",
-            "Initialized",
-            "Ready",
-            "ContainersReady",
-            "PodScheduled",
-            Resize.PENDING,
-            Resize.IN_PROGRESS);
 
     private StatusMerge() {}
 
@@ -27,11 +18,11 @@ final class StatusMerge {
         List<PodCondition> conditions = new ArrayList<>();
         if (pod.getStatus() != null && pod.getStatus().getConditions() != null) {
             pod.getStatus().getConditions().stream()
-                    .filter(condition -> !OWN.contains(condition.getType()))
+                    .filter(condition -> !OwnConditions.ALL.contains(condition.getType()))
                     .forEach(conditions::add);
         }
         own.getConditions().stream()
-                .filter(condition -> OWN.contains(condition.getType()))
+                .filter(condition -> OwnConditions.ALL.contains(condition.getType()))
                 .forEach(conditions::add);
         return new PodBuilder(pod)
                 .withStatus(new PodStatusBuilder(own).withConditions(conditions).build())

@@ -29,6 +29,12 @@ final class NodeObjects {
     /** The Kubernetes release whose behaviour this agent has. */
     static final String VERSION = "v1.36.0+nakhoda";
 
+    /** What the scheduler and the API server ask a node for before they give it such pods. The API wants them sorted. */
+    private static final List<String> FEATURES = List.of(
+            "InPlacePodLevelResourcesVerticalScaling",
+            "InPlacePodVerticalScalingInitContainers",
+            "RestartAllContainersOnContainerExits");
+
     private static final int MOST_PODS = 110;
     private static final int MOST_IMAGES = 50;
     private static final Set<String> OWN_CONDITIONS = Set.of("MemoryPressure", "DiskPressure", "PIDPressure", "Ready");
@@ -118,8 +124,7 @@ final class NodeObjects {
                 .withOsImage(Machine.osImage())
                 .withSystemUUID(Machine.systemUuid())
                 .endNodeInfo()
-                .withDeclaredFeatures(
-                        "InPlacePodLevelResourcesVerticalScaling", "InPlacePodVerticalScalingInitContainers")
+                .withDeclaredFeatures(FEATURES)
                 .withImages(images(measured.images))
                 .build();
     }

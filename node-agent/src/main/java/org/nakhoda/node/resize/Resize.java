@@ -32,14 +32,13 @@ import org.nakhoda.node.cri.v1.LinuxContainerResources;
 import org.nakhoda.node.event.PodEvents;
 import org.nakhoda.node.runtime.PodRuntime;
 import org.nakhoda.node.runtime.RuntimeContainer;
+import org.nakhoda.node.status.OwnConditions;
 
 /**
  * One pod's way from the size that it wants, by the one that is granted, to the one that the kernel knows. It belongs to the pod's loop.
  * What it remembers is in the pod's status, too, from which another agent takes it.
  */
 public final class Resize {
-    public static final String PENDING = "PodResizePending";
-    public static final String IN_PROGRESS = "PodResizeInProgress";
 
     private final Means means;
 
@@ -237,8 +236,7 @@ public final class Resize {
             status.setResources(inForce.ofPod());
         }
         List<PodCondition> conditions = new ArrayList<>(status.getConditions());
-        conditions.removeIf(
-                one -> one.getType().equals(PENDING) || one.getType().equals(IN_PROGRESS));
+        conditions.removeIf(one -> OwnConditions.PASSING.contains(one.getType()));
         BiFunction<String, Optional<String>, PodConditionBuilder> holding = (type, message) -> new PodConditionBuilder()
                 .withType(type)
                 .withStatus(ConditionKind.TRUE)
@@ -250,12 +248,13 @@ public final class Resize {
                         .findFirst()
                         .orElse(Timestamps.time(now)));
         if (!runtime.alive().isEmpty()) {
-            pending.ifPresent(why -> conditions.add(holding.apply(PENDING, Optional.of(why.message()))
-                    .withReason(reason(why))
-                    .build()));
+            pending.ifPresent(
+                    why -> conditions.add(holding.apply(OwnConditions.RESIZE_PENDING, Optional.of(why.message()))
+                            .withReason(reason(why))
+                            .build()));
         }
         if (!inForce.areThoseOf(pod)) {
-            conditions.add(holding.apply(IN_PROGRESS, fault)
+            conditions.add(holding.apply(OwnConditions.RESIZE_IN_PROGRESS, fault)
                     .withReason(fault.isPresent() ? "Error" : null)
                     .build());
         }

@@ -13,6 +13,9 @@ public final class RuntimeLabels {
     /** Annotation: the same for its requests and limits. */
     public static final String FIXED_SIZE = "nakhoda.org/fixed-size";
 
+    /** Annotation: the number of its {@link Round}. */
+    public static final String ROUND = "nakhoda.org/round";
+
     public static final String RESTART_COUNT = "io.kubernetes.container.restartCount";
     public static final String TERMINATION_MESSAGE_PATH = "io.kubernetes.container.terminationMessagePath";
     public static final String TERMINATION_MESSAGE_POLICY = "io.kubernetes.container.terminationMessagePolicy";

@@ -32,7 +32,6 @@ public final class PodSpecs {
     public static final String CONFIG_MIRROR = "kubernetes.io/config.mirror";
 
     private static final int CRITICAL = 2_000_000_000;
-    private static final String ALWAYS = "Always";
     private static final String NEVER = "Never";
     private static final Duration DEFAULT_GRACE = Duration.ofSeconds(30);
 
@@ -91,13 +90,6 @@ public final class PodSpecs {
 
     public static boolean neverRestarts(Pod pod) {
         return NEVER.equals(pod.getSpec().getRestartPolicy());
-    }
-
-    /** Whether a container that ended with this exit code is to run again; its own policy goes before the pod's. */
-    public static boolean restarts(Pod pod, Container container, int exitCode) {
-        String own = container.getRestartPolicy();
-        String policy = own != null ? own : pod.getSpec().getRestartPolicy();
-        return policy == null || policy.equals(ALWAYS) || (policy.equals("OnFailure") && exitCode != 0);
     }
 
     /** Init containers, main containers, and those that were added for debugging. */

@@ -11,18 +11,23 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.nakhoda.client.meta.Timestamps;
+import org.nakhoda.node.runtime.Round;
 import org.nakhoda.node.runtime.RuntimeContainer;
 import org.nakhoda.node.spec.PodSpecs;
 
 /** The statuses of a pod's containers. */
 final class ContainerStatuses {
     private static final int UNKNOWN_EXIT_CODE = 137;
+    private static final Waiting NEXT_ROUND =
+            new Waiting("RestartingAllContainers", "all containers of the pod are restarted by a rule");
 
     private final PodFacts facts;
     private final Progress progress;
+    private final Round round;
 
     ContainerStatuses(PodFacts facts) {
         this.facts = facts;
+        this.round = new Round(facts.pod(), facts.runtime());
         this.progress = new Progress(facts, name -> before(name).orElse(null));
     }
 
@@ -63,16 +68,17 @@ final class ContainerStatuses {
         boolean running = current.running();
         boolean started = running && facts.probes().started(current.id());
         boolean sidecar = init && PodSpecs.isSidecar(container);
+        boolean former = !facts.isEnding() && round.isFormer(current);
         boolean ready = init && !sidecar
                 ? current.succeeded()
                 : running && facts.probes().ready(current.id());
-        Waiting waiting = facts.terminal() ? null : facts.waiting().get(name);
+        Waiting waiting = facts.terminal() ? null : facts.waiting().getOrDefault(name, former ? NEXT_ROUND : null);
         boolean held = current.exited() && waiting != null && !waiting.reason().isEmpty();
         status.withContainerID(facts.runtimeName() + "://" + current.id())
                 .withImageID(current.imageRef())
                 .withImage(current.image().startsWith("sha256:") ? container.getImage() : current.image())
                 .withRestartCount(current.attempt())
-                .withReady(ready)
+                .withReady(ready && !former)
                 .withStarted(started)
                 .withState(held ? waiting(waiting) : state(current));
         if (held) {

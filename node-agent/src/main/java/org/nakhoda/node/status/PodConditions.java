@@ -10,7 +10,9 @@ import java.util.List;
 import java.util.Optional;
 import org.nakhoda.client.meta.ConditionKind;
 import org.nakhoda.client.meta.Timestamps;
+import org.nakhoda.node.runtime.Round;
 import org.nakhoda.node.spec.PodSpecs;
+import org.nakhoda.node.spec.RestartRules;
 
 /** The conditions of a pod that its node is responsible for. Others are left as they are. */
 final class PodConditions {
@@ -44,12 +46,15 @@ final class PodConditions {
         List<PodCondition> result = present;
         boolean sandbox =
                 facts.runtime().readySandbox().isPresent() && !facts.addresses().isEmpty();
-        result = KIND.with(result, condition("PodReadyToStartContainers", sandbox, null, null));
-        result = KIND.with(result, initialized());
+        result = KIND.with(result, condition(OwnConditions.SANDBOX_READY, sandbox, null, null));
+        result = KIND.with(result, initialized(present));
         result = KIND.with(result, ready(containersReady, present));
         result = KIND.with(result, containersReady);
-        if (KIND.find(result, "PodScheduled").isEmpty()) {
-            result = KIND.with(result, condition("PodScheduled", true, null, null));
+        if (KIND.find(result, OwnConditions.SCHEDULED).isEmpty()) {
+            result = KIND.with(result, condition(OwnConditions.SCHEDULED, true, null, null));
+        }
+        if (RestartRules.mayRestartAll(pod)) {
+            result = KIND.with(result, restarting());
         }
         Optional<PodFacts.Failure> eviction = facts.ended().filter(PodFacts.Failure::isDisruption);
         return eviction.isEmpty()
@@ -63,7 +68,23 @@ final class PodConditions {
                                 eviction.get().message()));
     }
 
-    private PodCondition initialized() {
+    private PodCondition restarting() {
+        if (phase.equals(PodPhase.SUCCEEDED) || phase.equals(PodPhase.FAILED)) {
+            return condition(
+                    OwnConditions.RESTARTING, false, phase.equals(PodPhase.FAILED) ? "PodFailed" : COMPLETED, null);
+        }
+        return new Round(facts.pod(), facts.runtime())
+                .cause()
+                .filter(cause -> !facts.isEnding())
+                .map(cause -> condition(
+                        OwnConditions.RESTARTING,
+                        true,
+                        "RestartAllContainersStarted",
+                        "container " + cause.name() + " has exited with " + cause.exitCode()))
+                .orElseGet(() -> condition(OwnConditions.RESTARTING, false, null, null));
+    }
+
+    private PodCondition initialized(List<PodCondition> present) {
         List<String> incomplete = new ArrayList<>();
         for (Container container : facts.pod().getSpec().getInitContainers()) {
             boolean done = PodPhase.find(init, container.getName())
@@ -77,15 +98,17 @@ final class PodConditions {
             }
         }
         if (phase.equals(PodPhase.SUCCEEDED)) {
-            return condition("Initialized", true, COMPLETED, null);
+            return condition(OwnConditions.INITIALIZED, true, COMPLETED, null);
         }
         boolean mainHasRun = main.stream()
                 .anyMatch(s -> s.getState().getRunning() != null || s.getState().getTerminated() != null);
-        if (incomplete.isEmpty() || (mainHasRun && !facts.terminal())) {
-            return condition("Initialized", true, null, null);
+        boolean inAFormerRound = RestartRules.mayRestartAll(facts.pod())
+                && KIND.is(present, OwnConditions.INITIALIZED, ConditionKind.TRUE);
+        if (incomplete.isEmpty() || inAFormerRound || (mainHasRun && !facts.terminal())) {
+            return condition(OwnConditions.INITIALIZED, true, null, null);
         }
         return condition(
-                "Initialized",
+                OwnConditions.INITIALIZED,
                 false,
                 "ContainersNotInitialized",
                 "containers with incomplete status: [" + String.join(" ", incomplete) + "]");
@@ -93,10 +116,10 @@ final class PodConditions {
 
     private PodCondition containersReady() {
         if (phase.equals(PodPhase.SUCCEEDED)) {
-            return condition("ContainersReady", false, COMPLETED, null);
+            return condition(OwnConditions.CONTAINERS_READY, false, COMPLETED, null);
         }
         if (phase.equals(PodPhase.FAILED)) {
-            return condition("ContainersReady", false, "PodFailed", null);
+            return condition(OwnConditions.CONTAINERS_READY, false, "PodFailed", null);
         }
         List<String> unready = new ArrayList<>();
         for (Container container : PodSpecs.sidecars(facts.pod())) {
@@ -106,9 +129,9 @@ final class PodConditions {
         }
         main.stream().filter(s -> !Boolean.TRUE.equals(s.getReady())).forEach(s -> unready.add(s.getName()));
         return unready.isEmpty()
-                ? condition("ContainersReady", true, null, null)
+                ? condition(OwnConditions.CONTAINERS_READY, true, null, null)
                 : condition(
-                        "ContainersReady",
+                        OwnConditions.CONTAINERS_READY,
                         false,
                         "ContainersNotReady",
                         "containers with unready status: [" + String.join(" ", unready) + "]");
@@ -116,7 +139,9 @@ final class PodConditions {
 
     private PodCondition ready(PodCondition containersReady, List<PodCondition> present) {
         if (!"True".equals(containersReady.getStatus())) {
-            return new PodConditionBuilder(containersReady).withType("Ready").build();
+            return new PodConditionBuilder(containersReady)
+                    .withType(OwnConditions.READY)
+                    .build();
         }
         List<String> missing = new ArrayList<>();
         if (facts.pod().getSpec().getReadinessGates() != null) {
@@ -127,9 +152,9 @@ final class PodConditions {
             });
         }
         return missing.isEmpty()
-                ? condition("Ready", true, null, null)
+                ? condition(OwnConditions.READY, true, null, null)
                 : condition(
-                        "Ready",
+                        OwnConditions.READY,
                         false,
                         "ReadinessGatesNotReady",
                         "the status of pod readiness gates is not \"True\", but: " + String.join(", ", missing));

@@ -34,6 +34,11 @@ public record PodFacts(
         Function<RuntimeContainer, String> messages,
         Instant now) {
 
+    /** Whether nothing of it is started any more. */
+    boolean isEnding() {
+        return terminal || ended.isPresent() || pod.getMetadata().getDeletionTimestamp() != null;
+    }
+
     /** Why a pod failed that was refused, ended by its node or out of time. */
     public record Failure(String reason, String message) {
         public static final String EVICTED = "Evicted";

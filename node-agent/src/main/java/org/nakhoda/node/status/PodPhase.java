@@ -7,6 +7,7 @@ import io.fabric8.kubernetes.api.model.Pod;
 import java.util.List;
 import java.util.Optional;
 import org.nakhoda.node.spec.PodSpecs;
+import org.nakhoda.node.spec.RestartRules;
 
 /** The one word for where a pod is in its life, out of its containers' statuses. */
 final class PodPhase {
@@ -21,7 +22,8 @@ final class PodPhase {
     static String of(Pod pod, List<ContainerStatus> init, List<ContainerStatus> main, boolean terminal) {
         boolean allSucceeded = !main.isEmpty() && main.stream().allMatch(s -> exitedWith(s, 0));
         if (terminal) {
-            return allSucceeded ? SUCCEEDED : FAILED;
+            // what the main containers did in a former round does not make up for a failed init container
+            return allSucceeded && !initFailedForGood(pod, init) ? SUCCEEDED : FAILED;
         }
         boolean anyRan = main.stream().anyMatch(PodPhase::hasRun);
         if (!anyRan && !initialized(pod, init)) {
@@ -45,12 +47,10 @@ final class PodPhase {
     }
 
     private static boolean initFailedForGood(Pod pod, List<ContainerStatus> statuses) {
-        return PodSpecs.neverRestarts(pod)
-                && pod.getSpec().getInitContainers().stream()
-                        .filter(container -> !PodSpecs.isSidecar(container))
-                        .anyMatch(container -> find(statuses, container.getName())
-                                .filter(s -> terminated(s) && !exitedWith(s, 0))
-                                .isPresent());
+        return pod.getSpec().getInitContainers().stream().anyMatch(container -> find(statuses, container.getName())
+                .map(status -> status.getState().getTerminated())
+                .filter(end -> end.getExitCode() != 0 && !RestartRules.restart(pod, container, end.getExitCode()))
+                .isPresent());
     }
 
     static Optional<ContainerStatus> find(List<ContainerStatus> statuses, String name) {

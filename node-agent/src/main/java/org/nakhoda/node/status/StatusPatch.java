@@ -20,9 +20,6 @@ final class StatusPatch {
     /** Lists that are merged by a key: what is not in the patch stays. */
     private static final Map<String, String> MERGED_BY = Map.of("conditions", "type", "podIPs", "ip", "hostIPs", "ip");
 
-    /** The node's conditions that are taken away when they hold no more. */
-    private static final Set<String> PASSING = Set.of("PodResizePending", "PodResizeInProgress");
-
     private StatusPatch() {}
 
     /** @return empty if there is nothing to write */
@@ -43,7 +40,7 @@ final class StatusPatch {
                         key,
                         was,
                         field.getValue(),
-                        name -> !field.getKey().equals("conditions") || PASSING.contains(name));
+                        name -> !field.getKey().equals("conditions") || OwnConditions.PASSING.contains(name));
                 if (!changes.isEmpty()) {
                     status.set(field.getKey(), changes);
                 }

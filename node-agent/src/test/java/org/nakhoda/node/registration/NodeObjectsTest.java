@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 import org.nakhoda.node.cri.v1.RuntimeCondition;
 import org.nakhoda.node.spec.PodFixtures;
 
-/** A node whose pods another network connects. */
+/** What a node says of itself, also one whose pods another network connects. */
 class NodeObjectsTest {
     private final NodeObjects objects =
             new NodeObjects("w1", List.of("10.0.0.7"), 10250, "containerd://1", PodFixtures.DEFAULTS);
@@ -56,6 +56,18 @@ class NodeObjectsTest {
         assertThat(status.getConditions())
                 .extracting(NodeCondition::getType)
                 .containsExactlyInAnyOrder("MemoryPressure", "DiskPressure", "PIDPressure", "Ready");
+    }
+
+    @Test
+    void itDeclaresWhatItCanInTheOrderThatTheApiWants() {
+        assertThat(objects.status(null, measured(RuntimeCondition.getDefaultInstance()))
+                        .getDeclaredFeatures())
+                .isSorted()
+                .contains(
+                        "InPlacePodLevelResourcesVerticalScaling",
+                        "InPlacePodVerticalScalingInitContainers",
+                        "RestartAllContainersOnContainerExits")
+                .doesNotContain("UserNamespacesHostNetworkSupport");
     }
 
     private static NodeObjects.Measured measured(RuntimeCondition network) {

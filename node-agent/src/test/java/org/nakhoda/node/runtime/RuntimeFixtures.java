@@ -28,6 +28,11 @@ public final class RuntimeFixtures {
     }
 
     public static RuntimeContainer container(String name, int attempt, RuntimeContainer.State state, int code) {
+        return container(name, attempt, state, code, Map.of());
+    }
+
+    public static RuntimeContainer container(
+            String name, int attempt, RuntimeContainer.State state, int code, Map<String, String> annotations) {
         Instant created = T0.plusSeconds(attempt * 60L);
         boolean exited = state == RuntimeContainer.State.EXITED;
         return new RuntimeContainer(
@@ -46,7 +51,7 @@ public final class RuntimeFixtures {
                 "sha256:abc",
                 "",
                 Optional.empty(),
-                Map.of());
+                annotations);
     }
 
     public static PodRuntime runtime(RuntimeContainer... containers) {

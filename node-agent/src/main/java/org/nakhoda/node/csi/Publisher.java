@@ -14,8 +14,7 @@ import org.nakhoda.node.csi.Publication.Phase;
 import org.nakhoda.node.csi.grpc.Ability;
 import org.nakhoda.node.csi.grpc.NodePublishVolumeRequest;
 import org.nakhoda.node.csi.grpc.NodeStageVolumeRequest;
-import org.nakhoda.node.volume.Modes;
-import org.nakhoda.node.volume.Trees;
+import org.nakhoda.node.volume.GroupOwnership;
 import org.nakhoda.node.volume.VolumeException;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -162,17 +161,15 @@ final class Publisher {
         if (group.isEmpty()) {
             return;
         }
-        int bits = Modes.SET_GID | 0070;
         boolean spared = "OnRootMismatch"
                         .equals(requests.order()
                                 .pod()
                                 .getSpec()
                                 .getSecurityContext()
                                 .getFsGroupChangePolicy())
-                && Files.getAttribute(root, "unix:gid").equals(group.get().intValue())
-                && (Modes.get(root) & bits) == bits;
+                && GroupOwnership.isGiven(root, group.get());
         if (!spared) {
-            Trees.giveToGroup(root, group.get());
+            GroupOwnership.give(root, group.get());
         }
     }
 }

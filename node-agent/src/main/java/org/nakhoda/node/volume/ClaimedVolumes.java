@@ -67,7 +67,7 @@ final class ClaimedVolumes {
         if (group.isPresent()
                 && ((Integer) Files.getAttribute(folder, "unix:gid"))
                         != group.get().intValue()) {
-            Trees.giveToGroup(folder, group.get());
+            GroupOwnership.give(folder, group.get());
         }
         return folder;
     }

@@ -25,8 +25,9 @@ public final class SubPaths {
                 Path next = existing.resolve(part);
                 if (!Files.exists(next)) {
                     // each step is checked before the next is made inside it
-                    Files.createDirectory(next);
-                    Modes.set(next, 0750 | Modes.get(existing) & 0777);
+                    try (HeldFolder held = HeldFolder.of(root)) {
+                        make(held, root.relativize(next));
+                    }
                 }
                 existing = next.toRealPath();
                 if (!existing.startsWith(root)) {
@@ -36,6 +37,21 @@ public final class SubPaths {
             return existing;
         } catch (IOException e) {
             throw new VolumeException("subPath \"" + subPath + "\": " + e, e);
+        }
+    }
+
+    /** @param below a path without links, of which only the last part is missing */
+    private static void make(HeldFolder folder, Path below) throws IOException {
+        boolean last = below.getNameCount() == 1;
+        if (last) {
+            Files.createDirectory(folder.path().resolve(below));
+        }
+        try (HeldFolder inner = folder.folder(below.getName(0))) {
+            if (last) {
+                Modes.set(inner.path(), 0750 | Modes.get(folder.path()) & 0777);
+            } else {
+                make(inner, below.subpath(1, below.getNameCount()));
+            }
         }
     }
 }

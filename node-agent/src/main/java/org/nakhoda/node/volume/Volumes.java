@@ -125,7 +125,7 @@ public final class Volumes {
         if (made) {
             Modes.set(folder, 0777);
             if (group.isPresent()) {
-                Trees.giveToGroup(folder, group.get());
+                GroupOwnership.give(folder, group.get());
             }
         }
         return folder;

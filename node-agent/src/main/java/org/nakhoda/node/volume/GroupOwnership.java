@@ -1,0 +1,73 @@
+package org.nakhoda.node.volume;
+
+import java.io.IOException;
+import java.nio.file.FileSystemException;
+import java.nio.file.Files;
+import java.nio.file.LinkOption;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.nio.file.attribute.BasicFileAttributes;
+
+/** A pod's {@code fsGroup}. Another pod may be at work in the volume, and nothing that it does leads a change out of it. */
+public final class GroupOwnership {
+    /** Each level takes a descriptor and some of the stack. */
+    private static final int DEEPEST = 500;
+
+    private static final int OF_FOLDERS = Modes.SET_GID | 0070;
+    private static final int OF_FILES = 0060;
+
+    private GroupOwnership() {}
+
+    /** Gives everything to a group that may read and write it; new files inherit it. The root comes last, and so tells that all is done. */
+    public static void give(Path root, long group) throws IOException {
+        try (HeldFolder folder = HeldFolder.of(root)) {
+            give(folder, (int) group, 0);
+        }
+    }
+
+    /** Whether the root is as {@link #give} leaves it. */
+    public static boolean isGiven(Path root, long group) throws IOException {
+        return Files.getAttribute(root, "unix:gid").equals((int) group) && (Modes.get(root) & OF_FOLDERS) == OF_FOLDERS;
+    }
+
+    private static void give(HeldFolder folder, int group, int depth) throws IOException {
+        if (depth > DEEPEST) {
+            throw new IOException("fsGroup is not applied to folders that lie more than " + DEEPEST + " deep");
+        }
+        for (Path name : folder.names()) {
+            try {
+                giveEntry(folder, name, group, depth);
+            } catch (NoSuchFileException gone) {
+                // what comes in its place is the other pod's business
+            }
+        }
+        Files.setAttribute(folder.path(), "unix:gid", group);
+        Modes.set(folder.path(), Modes.get(folder.path()) | OF_FOLDERS);
+    }
+
+    private static void giveEntry(HeldFolder folder, Path name, int group, int depth) throws IOException {
+        BasicFileAttributes seen = folder.attributes(name);
+        try {
+            if (seen.isDirectory()) {
+                try (HeldFolder inner = folder.folder(name)) {
+                    give(inner, group, depth + 1);
+                }
+            } else if (seen.isRegularFile()) {
+                giveFile(folder.path().resolve(name), group);
+            }
+        } catch (FileSystemException e) {
+            if (seen.fileKey().equals(folder.attributes(name).fileKey())) {
+                throw e;
+            }
+        }
+    }
+
+    /** Set-uid and set-gid go, as by any change of the owner: they must not pass to a file that is put in this one's place. */
+    private static void giveFile(Path file, int group) throws IOException {
+        Files.setAttribute(file, "unix:gid", group, LinkOption.NOFOLLOW_LINKS);
+        int mode = (Integer) Files.getAttribute(file, "unix:mode", LinkOption.NOFOLLOW_LINKS);
+        if ((mode & OF_FILES) != OF_FILES) {
+            Files.setAttribute(file, "unix:mode", (mode & 0777) | OF_FILES, LinkOption.NOFOLLOW_LINKS);
+        }
+    }
+}

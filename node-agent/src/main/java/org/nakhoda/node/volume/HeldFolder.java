@@ -1,0 +1,122 @@
+package org.nakhoda.node.volume;
+
+import java.io.Closeable;
+import java.io.IOException;
+import java.nio.channels.FileChannel;
+import java.nio.file.Files;
+import java.nio.file.LinkOption;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.BasicFileAttributes;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.ThreadLocalRandom;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/**
+ * A folder of a volume in which containers may be at work. A path through such a volume can lead anywhere by the time it is used, for
+ * any of its parts can be exchanged for a link. So the folder is held open, and reached by its descriptor below {@code /proc}.
+ *
+ * <p>Java's own {@code SecureDirectoryStream} cannot set the set-gid bit, and Java does not tell a descriptor's number. It is found by a
+ * position that the channel is moved to for this purpose.
+ */
+final class HeldFolder implements Closeable {
+    private static final Path DESCRIPTORS = Path.of("/proc/self/fd");
+    private static final Path POSITIONS = Path.of("/proc/self/fdinfo");
+    private static final int NEAR = 3;
+
+    /** The kernel gives the lowest free number, so the next one mostly lies beside the last. */
+    private static volatile int lastNumber;
+
+    private final FileChannel channel;
+    private final Path path;
+
+    private HeldFolder(FileChannel channel, Path path) {
+        this.channel = channel;
+        this.path = path;
+    }
+
+    /** @param folder whose path no container can change, such as a volume's root */
+    static HeldFolder of(Path folder) throws IOException {
+        // by the dot only a folder is opened: a named pipe would wait for its writer
+        FileChannel channel = FileChannel.open(folder.resolve("."), StandardOpenOption.READ);
+        try {
+            return new HeldFolder(channel, DESCRIPTORS.resolve(number(channel)));
+        } catch (IOException | RuntimeException e) {
+            channel.close();
+            throw e;
+        }
+    }
+
+    private static String number(FileChannel channel) throws IOException {
+        int mark = ThreadLocalRandom.current().nextInt(1 << 20, Integer.MAX_VALUE);
+        channel.position(mark);
+        int last = lastNumber;
+        Optional<String> found = IntStream.rangeClosed(last - NEAR, last + NEAR)
+                .mapToObj(Integer::toString)
+                .filter(number -> isAt(number, mark))
+                .findFirst();
+        if (found.isEmpty()) {
+            found = names(DESCRIPTORS).stream()
+                    .map(Path::toString)
+                    .filter(number -> isAt(number, mark))
+                    .findFirst();
+        }
+        String number = found.orElseThrow(() -> new IOException("an open folder is not found in " + DESCRIPTORS));
+        lastNumber = Integer.parseInt(number);
+        return number;
+    }
+
+    private static boolean isAt(String number, int mark) {
+        try {
+            return Files.readString(POSITIONS.resolve(number)).startsWith("pos:\t" + mark + "\n")
+                    && Files.isDirectory(DESCRIPTORS.resolve(number));
+        } catch (IOException closedMeanwhile) {
+            return false;
+        }
+    }
+
+    private static List<Path> names(Path folder) throws IOException {
+        try (Stream<Path> entries = Files.list(folder)) {
+            return entries.map(Path::getFileName).toList();
+        }
+    }
+
+    /** It leads to this folder until that is closed. An entry below it may still be a link. */
+    Path path() {
+        return path;
+    }
+
+    List<Path> names() throws IOException {
+        return names(path);
+    }
+
+    /** Of the entry itself, if it is a link. */
+    BasicFileAttributes attributes(Path name) throws IOException {
+        return Files.readAttributes(path.resolve(name), BasicFileAttributes.class, LinkOption.NOFOLLOW_LINKS);
+    }
+
+    /** @throws NoSuchFileException also if the entry is a link, or is exchanged meanwhile */
+    HeldFolder folder(Path name) throws IOException {
+        HeldFolder inner = of(path.resolve(name));
+        try {
+            // in this order: while it is held, no other file can get its inode
+            Object held =
+                    Files.readAttributes(inner.path, BasicFileAttributes.class).fileKey();
+            if (!held.equals(attributes(name).fileKey())) {
+                throw new NoSuchFileException(name.toString(), null, "no folder of the volume");
+            }
+            return inner;
+        } catch (IOException | RuntimeException e) {
+            inner.close();
+            throw e;
+        }
+    }
+
+    @Override
+    public void close() throws IOException {
+        channel.close();
+    }
+}

@@ -1,0 +1,123 @@
+package org.nakhoda.node.volume;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.FileSystemException;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicBoolean;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.nakhoda.client.host.Command;
+
+class GroupOwnershipTest {
+    private static final int GROUP = 4242;
+
+    private Path volume;
+    private Path outside;
+
+    @BeforeEach
+    void aVolumeAndWhatIsNotItsOwn(@TempDir Path folder) throws IOException {
+        assumeTrue("root".equals(System.getProperty("user.name")), "giving files away needs root");
+        volume = Files.createDirectory(folder.resolve("volume"));
+        outside = folder.resolve("outside");
+        closedFolderWithAFile(outside);
+        closedFolderWithAFile(volume.resolve("folder"));
+    }
+
+    private static void closedFolderWithAFile(Path folder) throws IOException {
+        Modes.set(Files.createDirectory(folder), 01700);
+        Modes.set(Files.createFile(folder.resolve("file")), 0600);
+    }
+
+    private static String state(Path folder) throws IOException {
+        Path file = folder.resolve("file");
+        return "%o %s, %o %s"
+                .formatted(
+                        Modes.get(folder),
+                        Files.getAttribute(folder, "unix:gid"),
+                        Modes.get(file),
+                        Files.getAttribute(file, "unix:gid"));
+    }
+
+    @Test
+    void folders_and_files_become_the_groups_and_links_and_pipes_are_passed_over() throws IOException {
+        String before = state(outside);
+        Files.createSymbolicLink(volume.resolve("to a folder"), outside);
+        Files.createSymbolicLink(volume.resolve("to a file"), outside.resolve("file"));
+        Command.run("mkfifo", volume.resolve("pipe").toString());
+        assertThat(GroupOwnership.isGiven(volume, GROUP)).isFalse();
+
+        GroupOwnership.give(volume, GROUP);
+
+        assertThat(state(volume.resolve("folder"))).isEqualTo("3770 4242, 660 4242");
+        assertThat(state(outside)).isEqualTo(before);
+        assertThat(GroupOwnership.isGiven(volume, GROUP)).isTrue();
+    }
+
+    @Test
+    void a_held_folder_stays_the_same_when_a_link_takes_its_name_and_the_link_is_not_entered() throws IOException {
+        try (HeldFolder root = HeldFolder.of(volume);
+                HeldFolder held = root.folder(Path.of("folder"))) {
+            Path moved = Files.move(volume.resolve("folder"), volume.resolve("moved"));
+            Files.createSymbolicLink(volume.resolve("folder"), outside);
+
+            assertThat(Files.isSameFile(held.path(), moved)).isTrue();
+            assertThatThrownBy(() -> root.folder(Path.of("folder"))).isInstanceOf(NoSuchFileException.class);
+        }
+    }
+
+    @Test
+    void nothing_outside_changes_while_another_pod_exchanges_files_and_folders_for_links() throws IOException {
+        String before = state(outside);
+        Path file = Files.createFile(volume.resolve("file"));
+        AtomicBoolean over = new AtomicBoolean();
+        CompletableFuture<Void> otherPod = CompletableFuture.runAsync(() -> {
+            while (!over.get()) {
+                exchange(volume.resolve("folder"), outside);
+                exchange(file, outside.resolve("file"));
+            }
+        });
+        try {
+            for (int i = 0; i < 2000; i++) {
+                try {
+                    GroupOwnership.give(volume, GROUP);
+                } catch (FileSystemException metALink) {
+                    // as the pod's loop does: once more
+                }
+            }
+        } finally {
+            over.set(true);
+            otherPod.join();
+        }
+
+        assertThat(state(outside)).isEqualTo(before);
+        assertThat(GroupOwnership.isGiven(volume, GROUP)).isTrue();
+    }
+
+    /** For a moment; and so that there is something to change again. */
+    private void exchange(Path entry, Path target) {
+        try {
+            Path aside = Files.move(entry, volume.resolveSibling("aside"));
+            Modes.set(aside, 0700);
+            Files.delete(Files.createSymbolicLink(entry, target));
+            Files.move(aside, entry);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    @Test
+    void the_folders_of_a_sub_path_are_made_with_the_mode_of_the_one_above() throws Exception {
+        Modes.set(volume, 0777);
+
+        assertThat(Modes.get(SubPaths.resolve(volume, "one/two"))).isEqualTo(0777);
+    }
+}

@@ -72,7 +72,7 @@ public final class ContainerConfigs {
     public ContainerConfig of(Inputs in, Map<String, Image> images) throws StartException {
         Container container = in.container;
         boolean recursive = abilities(in).filter(Abilities::recursiveReadOnly).isPresent();
-        Map<String, ByteString> variables = environment.of(in.pod, container, in.placement);
+        Map<String, ByteString> variables = environment.of(in);
         ContainerConfig.Builder config = ContainerConfig.newBuilder()
                 .setMetadata(ContainerMetadata.newBuilder()
                         .setName(container.getName())

@@ -7,21 +7,28 @@ import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.EnvFromSource;
 import io.fabric8.kubernetes.api.model.EnvVar;
 import io.fabric8.kubernetes.api.model.EnvVarSource;
+import io.fabric8.kubernetes.api.model.FileKeySelector;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.Secret;
 import io.fabric8.kubernetes.api.model.SecretKeySelector;
+import java.nio.file.Path;
+import java.text.ParseException;
 import java.util.Base64;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
 import org.nakhoda.node.objects.ClusterObjects;
 import org.nakhoda.node.spec.FieldValues;
+import org.nakhoda.node.volume.VolumeException;
+import org.nakhoda.node.volume.VolumeFile;
 
 /**
  * A container's variables, whose values are bytes. Later ones go before earlier ones of the same name: services, then whole config maps and
  * secrets, then single variables, each of which may refer to those above it.
  */
 final class Environment {
+    private static final int LARGEST_FILE = 1 << 20;
+
     private final ClusterObjects objects;
 
     Environment(ClusterObjects objects) {
@@ -29,7 +36,9 @@ final class Environment {
     }
 
     /** @throws StartException if something that it needs is not there */
-    Map<String, ByteString> of(Pod pod, Container container, FieldValues.Placement placement) throws StartException {
+    Map<String, ByteString> of(ContainerConfigs.Inputs in) throws StartException {
+        Pod pod = in.pod();
+        Container container = in.container();
         String namespace = pod.getMetadata().getNamespace();
         boolean links = !Boolean.FALSE.equals(pod.getSpec().getEnableServiceLinks());
         Map<String, ByteString> services = new LinkedHashMap<>();
@@ -42,7 +51,7 @@ final class Environment {
         for (EnvVar variable : container.getEnv()) {
             Map<String, ByteString> known = new LinkedHashMap<>(services);
             known.putAll(own);
-            Optional<ByteString> value = value(pod, container, placement, variable, known);
+            Optional<ByteString> value = value(in, variable, known);
             value.ifPresent(text -> own.put(variable.getName(), text));
         }
         Map<String, ByteString> all = new LinkedHashMap<>(services);
@@ -78,13 +87,9 @@ final class Environment {
         }
     }
 
-    private Optional<ByteString> value(
-            Pod pod,
-            Container container,
-            FieldValues.Placement placement,
-            EnvVar variable,
-            Map<String, ByteString> known)
+    private Optional<ByteString> value(ContainerConfigs.Inputs in, EnvVar variable, Map<String, ByteString> known)
             throws StartException {
+        Pod pod = in.pod();
         EnvVarSource from = variable.getValueFrom();
         if (from == null) {
             String text = variable.getValue();
@@ -93,12 +98,12 @@ final class Environment {
         try {
             if (from.getFieldRef() != null) {
                 return Optional.of(FieldValues.field(
-                                pod, placement, from.getFieldRef().getFieldPath()))
+                                pod, in.placement(), from.getFieldRef().getFieldPath()))
                         .map(ByteString::copyFromUtf8);
             }
             if (from.getResourceFieldRef() != null) {
                 return Optional.of(FieldValues.resource(
-                                pod, from.getResourceFieldRef(), Optional.of(container), objects.allocatable()))
+                                pod, from.getResourceFieldRef(), Optional.of(in.container()), objects.allocatable()))
                         .map(ByteString::copyFromUtf8);
             }
         } catch (IllegalArgumentException e) {
@@ -111,7 +116,38 @@ final class Environment {
         if (from.getSecretKeyRef() != null) {
             return secretValue(namespace, from.getSecretKeyRef());
         }
+        if (from.getFileKeyRef() != null) {
+            return fileValue(pod, in.volumes(), from.getFileKeyRef());
+        }
         throw StartException.config("variable " + variable.getName() + " has a source of an unsupported kind");
+    }
+
+    static Optional<ByteString> fileValue(Pod pod, Map<String, Path> volumes, FileKeySelector selector)
+            throws StartException {
+        String volume = selector.getVolumeName();
+        String file = "file \"" + selector.getPath() + "\" of volume \"" + volume + "\"";
+        // the API has not seen static pods
+        if (pod.getSpec().getVolumes().stream()
+                .noneMatch(one -> one.getName().equals(volume) && one.getEmptyDir() != null)) {
+            throw StartException.config("fileKeyRef: the pod has no emptyDir named \"" + volume + "\"");
+        }
+        try {
+            Optional<byte[]> content = VolumeFile.read(volumes.get(volume), selector.getPath(), LARGEST_FILE);
+            Optional<ByteString> value =
+                    content.isEmpty() ? Optional.empty() : EnvFile.value(content.get(), selector.getKey());
+            if (value.isEmpty() && !Boolean.TRUE.equals(selector.getOptional())) {
+                throw StartException.config(
+                        content.isEmpty()
+                                ? file + " does not exist; an init container has to write it"
+                                : "environment variable key \"" + selector.getKey() + "\" not found in " + file
+                                        + ", or its value is empty");
+            }
+            return value;
+        } catch (VolumeException e) {
+            throw StartException.config(file + " " + e.getMessage());
+        } catch (ParseException e) {
+            throw StartException.config(file + ", " + e.getMessage());
+        }
     }
 
     private Optional<ByteString> configMapValue(String namespace, ConfigMapKeySelector selector) throws StartException {

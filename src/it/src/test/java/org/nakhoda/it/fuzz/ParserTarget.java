@@ -1,6 +1,7 @@
 package org.nakhoda.it.fuzz;
 
 import java.nio.charset.StandardCharsets;
+import java.text.ParseException;
 import java.util.Arrays;
 import java.util.List;
 import java.util.function.Consumer;
@@ -26,6 +27,7 @@ import org.nakhoda.api.selector.InvalidSelectorException;
 import org.nakhoda.api.selector.LabelSelector;
 import org.nakhoda.api.settings.Cidr;
 import org.nakhoda.api.status.ApiException;
+import org.nakhoda.node.container.EnvFile;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
@@ -49,7 +51,8 @@ public final class ParserTarget {
             ParserTarget::cidr,
             ParserTarget::patches,
             ParserTarget::printerPath,
-            ParserTarget::encryption);
+            ParserTarget::encryption,
+            ParserTarget::envFile);
 
     private ParserTarget() {}
 
@@ -153,6 +156,14 @@ public final class ParserTarget {
             EncryptionConfiguration.parse(text(input), "");
         } catch (EncryptionException e) {
             // no configuration
+        }
+    }
+
+    private static void envFile(byte[] input) {
+        try {
+            EnvFile.value(input, "A");
+        } catch (ParseException e) {
+            // no file of variables
         }
     }
 

@@ -251,6 +251,8 @@ final class NodeAgent implements AutoCloseable {
                 parts.pressure,
                 new ImageCollector(cri, clock, new Layout(settings.dataDir()).archivedImages()),
                 workers,
+                (reason, message) -> recorder.warning(node, reason, message),
+                clock,
                 daemons("evictions")));
         podInformer.synced().thenRunAsync(workers::sourcesKnown, executor).thenRun(evictions::start);
         // the last to be opened is the first at the agent's end, while all else still works

@@ -4,7 +4,7 @@ import io.fabric8.kubernetes.api.model.Node;
 import io.fabric8.kubernetes.api.model.Pod;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Consumer;
+import java.util.function.BiConsumer;
 import org.nakhoda.node.eviction.Pressure;
 import org.nakhoda.node.pod.NodeAdmission;
 import org.nakhoda.node.pod.Preemption;
@@ -12,7 +12,7 @@ import org.nakhoda.node.shutdown.MachineShutdown;
 import org.nakhoda.node.status.PodFacts.Failure;
 
 /** All that decides whether the node takes a pod now, in its order. */
-record NodeGate(Surroundings around, MachineShutdown shutdown, Pressure pressure, Consumer<Pod> preempt)
+record NodeGate(Surroundings around, MachineShutdown shutdown, Pressure pressure, BiConsumer<Pod, List<Pod>> makeRoom)
         implements NodeAdmission {
     @Override
     public Optional<Failure> refusal(Pod pod) {
@@ -32,7 +32,10 @@ record NodeGate(Surroundings around, MachineShutdown shutdown, Pressure pressure
                         why -> Preemption.victims(pod, why, others, staying -> NodeAdmission.check(pod, node, staying)
                                 .isEmpty()))
                 .orElse(List.of());
-        victims.forEach(preempt);
-        return victims.isEmpty() ? refusal : Optional.empty();
+        if (victims.isEmpty()) {
+            return refusal;
+        }
+        makeRoom.accept(pod, victims);
+        return Optional.empty();
     }
 }

@@ -60,7 +60,7 @@ final class PodParts {
         Cri cri = around.cri();
         PodEvents events = around.events();
         files = around.files();
-        pressure = new Pressure(clock);
+        pressure = new Pressure(files.node().resolve("pressure.json"), settings.node(), clock);
         shutdown = new MachineShutdown(
                 settings.node().shutdownGrace(), settings.node().shutdownGraceCritical());
         Files.createDirectories(files.pods());
@@ -86,7 +86,7 @@ final class PodParts {
         kinds.addAll(new DeviceParts(around).equipment());
         Allocations allocations =
                 new Allocations(() -> Amounts.of(around.objects().allocatable()), around.wake(), equipment);
-        NodeAdmission admission = new NodeGate(around, shutdown, pressure, this::preempt);
+        NodeAdmission admission = new NodeGate(around, shutdown, pressure, this::makeRoom);
         PodServices shared = new PodServices(
                 new NodeIdentity(
                         settings.nodeName(),
@@ -115,8 +115,8 @@ final class PodParts {
         workers = new PodWorkers(shared, executor);
     }
 
-    private void preempt(Pod pod) {
-        workers.preempt(pod);
+    private void makeRoom(Pod critical, List<Pod> victims) {
+        workers.makeRoom(critical, victims);
     }
 
     private static PodLimits ofAllPods(ResourceList reserved) {

@@ -2,14 +2,18 @@ package org.nakhoda.node.eviction;
 
 import io.fabric8.kubernetes.api.model.Pod;
 import java.time.Duration;
+import java.time.InstantSource;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BiConsumer;
 import org.nakhoda.api.settings.NodeSettings;
 import org.nakhoda.api.settings.NodeSettings.Signal;
+import org.nakhoda.api.settings.Setting;
 import org.nakhoda.node.cri.CriException;
 import org.nakhoda.node.image.ImageCollector;
 import org.nakhoda.node.runtime.PodIdentity;
@@ -35,28 +39,40 @@ public final class Evictions implements AutoCloseable {
     private final Pressure pressure;
     private final ImageCollector images;
     private final Pods pods;
+    private final Shortages shortages;
+    private final BiConsumer<String, String> warnings;
+    private final InstantSource clock;
     private final ScheduledExecutorService threads;
 
     /** The node's pods, as far as evictions need them. */
     public interface Pods {
         List<Pod> active();
 
-        /** @return completes when nothing of the pod takes anything any more */
-        CompletableFuture<Void> evict(String uid, String message);
+        /**
+         * @param longestGrace of the pod's own
+         * @return completes when nothing of the pod takes anything any more
+         */
+        CompletableFuture<Void> evict(String uid, String message, Duration longestGrace);
     }
 
+    /** @param warnings takes the reason and the message of each event of the node */
     public Evictions(
             NodeSettings settings,
             PressureMeter meter,
             Pressure pressure,
             ImageCollector images,
             Pods pods,
+            BiConsumer<String, String> warnings,
+            InstantSource clock,
             ThreadFactory factory) {
         this.settings = settings;
         this.meter = meter;
         this.pressure = pressure;
         this.images = images;
         this.pods = pods;
+        this.shortages = new Shortages(settings);
+        this.warnings = warnings;
+        this.clock = clock;
         this.threads = Executors.newScheduledThreadPool(2, factory);
     }
 
@@ -83,33 +99,42 @@ public final class Evictions implements AutoCloseable {
                 TimeUnit.SECONDS);
     }
 
-    private List<Shortage> shortages() {
-        List<Shortage> shortages = Shortage.among(meter.levels(), settings);
-        for (Shortage one : shortages) {
+    private Optional<Shortage> due() {
+        Shortages.Found found = shortages.among(meter.levels(), clock.instant());
+        for (Shortage one : found.all()) {
             if (pressure.seen(one.condition())) {
                 LOG.warn(
-                        "{}: {} is {}, below {}. Pods are evicted; make room, or change the setting eviction-hard",
-                        one.condition(),
+                        "{}: {} is {}, below {}. Pods are evicted{}; make room, or change the setting {}",
+                        one.condition().type(),
                         one.signal().text(),
                         one.available(),
-                        one.threshold());
+                        one.threshold(),
+                        one.soft() ? " if that lasts" : "",
+                        (one.soft() ? Setting.EVICTION_SOFT : Setting.EVICTION_HARD).key());
             }
         }
-        return shortages;
+        return found.due();
     }
 
     private void relieve() {
-        List<Shortage> shortages = shortages();
-        if (!shortages.isEmpty() && shortages.get(0).isOfDisk()) {
+        Optional<Shortage> due = due();
+        if (due.isEmpty()) {
+            return;
+        }
+        warnings.accept(
+                "EvictionThresholdMet", "Attempting to reclaim " + due.get().resource());
+        boolean imagesApart = due.get().isOfDisk() && meter.imagesApart();
+        if (due.get().isEasedByRemovingImages(imagesApart)) {
             images.free(Long.MAX_VALUE);
-            shortages = shortages();
+            due = due();
         }
-        if (!shortages.isEmpty()) {
-            Shortage worst = shortages.get(0);
-            worst.victim(meter.of(pods.active(), worst.isOfDisk())).ifPresent(use -> evict(use, worst.message(use))
-                    .completeOnTimeout(null, LONGEST_END.toSeconds(), TimeUnit.SECONDS)
-                    .join());
-        }
+        due.ifPresent(worst -> worst.victim(meter.of(pods.active(), worst.isOfDisk()), imagesApart)
+                .ifPresent(use -> {
+                    Duration grace = worst.soft() ? settings.soft().longestPodGrace() : Duration.ZERO;
+                    evict(use, worst.message(use), grace)
+                            .completeOnTimeout(null, grace.plus(LONGEST_END).toSeconds(), TimeUnit.SECONDS)
+                            .join();
+                }));
     }
 
     private void enforceLimits() {
@@ -117,13 +142,14 @@ public final class Evictions implements AutoCloseable {
                 .filter(pod -> !PodSpecs.isCritical(pod) && DiskLimits.areStated(pod))
                 .toList();
         if (!limited.isEmpty()) {
-            meter.of(limited, true).forEach(use -> DiskLimits.breach(use).ifPresent(message -> evict(use, message)));
+            meter.of(limited, true)
+                    .forEach(use -> DiskLimits.breach(use).ifPresent(message -> evict(use, message, Duration.ZERO)));
         }
     }
 
-    private CompletableFuture<Void> evict(PodUse use, String message) {
+    private CompletableFuture<Void> evict(PodUse use, String message, Duration grace) {
         LOG.warn("{} is evicted: {}", PodIdentity.of(use.pod()), message);
-        return pods.evict(use.pod().getMetadata().getUid(), message);
+        return pods.evict(use.pod().getMetadata().getUid(), message, grace);
     }
 
     private void collectImages() {

@@ -5,42 +5,34 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Stream;
+import java.util.function.Function;
 import org.nakhoda.api.quantity.Quantity;
-import org.nakhoda.api.settings.NodeSettings;
 import org.nakhoda.api.settings.NodeSettings.Signal;
 import org.nakhoda.client.pod.PodNeeds;
+import org.nakhoda.node.registration.PressureKind;
 import org.nakhoda.node.spec.PodSpecs;
-import org.nakhoda.node.stats.Level;
 import org.nakhoda.node.stats.PodUse;
 
 /** A signal below its threshold, and whom that costs its place, by the kubelet's ranking and in its words. */
-record Shortage(Signal signal, long threshold, long available) {
-    /** The most urgent first. */
-    static List<Shortage> among(Map<Signal, Level> levels, NodeSettings settings) {
-        return Stream.of(Signal.values())
-                .filter(levels::containsKey)
-                .map(signal -> new Shortage(
-                        signal,
-                        settings.threshold(signal, levels.get(signal).capacity()),
-                        levels.get(signal).available()))
-                .filter(one -> one.available < one.threshold)
-                .toList();
-    }
-
-    String condition() {
+record Shortage(Signal signal, long threshold, long available, boolean soft) {
+    PressureKind condition() {
         return switch (signal) {
-            case MEMORY -> Pressure.MEMORY;
-            case PROCESSES -> Pressure.PROCESSES;
-            default -> Pressure.DISK;
+            case MEMORY -> PressureKind.MEMORY;
+            case PROCESSES -> PressureKind.PROCESSES;
+            default -> PressureKind.DISK;
         };
     }
 
     boolean isOfDisk() {
-        return condition().equals(Pressure.DISK);
+        return condition() == PressureKind.DISK;
     }
 
-    private String resource() {
+    /** @param imagesApart whether images and the containers' own files have a disk to themselves */
+    boolean isEasedByRemovingImages(boolean imagesApart) {
+        return isOfDisk() && (!imagesApart || signal == Signal.IMAGE_BYTES || signal == Signal.IMAGE_INODES);
+    }
+
+    String resource() {
         return switch (signal) {
             case MEMORY -> "memory";
             case NODE_BYTES, IMAGE_BYTES -> "ephemeral-storage";
@@ -49,27 +41,28 @@ record Shortage(Signal signal, long threshold, long available) {
         };
     }
 
-    private long used(PodUse use) {
+    /** Of two disks only the one counts that is full. */
+    private long used(PodUse use, boolean imagesApart) {
+        PodUse.Layers elsewhere = imagesApart ? use.layers() : PodUse.Layers.NONE;
         return switch (signal) {
             case MEMORY -> use.memory();
-            case NODE_BYTES, IMAGE_BYTES -> use.disk();
-            case NODE_INODES, IMAGE_INODES -> use.inodes();
+            case NODE_BYTES -> use.disk() - elsewhere.bytes();
+            case NODE_INODES -> use.inodes() - elsewhere.inodes();
+            case IMAGE_BYTES -> imagesApart ? use.layers().bytes() : use.disk();
+            case IMAGE_INODES -> imagesApart ? use.layers().inodes() : use.inodes();
             case PROCESSES -> use.processes();
         };
     }
 
-    private long excess(PodUse use) {
-        return used(use)
-                - PodNeeds.of(use.pod().getSpec()).requests().get(resource()).value();
-    }
-
     /** Those above their request first, of them the lowest priority, of them who is furthest above. */
-    Optional<PodUse> victim(List<PodUse> pods) {
+    Optional<PodUse> victim(List<PodUse> pods, boolean imagesApart) {
+        Function<PodUse, Long> excess = use -> used(use, imagesApart)
+                - PodNeeds.of(use.pod().getSpec()).requests().get(resource()).value();
         return pods.stream()
                 .filter(use -> !PodSpecs.isCritical(use.pod()))
-                .min(Comparator.<PodUse, Boolean>comparing(use -> excess(use) <= 0)
+                .min(Comparator.<PodUse, Boolean>comparing(use -> excess.apply(use) <= 0)
                         .thenComparingInt(use -> PodSpecs.priority(use.pod()))
-                        .thenComparing(this::excess, Comparator.reverseOrder()));
+                        .thenComparing(excess, Comparator.reverseOrder()));
     }
 
     String message(PodUse victim) {

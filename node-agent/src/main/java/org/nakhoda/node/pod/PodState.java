@@ -32,6 +32,13 @@ final class PodState {
 
     volatile boolean admitted;
     volatile boolean over;
+
+    /** Completes when the pods that are ended for this one have given back what they had. */
+    CompletableFuture<Void> room = CompletableFuture.completedFuture(null);
+
+    /** It is taken, and has not yet been allotted its equipment. */
+    boolean unequipped;
+
     Optional<Failure> failure = Optional.empty();
     Optional<Instant> stopDeadline = Optional.empty();
     int sandboxFailures;

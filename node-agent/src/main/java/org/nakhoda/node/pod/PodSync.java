@@ -24,7 +24,6 @@ import org.nakhoda.node.sandbox.Sandboxes;
 import org.nakhoda.node.spec.FieldValues;
 import org.nakhoda.node.spec.PodSpecs;
 import org.nakhoda.node.status.PodFacts.Failure;
-import org.nakhoda.node.status.PodStatuses;
 import org.nakhoda.node.status.Waiting;
 import org.nakhoda.node.volume.VolumeException;
 import org.slf4j.Logger;
@@ -45,11 +44,13 @@ final class PodSync {
 
     private final PodServices services;
     private final PodTeardown teardown;
+    private final PodEntry entry;
     private final PodReports reports;
 
     PodSync(PodServices services) {
         this.services = services;
         this.teardown = new PodTeardown(services);
+        this.entry = new PodEntry(services);
         this.reports = new PodReports(services);
     }
 
@@ -65,8 +66,9 @@ final class PodSync {
     Outcome sync(PodState state) {
         Pod pod = state.pod();
         PodRuntime runtime = services.reader().read(state.identity.uid());
-        if (!state.admitted && !admit(state, pod, runtime)) {
-            return afterRefusal(state);
+        Optional<Duration> held = entry.pass(state, pod, runtime);
+        if (held.isPresent()) {
+            return new Outcome.Again(held.get());
         }
         if (!state.over && outOfTime(state, pod)) {
             return new Outcome.Again(Duration.ZERO);
@@ -91,41 +93,6 @@ final class PodSync {
                         "",
                         dismissal.failure().reason(),
                         dismissal.failure().message());
-    }
-
-    private boolean admit(PodState state, Pod pod, PodRuntime runtime) {
-        String phase = pod.getStatus() == null ? null : pod.getStatus().getPhase();
-        if ("Succeeded".equals(phase) || "Failed".equals(phase)) {
-            // ended before the agent was restarted; its status stands
-            state.over = true;
-        } else if (runtime.isEmpty() && !state.deleting() && !state.removed()) {
-            state.failure = services.confinement()
-                    .refusal(pod)
-                    .or(() -> services.admission().refusal(pod))
-                    .or(() -> services.equipment().allot(pod).map(no -> new Failure(no.reason(), no.message())));
-            if (state.failure.isPresent()) {
-                state.over = true;
-                Failure failure = state.failure.get();
-                services.events().warning(pod, "", failure.reason(), failure.message());
-                services.statuses().publish(pod, PodStatuses.refused(reports.facts(state, pod, runtime, true)), false);
-                state.cleared.complete(null);
-                state.admitted = true;
-                return false;
-            }
-            services.confinement().warning(pod).ifPresent(text -> services.events()
-                    .warning(pod, "", "SELinuxUnsupported", text));
-        }
-        state.admitted = true;
-        return true;
-    }
-
-    private Outcome afterRefusal(PodState state) {
-        LOG.info(
-                "{} is refused: {}",
-                state.identity,
-                state.failure.map(Failure::message).orElse(""));
-        // the next turn gives back what some equipment had allotted before other refused
-        return new Outcome.Again(Duration.ZERO);
     }
 
     private boolean outOfTime(PodState state, Pod pod) {

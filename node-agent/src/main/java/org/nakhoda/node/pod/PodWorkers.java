@@ -15,6 +15,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
 import org.nakhoda.client.queue.Backoff;
 import org.nakhoda.client.queue.Delays;
 import org.nakhoda.client.queue.WorkQueue;
@@ -39,6 +40,7 @@ public final class PodWorkers implements Evictions.Pods, MachineShutdown.Pods, A
     private static final Logger LOG = LoggerFactory.getLogger(PodWorkers.class);
     private static final Backoff BACKOFF = new Backoff(Duration.ofMillis(200), Duration.ofSeconds(20));
     private static final int WORKERS = 64;
+    private static final Duration LONGEST_CLEARING = Duration.ofSeconds(30);
 
     private final Map<String, PodState> pods = new ConcurrentHashMap<>();
     private final Set<String> orphans = ConcurrentHashMap.newKeySet();
@@ -81,10 +83,9 @@ public final class PodWorkers implements Evictions.Pods, MachineShutdown.Pods, A
         }
     }
 
-    /** Without its grace: the machine cannot wait. */
     @Override
-    public CompletableFuture<Void> evict(String uid, String message) {
-        return dismiss(uid, new PodFacts.Failure(PodFacts.Failure.EVICTED, message), Duration.ZERO);
+    public CompletableFuture<Void> evict(String uid, String message, Duration longestGrace) {
+        return dismiss(uid, new PodFacts.Failure(PodFacts.Failure.EVICTED, message), longestGrace);
     }
 
     @Override
@@ -92,12 +93,21 @@ public final class PodWorkers implements Evictions.Pods, MachineShutdown.Pods, A
         return dismiss(uid, PodFacts.Failure.SHUTDOWN, longestGrace);
     }
 
-    /** To make room for a critical one. */
-    public void preempt(Pod pod) {
-        var unused = dismiss(
-                pod.getMetadata().getUid(),
-                new PodFacts.Failure(PodFacts.Failure.PREEMPTED, "Preempted in order to admit critical pod"),
-                PodSpecs.grace(pod));
+    /** From the loop of the critical pod, which then waits for them; but not for ever, should one of them hang. */
+    public void makeRoom(Pod critical, List<Pod> victims) {
+        PodFacts.Failure why =
+                new PodFacts.Failure(PodFacts.Failure.PREEMPTED, "Preempted in order to admit critical pod");
+        CompletableFuture<?>[] ends = victims.stream()
+                .map(victim -> dismiss(victim.getMetadata().getUid(), why, PodSpecs.grace(victim))
+                        .completeOnTimeout(
+                                null,
+                                PodSpecs.grace(victim).plus(LONGEST_CLEARING).toSeconds(),
+                                TimeUnit.SECONDS))
+                .toArray(CompletableFuture<?>[]::new);
+        String uid = critical.getMetadata().getUid();
+        PodState state = pods.get(uid);
+        state.room = CompletableFuture.allOf(ends);
+        var unused = state.room.thenRun(() -> wake(uid));
     }
 
     private CompletableFuture<Void> dismiss(String uid, PodFacts.Failure why, Duration grace) {

@@ -7,9 +7,9 @@ import java.util.Set;
 /**
  * How the machine is, beside what its runtime says.
  *
- * @param pressures the types of the conditions of pressure that hold
+ * @param pressures those that hold
  * @param problems further conditions, without their times
  */
-public record Health(Set<String> pressures, List<NodeCondition> problems, boolean shuttingDown) {
+public record Health(Set<PressureKind> pressures, List<NodeCondition> problems, boolean shuttingDown) {
     public static final Health WELL = new Health(Set.of(), List.of(), false);
 }

@@ -17,6 +17,8 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.nakhoda.api.quantity.ResourceList;
 import org.nakhoda.api.settings.NodeSettings;
 import org.nakhoda.client.meta.ConditionKind;
@@ -37,7 +39,9 @@ final class NodeObjects {
 
     private static final int MOST_PODS = 110;
     private static final int MOST_IMAGES = 50;
-    private static final Set<String> OWN_CONDITIONS = Set.of("MemoryPressure", "DiskPressure", "PIDPressure", "Ready");
+    private static final Set<String> OWN_CONDITIONS = Stream.concat(
+                    Stream.of(PressureKind.values()).map(PressureKind::type), Stream.of("Ready"))
+            .collect(Collectors.toUnmodifiableSet());
     private static final ConditionKind<NodeCondition> CONDITIONS = new ConditionKind<>(
             NodeCondition::getType,
             NodeCondition::getStatus,
@@ -162,35 +166,18 @@ final class NodeObjects {
                             problem.getMessage(),
                             measured.now));
         }
-        boolean memory = measured.health.pressures().contains("MemoryPressure");
-        boolean disk = measured.health.pressures().contains("DiskPressure");
-        boolean processes = measured.health.pressures().contains("PIDPressure");
-        result = CONDITIONS.with(
-                result,
-                condition(
-                        "MemoryPressure",
-                        memory,
-                        memory ? "KubeletHasInsufficientMemory" : "KubeletHasSufficientMemory",
-                        memory
-                                ? "kubelet has insufficient memory available"
-                                : "kubelet has sufficient memory available",
-                        measured.now));
-        result = CONDITIONS.with(
-                result,
-                condition(
-                        "DiskPressure",
-                        disk,
-                        disk ? "KubeletHasDiskPressure" : "KubeletHasNoDiskPressure",
-                        disk ? "kubelet has disk pressure" : "kubelet has no disk pressure",
-                        measured.now));
-        result = CONDITIONS.with(
-                result,
-                condition(
-                        "PIDPressure",
-                        processes,
-                        processes ? "KubeletHasInsufficientPID" : "KubeletHasSufficientPID",
-                        processes ? "kubelet has insufficient PID available" : "kubelet has sufficient PID available",
-                        measured.now));
+        for (PressureKind kind : PressureKind.values()) {
+            boolean holds = measured.health.pressures().contains(kind);
+            PressureKind.Words words = kind.words(holds);
+            result = CONDITIONS.with(
+                    result,
+                    condition(
+                            kind.type(),
+                            holds,
+                            "KubeletHas" + words.reason(),
+                            "kubelet has " + words.text(),
+                            measured.now));
+        }
         return CONDITIONS.with(result, ready(measured));
     }
 
@@ -249,6 +236,21 @@ final class NodeObjects {
 
     static boolean isReady(NodeStatus status) {
         return CONDITIONS.is(status.getConditions(), "Ready", ConditionKind.TRUE);
+    }
+
+    /** The reasons of the events that tell of a change of pressure or readiness. */
+    static List<String> news(NodeStatus before, NodeStatus after) {
+        List<String> reasons = new ArrayList<>();
+        for (PressureKind kind : PressureKind.values()) {
+            boolean holds = CONDITIONS.is(after.getConditions(), kind.type(), ConditionKind.TRUE);
+            if (holds != CONDITIONS.is(before.getConditions(), kind.type(), ConditionKind.TRUE)) {
+                reasons.add("NodeHas" + kind.words(holds).reason());
+            }
+        }
+        if (isReady(before) && !isReady(after)) {
+            reasons.add("NodeNotReady");
+        }
+        return reasons;
     }
 
     static boolean isUnknown(NodeStatus status) {

@@ -53,6 +53,7 @@ public final class NodeRegistration implements AutoCloseable {
     private final Thread loop = new Thread(this::run, "node-status");
     private final Semaphore looks = new Semaphore(0);
     private volatile boolean closed;
+    private Node known;
     private NodeStatus written;
     private Instant writtenAt = Instant.MIN;
     private boolean saidReady;
@@ -190,21 +191,27 @@ public final class NodeRegistration implements AutoCloseable {
                 client.resource(objects.node(measure(null))).create();
                 return false;
             }
+            known = node;
             written = node.getStatus() == null ? new NodeStatus() : node.getStatus();
         }
         NodeStatus status = measure(written);
         boolean ready = NodeObjects.isReady(status);
         if (NodeObjects.differ(written, status) || now.isAfter(writtenAt.plus(WRITE))) {
             write(status);
+            NodeObjects.news(written, status).forEach(this::announce);
             written = status;
             writtenAt = now;
         }
         if (ready && !saidReady) {
             LOG.info("node {} is ready", name);
-            events.normal(objects.node(status), "NodeReady", "Node " + name + " status is now: NodeReady");
+            announce("NodeReady");
         }
         saidReady = ready;
         return ready;
+    }
+
+    private void announce(String reason) {
+        events.normal(known, reason, "Node " + name + " status is now: " + reason);
     }
 
     /** The masters overwrite the conditions of a node that they have not heard of for a while, and it has to contradict them. */

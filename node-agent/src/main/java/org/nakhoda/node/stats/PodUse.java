@@ -11,6 +11,7 @@ import java.util.stream.Stream;
  * @param containerMemory by the container's name
  * @param containerDisk its own files and its logs, by the container's name
  * @param volumes those that are the pod's own and on a disk, by name
+ * @param layers a part of {@code containerDisk} and of {@code inodes}
  */
 public record PodUse(
         Pod pod,
@@ -19,7 +20,14 @@ public record PodUse(
         Map<String, Long> containerDisk,
         Map<String, Long> volumes,
         long inodes,
+        Layers layers,
         long processes) {
+
+    /** The files that its containers have written outside of volumes. They lie with the images. */
+    public record Layers(long bytes, long inodes) {
+        public static final Layers NONE = new Layers(0, 0);
+    }
+
     public long disk() {
         return Stream.concat(containerDisk.values().stream(), volumes.values().stream())
                 .mapToLong(Long::longValue)

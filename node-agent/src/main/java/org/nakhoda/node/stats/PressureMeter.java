@@ -56,6 +56,13 @@ public final class PressureMeter {
         return levels;
     }
 
+    /** Whether images lie on another file system than volumes. Those in memory all have one name. */
+    public boolean imagesApart() {
+        return images().flatMap(images -> disks.holding(files.node())
+                        .map(node -> !node.device().equals(images.device()) || node.capacity() != images.capacity()))
+                .orElse(false);
+    }
+
     private static void put(Map<Signal, Level> levels, Disks.Disk disk, Signal bytes, Signal inodes) {
         levels.put(bytes, new Level(disk.available(), disk.capacity()));
         levels.put(inodes, new Level(disk.freeInodes(), disk.inodes()));
@@ -101,6 +108,7 @@ public final class PressureMeter {
         Path logs = files.logs(identity.namespace(), identity.name(), identity.uid());
         Map<String, Long> memory = new TreeMap<>();
         Map<String, Long> disk = new TreeMap<>();
+        Map<String, Long> layers = new TreeMap<>();
         long inodes = 0;
         for (ContainerStats stats : containers) {
             String name = stats.getAttributes().getLabelsOrDefault(RuntimeLabels.CONTAINER_NAME, "");
@@ -111,8 +119,11 @@ public final class PressureMeter {
                     stats.getWritableLayer().getUsedBytes().getValue()
                             + FileUse.in(logs.resolve(name)).bytes(),
                     Math::max);
+            layers.merge(name, stats.getWritableLayer().getUsedBytes().getValue(), Math::max);
             inodes += stats.getWritableLayer().getInodesUsed().getValue();
         }
+        PodUse.Layers own = new PodUse.Layers(
+                layers.values().stream().mapToLong(Long::longValue).sum(), inodes);
         Map<String, Long> volumes = new TreeMap<>();
         for (Volume volume : withVolumes ? pod.getSpec().getVolumes() : List.<Volume>of()) {
             if (volume.getEmptyDir() != null
@@ -132,6 +143,7 @@ public final class PressureMeter {
                 disk,
                 volumes,
                 inodes,
+                own,
                 whole.map(usage -> usage.tasks().threads()).orElse(0L));
     }
 

@@ -7,6 +7,7 @@ import io.fabric8.kubernetes.api.model.NodeStatus;
 import io.fabric8.kubernetes.api.model.NodeStatusBuilder;
 import java.time.Instant;
 import java.util.List;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.nakhoda.node.cri.v1.RuntimeCondition;
 import org.nakhoda.node.spec.PodFixtures;
@@ -68,6 +69,25 @@ class NodeObjectsTest {
                         "InPlacePodVerticalScalingInitContainers",
                         "RestartAllContainersOnContainerExits")
                 .doesNotContain("UserNamespacesHostNetworkSupport");
+    }
+
+    @Test
+    void pressureThatComesOrGoesIsNews() {
+        NodeStatus well = under();
+        NodeStatus full = under(PressureKind.DISK, PressureKind.PROCESSES);
+
+        assertThat(NodeObjects.news(well, full)).containsExactly("NodeHasDiskPressure", "NodeHasInsufficientPID");
+        assertThat(NodeObjects.news(full, full)).isEmpty();
+        assertThat(NodeObjects.news(full, under(PressureKind.MEMORY, PressureKind.PROCESSES)))
+                .containsExactly("NodeHasInsufficientMemory", "NodeHasNoDiskPressure");
+        assertThat(full.getConditions())
+                .extracting(NodeCondition::getReason)
+                .contains("KubeletHasSufficientMemory", "KubeletHasDiskPressure", "KubeletHasInsufficientPID");
+    }
+
+    private NodeStatus under(PressureKind... pressures) {
+        Health health = new Health(Set.of(pressures), List.of(), false);
+        return objects.status(null, new NodeObjects.Measured(List.of(), List.of(), health, 0, Instant.EPOCH));
     }
 
     private static NodeObjects.Measured measured(RuntimeCondition network) {

@@ -30,6 +30,7 @@ import org.nakhoda.api.quantity.ResourceList;
  */
 public record NodeSettings(
         Map<Signal, Threshold> thresholds,
+        SoftEviction soft,
         ResourceList reserved,
         int imagesHigh,
         int imagesLow,
@@ -61,6 +62,10 @@ public record NodeSettings(
             this.text = text;
         }
 
+        static Optional<Signal> named(String text) {
+            return Stream.of(values()).filter(one -> one.text.equals(text)).findFirst();
+        }
+
         /** As the kubelet calls it. */
         public String text() {
             return text;
@@ -85,11 +90,13 @@ public record NodeSettings(
     }
 
     public String thresholdsText() {
-        return thresholds.isEmpty()
-                ? NONE
-                : thresholds.entrySet().stream()
-                        .map(one -> one.getKey().text + "<" + one.getValue().text)
-                        .collect(Collectors.joining(","));
+        return thresholds.isEmpty() ? NONE : text(thresholds);
+    }
+
+    public static String text(Map<Signal, Threshold> thresholds) {
+        return thresholds.entrySet().stream()
+                .map(one -> one.getKey().text + "<" + one.getValue().text)
+                .collect(Collectors.joining(","));
     }
 
     public String reservedText() {
@@ -114,7 +121,8 @@ public record NodeSettings(
         }
         ResourceList reserved = reserved(reader.items(Setting.RESERVED), faults);
         return new NodeSettings(
-                thresholds(reader.items(Setting.EVICTION_HARD), faults),
+                thresholds(reader, Setting.EVICTION_HARD, faults),
+                SoftEviction.read(reader, faults),
                 reserved,
                 high,
                 low,
@@ -145,20 +153,20 @@ public record NodeSettings(
         }
     }
 
-    private static Map<Signal, Threshold> thresholds(List<String> items, List<String> faults) {
+    static Map<Signal, Threshold> thresholds(SettingsReader reader, Setting setting, List<String> faults) {
+        List<String> items = reader.items(setting);
         Map<Signal, Threshold> thresholds = new EnumMap<>(Signal.class);
         for (String item : items.equals(List.of(NONE)) ? List.<String>of() : items) {
             String[] sides = item.split("<", 2);
-            Optional<Signal> signal = Stream.of(Signal.values())
-                    .filter(one -> one.text.equals(sides[0]))
-                    .findFirst();
+            Optional<Signal> signal = Signal.named(sides[0]);
             if (signal.isPresent()
                     && sides.length == 2
                     && (PERCENT.matcher(sides[1]).matches() || amount(sides[1]).isPresent())) {
                 thresholds.put(signal.get(), new Threshold(sides[1]));
             } else {
-                faults.add("eviction-hard: \"" + item + "\" is not SIGNAL<AMOUNT or SIGNAL<PERCENT%; the signals are "
-                        + Stream.of(Signal.values()).map(Signal::text).collect(Collectors.joining(", ")));
+                faults.add(
+                        setting.key() + ": \"" + item + "\" is not SIGNAL<AMOUNT or SIGNAL<PERCENT%; the signals are "
+                                + Stream.of(Signal.values()).map(Signal::text).collect(Collectors.joining(", ")));
             }
         }
         return Collections.unmodifiableMap(thresholds);

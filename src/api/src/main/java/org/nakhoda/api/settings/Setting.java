@@ -62,6 +62,13 @@ public enum Setting {
             "eviction-hard",
             "memory.available<100Mi,nodefs.available<10%,nodefs.inodesFree<5%,imagefs.available<15%,imagefs.inodesFree<5%",
             "below what a node evicts pods, as the kubelet's flag; or none"),
+    EVICTION_SOFT("eviction-soft", "", "the same for shortages that have to last, such as memory.available<500Mi"),
+    EVICTION_SOFT_GRACE_PERIOD(
+            "eviction-soft-grace-period", "", "how long each of them has to last, such as memory.available=1m30s"),
+    EVICTION_MAX_POD_GRACE_PERIOD(
+            "eviction-max-pod-grace-period",
+            "0",
+            "how many seconds of its own grace a pod gets that is evicted for them"),
     RESERVED("reserved", "", "what of a node pods cannot have, such as cpu=500m,memory=1Gi,ephemeral-storage=5Gi"),
     IMAGE_GC_HIGH(
             "image-gc-high",

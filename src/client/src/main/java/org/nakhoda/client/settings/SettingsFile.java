@@ -150,6 +150,10 @@ public final class SettingsFile {
             case CNI_BIN_DIR -> s.cniBinDir().toString();
             case CGROUP_ROOT -> s.cgroupRoot();
             case EVICTION_HARD -> s.node().thresholdsText();
+            case EVICTION_SOFT -> NodeSettings.text(s.node().soft().thresholds());
+            case EVICTION_SOFT_GRACE_PERIOD -> s.node().soft().gracePeriodsText();
+            case EVICTION_MAX_POD_GRACE_PERIOD ->
+                Long.toString(s.node().soft().longestPodGrace().toSeconds());
             case RESERVED -> s.node().reservedText();
             case IMAGE_GC_HIGH -> Integer.toString(s.node().imagesHigh());
             case IMAGE_GC_LOW -> Integer.toString(s.node().imagesLow());

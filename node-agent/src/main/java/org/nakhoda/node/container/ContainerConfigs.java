@@ -144,6 +144,8 @@ public final class ContainerConfigs {
                 PodSpecs.hash(in.container),
                 RuntimeLabels.FIXED_SIZE,
                 PodSpecs.fixedSize(in.container),
+                RuntimeLabels.FIXED_POD_LIMITS,
+                PodSpecs.fixedPodLimits(in.pod, in.container),
                 RuntimeLabels.ROUND,
                 Integer.toString(in.round),
                 RuntimeLabels.RESTART_COUNT,

@@ -178,7 +178,7 @@ public record PodPlan(
 
         private void stopIfWrong(Container container, RuntimeContainer running) {
             String name = container.getName();
-            if (running.isOutdatedBy(container)) {
+            if (running.isOutdatedBy(pod, container)) {
                 stops.add(new Stop(
                         running, "Container " + name + " definition changed, will be restarted", Optional.empty()));
             } else if (probes.startupFailed(running.id())) {

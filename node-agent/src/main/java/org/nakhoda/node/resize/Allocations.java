@@ -1,7 +1,6 @@
 package org.nakhoda.node.resize;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
-import io.fabric8.kubernetes.api.model.ContainerResizePolicy;
 import io.fabric8.kubernetes.api.model.Pod;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -14,7 +13,6 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.nakhoda.api.pod.QosClass;
 import org.nakhoda.api.quantity.ResourceList;
-import org.nakhoda.client.pod.Containers;
 import org.nakhoda.client.pod.PodNeeds;
 import org.nakhoda.node.equipment.Equipment;
 import org.nakhoda.node.spec.PodSpecs;
@@ -107,10 +105,8 @@ public final class Allocations {
         List<String> changed = new ArrayList<>();
         for (Allocation one : waiting) {
             String uid = one.wanted.getMetadata().getUid();
-            Optional<Pending> pending = equipment
-                    .againstResize(one.granted, one.wanted)
-                    .or(() -> restartByThePodsLimit(one))
-                    .map(why -> new Pending(true, why));
+            Optional<Pending> pending =
+                    equipment.againstResize(one.granted, one.wanted).map(why -> new Pending(true, why));
             if (pending.isEmpty() && grows(one)) {
                 pending = obstacleLocked(one);
             }
@@ -120,29 +116,6 @@ public final class Allocations {
             }
         }
         return changed;
-    }
-
-    /** Only a change of its own specification makes a container anew. */
-    private static Optional<String> restartByThePodsLimit(Allocation one) {
-        Sizes has = Sizes.wantedBy(one.granted);
-        Sizes wants = Sizes.wantedBy(one.wanted);
-        return Containers.lasting(one.wanted.getSpec())
-                .flatMap(
-                        container -> container.getResizePolicy().stream()
-                                .filter(policy -> "RestartContainer".equals(policy.getRestartPolicy()))
-                                .map(ContainerResizePolicy::getResourceName)
-                                .filter(name -> PodNeeds.requirements(container)
-                                        .limits()
-                                        .get(name)
-                                        .isZero())
-                                .filter(name -> !has.limits(container)
-                                        .get(name)
-                                        .equals(wants.limits(container).get(name)))
-                                .map(
-                                        name -> "container \"" + container.getName() + "\" has the pod's limit of "
-                                                + name
-                                                + " and is to be restarted when that changes; give it a limit of its own in the same resize"))
-                .findFirst();
     }
 
     private static ResourceList requests(Pod pod) {

@@ -162,7 +162,7 @@ public final class Resize {
         try {
             for (Container container : changed) {
                 Optional<RuntimeContainer> running = runtime.latest(container.getName())
-                        .filter(one -> one.running() && !one.isOutdatedBy(container));
+                        .filter(one -> one.running() && !one.isOutdatedBy(pod, container));
                 if (running.isEmpty()) {
                     continue;
                 }
@@ -178,7 +178,10 @@ public final class Resize {
                 means.cri.updateContainerResources(running.get().id(), resources.build());
                 applied.put(running.get().id(), Sizes.of(container));
             }
-            appliedToPod = Optional.of(wanted.ofPod());
+            // one that is still to end has the pod's former limit, and the group cannot shrink below it
+            if (!restartsSome(pod, runtime)) {
+                appliedToPod = Optional.of(wanted.ofPod());
+            }
             return Optional.empty();
         } catch (CriException e) {
             return Optional.of(e.getMessage());
@@ -195,17 +198,20 @@ public final class Resize {
      */
     private Optional<String> podUsesMore(Pod pod, PodRuntime runtime, Sizes inForce) {
         long limit = PodLimits.of(pod).memoryBytes();
-        boolean restarts = Sizes.containers(pod).anyMatch(container -> runtime.latest(container.getName())
-                .filter(one -> one.running() && one.isOutdatedBy(container))
-                .isPresent());
         if (limit == 0
-                || restarts
+                || restartsSome(pod, runtime)
                 || limit == PodLimits.of(inForce.givenTo(pod)).memoryBytes()) {
             return Optional.empty();
         }
         long used = means.cgroups.workingSet(
                 pod.getMetadata().getUid(), PodNeeds.of(pod.getSpec()).qosClass());
         return used > limit ? Optional.of(belowUse("pod", limit, used)) : Optional.empty();
+    }
+
+    private static boolean restartsSome(Pod pod, PodRuntime runtime) {
+        return Sizes.containers(pod).anyMatch(container -> runtime.latest(container.getName())
+                .filter(one -> one.running() && one.isOutdatedBy(pod, container))
+                .isPresent());
     }
 
     private static String belowUse(String whose, long limit, long used) {

@@ -60,7 +60,7 @@ public final class Round {
     private boolean ends(Container container, RuntimeContainer latest) {
         return latest.exited()
                 && RestartRules.restartAll(container, latest.exitCode())
-                && !latest.isOutdatedBy(container)
+                && !latest.isOutdatedBy(pod, container)
                 && !isFinished(
                         only(one -> numberOf(one) == newest && (!one.exited() || end(one).isBefore(end(latest)))));
     }
@@ -112,6 +112,6 @@ public final class Round {
     }
 
     public boolean runsAgain(Container container, RuntimeContainer ended) {
-        return ended.isOutdatedBy(container) || RestartRules.restart(pod, container, ended.exitCode());
+        return ended.isOutdatedBy(pod, container) || RestartRules.restart(pod, container, ended.exitCode());
     }
 }

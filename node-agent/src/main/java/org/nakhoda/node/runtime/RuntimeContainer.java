@@ -1,6 +1,7 @@
 package org.nakhoda.node.runtime;
 
 import io.fabric8.kubernetes.api.model.Container;
+import io.fabric8.kubernetes.api.model.Pod;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.Map;
@@ -93,13 +94,15 @@ public record RuntimeContainer(
     }
 
     /** Whether it was made of another specification, in a way that needs a new container. */
-    public boolean isOutdatedBy(Container wanted) {
-        return annotation(RuntimeLabels.HASH)
-                        .filter(hash -> !hash.equals(PodSpecs.hash(wanted)))
-                        .isPresent()
-                || annotation(RuntimeLabels.FIXED_SIZE)
-                        .filter(size -> !size.equals(PodSpecs.fixedSize(wanted)))
-                        .isPresent();
+    public boolean isOutdatedBy(Pod pod, Container wanted) {
+        return differs(RuntimeLabels.HASH, PodSpecs.hash(wanted))
+                || differs(RuntimeLabels.FIXED_SIZE, PodSpecs.fixedSize(wanted))
+                || differs(RuntimeLabels.FIXED_POD_LIMITS, PodSpecs.fixedPodLimits(pod, wanted));
+    }
+
+    /** A container of an earlier agent may lack the annotation, and is not made anew for that. */
+    private boolean differs(String annotation, String wanted) {
+        return annotation(annotation).filter(value -> !value.equals(wanted)).isPresent();
     }
 
     public Optional<String> annotation(String name) {

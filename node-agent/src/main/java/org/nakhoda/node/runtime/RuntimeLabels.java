@@ -13,6 +13,9 @@ public final class RuntimeLabels {
     /** Annotation: the same for its requests and limits. */
     public static final String FIXED_SIZE = "nakhoda.org/fixed-size";
 
+    /** Annotation: the same for the limits that it takes from its pod. */
+    public static final String FIXED_POD_LIMITS = "nakhoda.org/fixed-pod-limits";
+
     /** Annotation: the number of its {@link Round}. */
     public static final String ROUND = "nakhoda.org/round";
 

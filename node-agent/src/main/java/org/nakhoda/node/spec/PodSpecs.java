@@ -2,6 +2,7 @@ package org.nakhoda.node.spec;
 
 import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.ContainerBuilder;
+import io.fabric8.kubernetes.api.model.ContainerResizePolicy;
 import io.fabric8.kubernetes.api.model.EphemeralContainer;
 import io.fabric8.kubernetes.api.model.ImageVolumeSource;
 import io.fabric8.kubernetes.api.model.Pod;
@@ -159,13 +160,30 @@ public final class PodSpecs {
     /** The requests and limits whose change, by the container's own policy, makes it anew. */
     public static String fixedSize(Container container) {
         Requirements size = PodNeeds.requirements(container);
+        return fixedResources(container)
+                .map(name -> name + "=" + size.requests().get(name).milliValue() + ".."
+                        + size.limits().get(name).milliValue())
+                .collect(Collectors.joining(","));
+    }
+
+    /** The same of the pod's own limits, which hold for a container that has none. */
+    public static String fixedPodLimits(Pod pod, Container container) {
+        return fixedResources(container)
+                .filter(name ->
+                        PodNeeds.requirements(container).limits().get(name).isZero())
+                .map(name -> name + "="
+                        + PodNeeds.requirements(pod.getSpec())
+                                .limits()
+                                .get(name)
+                                .milliValue())
+                .collect(Collectors.joining(","));
+    }
+
+    private static Stream<String> fixedResources(Container container) {
         return stream(container.getResizePolicy())
                 .filter(policy -> "RestartContainer".equals(policy.getRestartPolicy()))
-                .map(policy -> policy.getResourceName() + "="
-                        + size.requests().get(policy.getResourceName()).milliValue() + ".."
-                        + size.limits().get(policy.getResourceName()).milliValue())
-                .sorted()
-                .collect(Collectors.joining(","));
+                .map(ContainerResizePolicy::getResourceName)
+                .sorted();
     }
 
     private static <T> Stream<T> stream(List<T> list) {

@@ -13,6 +13,7 @@ import static org.nakhoda.node.spec.PodFixtures.sidecar;
 
 import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.ContainerBuilder;
+import io.fabric8.kubernetes.api.model.ContainerResizePolicy;
 import io.fabric8.kubernetes.api.model.Pod;
 import java.time.Instant;
 import java.util.List;
@@ -25,7 +26,10 @@ import org.nakhoda.node.probe.FixedVerdicts;
 import org.nakhoda.node.probe.ProbeVerdicts;
 import org.nakhoda.node.runtime.PodRuntime;
 import org.nakhoda.node.runtime.RuntimeContainer;
+import org.nakhoda.node.runtime.RuntimeFixtures;
 import org.nakhoda.node.runtime.RuntimeLabels;
+import org.nakhoda.node.spec.PodFixtures;
+import org.nakhoda.node.spec.PodSpecs;
 
 class PodPlanTest {
     private static final Instant NOW = T0.plusSeconds(1000);
@@ -112,6 +116,30 @@ class PodPlanTest {
 
         assertThat(!plan.starts().isEmpty()).isEqualTo(again);
         assertThat(plan.finished()).isEqualTo(finished);
+    }
+
+    @ParameterizedTest(name = "own limits {0}, the pod's now {1}: anew {2}")
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                " | cpu=1,memory=2Gi | true",
+                " | cpu=2,memory=1Gi | false",
+                "memory=1Mi | cpu=1,memory=2Gi | false"
+            })
+    void aLimitThatAContainerTakesFromItsPodRestartsItByItsPolicy(String own, String ofPod, boolean anew) {
+        Container container = PodFixtures.using("a", null, own);
+        container.setResizePolicy(List.of(new ContainerResizePolicy("memory", "RestartContainer")));
+        Pod before = PodFixtures.withResources(pod(container), null, "cpu=1,memory=1Gi");
+        RuntimeContainer made = RuntimeFixtures.container(
+                "a",
+                0,
+                RuntimeContainer.State.RUNNING,
+                0,
+                Map.of(RuntimeLabels.FIXED_POD_LIMITS, PodSpecs.fixedPodLimits(before, container)));
+
+        assertThat(plan(PodFixtures.withResources(before, null, ofPod), runtime(made))
+                        .stops())
+                .hasSize(anew ? 1 : 0);
     }
 
     @Test

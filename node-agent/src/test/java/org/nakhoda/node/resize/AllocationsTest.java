@@ -64,11 +64,11 @@ class AllocationsTest {
         assertThat(node.settle(pod("a", 1, 0, "")).pending()).isEmpty();
     }
 
-    private static Pod sizedAsAWhole(int cpus, String container, String status) {
+    private static Pod sizedAsAWhole(int cpus, String status) {
         String yaml = "{metadata: {uid: w}, spec: {resources: {requests: {cpu: '%d'}, limits: {cpu: '%1$d'}},"
-                + " containers: [{name: c, %s}]}, status: {%s}}";
+                + " containers: [{name: c}]}, status: {%s}}";
         return Serialization.lean()
-                .unmarshal(Yaml.parse(yaml.formatted(cpus, container, status)).toString(), Pod.class);
+                .unmarshal(Yaml.parse(yaml.formatted(cpus, status)).toString(), Pod.class);
     }
 
     @Test
@@ -76,20 +76,9 @@ class AllocationsTest {
         has("other", 2);
         String reported = "resources: {requests: {cpu: '1'}, limits: {cpu: '1'}}";
 
-        assertThat(has(sizedAsAWhole(3, "", reported))).isEqualTo(1);
+        assertThat(has(sizedAsAWhole(3, reported))).isEqualTo(1);
         node.release("other");
-        assertThat(has(sizedAsAWhole(3, "", reported))).isEqualTo(3);
-    }
-
-    @Test
-    void a_limit_that_a_container_takes_from_its_pod_does_not_change_against_its_policy() {
-        String policy = "resizePolicy: [{resourceName: cpu, restartPolicy: RestartContainer}]";
-        has(sizedAsAWhole(1, policy, ""));
-
-        assertThat(node.settle(sizedAsAWhole(2, policy, "")).pending())
-                .hasValueSatisfying(why -> assertThat(why.message()).contains("give it a limit of its own"));
-        assertThat(has(sizedAsAWhole(2, policy + ", resources: {limits: {cpu: '2'}}", "")))
-                .isEqualTo(2);
+        assertThat(has(sizedAsAWhole(3, reported))).isEqualTo(3);
     }
 
     @ParameterizedTest

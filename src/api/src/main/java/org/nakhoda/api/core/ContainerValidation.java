@@ -11,11 +11,14 @@ import org.nakhoda.api.validation.Names;
 import org.nakhoda.api.validation.Values;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
+import tools.jackson.databind.node.StringNode;
 
 /** Kubernetes' rules for a container. */
 final class ContainerValidation {
     private static final List<String> PROTOCOLS = List.of("TCP", "UDP", "SCTP");
     private static final List<String> PULL_POLICIES = List.of("Always", "IfNotPresent", "Never");
+    private static final int MOST_RULES = 20;
+    private static final int MOST_EXIT_CODES = 255;
     private final EnvValidation env;
     private final MountValidation mounts;
     private final FieldErrors errors;
@@ -24,7 +27,7 @@ final class ContainerValidation {
      * @param volumes the pod's volumes by name
      */
     ContainerValidation(Map<String, JsonNode> volumes, FieldErrors errors) {
-        this.env = new EnvValidation(errors);
+        this.env = new EnvValidation(volumes, errors);
         this.mounts = new MountValidation(volumes, errors);
         this.errors = errors;
     }
@@ -53,6 +56,41 @@ final class ContainerValidation {
         }
         SecurityValidation.container(container.path("securityContext"), path.child("securityContext"), errors);
         resizing(container.path("resizePolicy"), path.child("resizePolicy"));
+    }
+
+    /** Of init and main containers. */
+    void restarts(ObjectNode container, FieldPath path) {
+        JsonNode rules = container.path("restartPolicyRules");
+        Values.oneOf(container, "restartPolicy", List.of("Always", "Never", "OnFailure"), path, errors);
+        if (!rules.isEmpty() && !container.has("restartPolicy")) {
+            errors.required(path.child("restartPolicy"), "must specify restartPolicy when restart rules are used");
+        }
+        if (rules.size() > MOST_RULES) {
+            errors.tooMany(path.child("restartPolicyRules"), rules.size(), MOST_RULES);
+        }
+        int index = 0;
+        for (JsonNode rule : rules) {
+            FieldPath at = path.child("restartPolicyRules").index(index++);
+            choice(rule, "action", List.of("Restart", "RestartAllContainers"), at);
+            JsonNode codes = rule.path("exitCodes");
+            if (!codes.isObject()) {
+                errors.required(at.child("exitCodes"), "must be specified");
+                continue;
+            }
+            choice(codes, "operator", List.of("In", "NotIn"), at.child("exitCodes"));
+            if (codes.path("values").size() > MOST_EXIT_CODES) {
+                errors.tooMany(
+                        at.child("exitCodes", "values"), codes.path("values").size(), MOST_EXIT_CODES);
+            }
+        }
+    }
+
+    /** One that is left out counts as empty. */
+    private void choice(JsonNode parent, String field, List<String> supported, FieldPath path) {
+        String value = Tree.text(parent, field);
+        if (!supported.contains(value)) {
+            errors.notSupported(path.child(field), StringNode.valueOf(value), supported);
+        }
     }
 
     private void image(ObjectNode container, FieldPath path) {

@@ -1,6 +1,7 @@
 package org.nakhoda.api.core;
 
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.regex.Pattern;
 import org.nakhoda.api.catalogue.Tree;
@@ -52,9 +53,12 @@ final class EnvValidation {
             "requests.memory");
     private static final Pattern ENTRY = Pattern.compile("metadata\\.(annotations|labels)\\['([^']*)']");
 
+    private final Map<String, JsonNode> volumes;
     private final FieldErrors errors;
 
-    EnvValidation(FieldErrors errors) {
+    /** @param volumes the pod's by name */
+    EnvValidation(Map<String, JsonNode> volumes, FieldErrors errors) {
+        this.volumes = volumes;
         this.errors = errors;
     }
 
@@ -97,12 +101,34 @@ final class EnvValidation {
             }
         }
         if (source.path("fileKeyRef").isObject()) {
-            for (String field : List.of("key", "volumeName", "path")) {
-                Values.required(source.path("fileKeyRef"), field, path.child("fileKeyRef"), errors);
-            }
+            file(source.path("fileKeyRef"), path.child("fileKeyRef"));
         }
         field(source.path("fieldRef"), VARIABLE_FIELDS, path.child("fieldRef"), errors);
         resource(source.path("resourceFieldRef"), path.child("resourceFieldRef"), errors);
+    }
+
+    private void file(JsonNode reference, FieldPath path) {
+        if (Values.required(reference, "key", path, errors)) {
+            String fault = Names.envVar(Tree.text(reference, "key"));
+            if (fault != null) {
+                errors.invalid(path.child("key"), reference.path("key"), fault);
+            }
+        }
+        if (Values.required(reference, "volumeName", path, errors)) {
+            JsonNode volume = volumes.get(Tree.text(reference, "volumeName"));
+            if (volume == null) {
+                errors.notFound(path.child("volumeName"), reference.path("volumeName"));
+            } else if (!volume.has("emptyDir")) {
+                errors.invalid(
+                        path.child("volumeName"),
+                        reference.path("volumeName"),
+                        "referenced volume must be of type emptyDir");
+            }
+        }
+        if (Values.required(reference, "path", path, errors)
+                && List.of(Tree.text(reference, "path").split("/")).contains("..")) {
+            errors.invalid(path.child("path"), reference.path("path"), "must not contain '..'");
+        }
     }
 
     private void key(JsonNode reference, FieldPath path) {

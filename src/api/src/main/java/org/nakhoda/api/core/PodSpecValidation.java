@@ -152,9 +152,7 @@ public final class PodSpecValidation {
                         || list.equals("initContainers")
                                 && Tree.text(container, "restartPolicy").equals("Always");
                 validation.validate(container, at, probes);
-                if (list.equals("initContainers")) {
-                    Values.oneOf(container, "restartPolicy", List.of("Always", "OnFailure", "Never"), at, errors);
-                }
+                validation.restarts(container, at);
             }
         }
         for (String list : List.of("containers", "initContainers")) {

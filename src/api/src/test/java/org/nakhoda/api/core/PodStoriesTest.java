@@ -81,6 +81,43 @@ class PodStoriesTest {
     }
 
     @Test
+    void restartRulesNeedAPolicyAnActionAndExitCodes() {
+        String rule = "{'action':'RestartAllContainers','exitCodes':{'operator':'In','values':[1]}}";
+
+        assertThat(PODS.faults(
+                        pod("{'containers':[{'name':'a','image':'i','restartPolicy':'Never','restartPolicyRules':["
+                                + rule + "]}]}")))
+                .isEmpty();
+        assertThat(PODS.faults(pod("{'containers':[{'name':'a','image':'i','restartPolicyRules':["
+                        + "{'action':'Stop'},{'action':'Restart','exitCodes':{'values':[1]}}]}]}")))
+                .containsExactly(
+                        "spec.containers[0].restartPolicy: Required value: must specify restartPolicy when restart rules are used",
+                        "spec.containers[0].restartPolicyRules[0].action: Unsupported value: \"Stop\": supported values: \"Restart\", \"RestartAllContainers\"",
+                        "spec.containers[0].restartPolicyRules[0].exitCodes: Required value: must be specified",
+                        "spec.containers[0].restartPolicyRules[1].exitCodes.operator: Unsupported value: \"\": supported values: \"In\", \"NotIn\"");
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            quoteCharacter = '`',
+            value = {
+                "own | a/b |",
+                "own | a/../b | path: Invalid value: \"a/../b\": must not contain '..'",
+                "host | a | volumeName: Invalid value: \"host\": referenced volume must be of type emptyDir",
+                "none | a | volumeName: Not found: \"none\""
+            })
+    void aFileOfVariablesLiesInAnEmptyDir(String volume, String path, String fault) {
+        String spec =
+                "{'volumes':[{'name':'own'},{'name':'host','hostPath':{'path':'/a'}}],'containers':[{'name':'a','image':'i',"
+                        + "'env':[{'name':'A','valueFrom':{'fileKeyRef':{'key':'A','volumeName':'%s','path':'%s'}}}]}]}";
+
+        assertThat(PODS.faults(pod(spec.formatted(volume, path))))
+                .isEqualTo(
+                        fault == null ? List.of() : List.of("spec.containers[0].env[0].valueFrom.fileKeyRef." + fault));
+    }
+
+    @Test
     void aPodAsAWholeCoversItsContainers() {
         assertThat(PODS.faults(pod("{'resources':{'requests':{'cpu':'1'},'limits':{'cpu':'2','hugepages-2Mi':'2Mi'}},"
                         + "'containers':[{'name':'a','image':'i','resources':{'requests':{'cpu':'600m'},"

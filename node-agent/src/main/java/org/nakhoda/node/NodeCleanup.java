@@ -24,7 +24,10 @@ import org.nakhoda.node.cri.v1.Container;
 import org.nakhoda.node.cri.v1.ContainerState;
 import org.nakhoda.node.cri.v1.PodSandbox;
 import org.nakhoda.node.csi.CsiCleanup;
+import org.nakhoda.node.deviceplugin.KubeletSocket;
+import org.nakhoda.node.grpc.SocketFile;
 import org.nakhoda.node.network.NodeNetwork;
+import org.nakhoda.node.podresources.PodResourcesService;
 import org.nakhoda.node.runtime.RuntimeLabels;
 import org.nakhoda.node.volume.MemoryMounts;
 import org.nakhoda.node.volume.PodFiles;
@@ -34,7 +37,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Takes everything of the agent's off this machine: pods (asked to end, and then made to), their files, mounts and control
- * groups, and the node's network. Pods with volumes of CSI drivers end first, so that the drivers can unmount them.
+ * groups, its sockets, and the node's network. Pods with volumes of CSI drivers end first, so that the drivers can unmount them.
  * Every step is tried whatever became of the others.
  */
 final class NodeCleanup {
@@ -90,12 +93,22 @@ final class NodeCleanup {
         attempt("mounts below " + files.node(), () -> MemoryMounts.removeAll(files.node()));
         attempt("files of pods", () -> Trees.delete(files.pods()));
         attempt("memory volumes", () -> Trees.delete(files.memory()));
+        attempt("sockets", () -> removeSockets(settings.node().kubeletDir()));
         attempt("network", () -> NodeNetwork.remove(settings));
         executor.shutdownNow();
         if (!faults.isEmpty()) {
             throw new IOException("not everything is removed: " + String.join("; ", faults));
         }
         LOG.info("{} pods are removed", uids.size());
+    }
+
+    /** Those that a killed agent has left. One on which somebody listens is another's, such as a kubelet's on the same machine. */
+    static void removeSockets(Path kubeletDir) throws IOException {
+        for (Path socket : List.of(KubeletSocket.socket(kubeletDir), PodResourcesService.socket(kubeletDir))) {
+            if (Files.exists(socket) && !SocketFile.listens(socket)) {
+                Files.delete(socket);
+            }
+        }
     }
 
     /** @param pods by uid */

@@ -29,10 +29,14 @@ public final class KubeletSocket extends RegistrationGrpc.RegistrationImplBase {
         this.inventory = inventory;
     }
 
+    public static Path socket(Path kubeletDir) {
+        return kubeletDir.resolve("device-plugins/kubelet.sock");
+    }
+
     /** Removes the folder's sockets first: by the loss of theirs, or by the new {@code kubelet.sock}, plugins know to register again. */
     public static UnixServer open(Path kubeletDir, Inventory inventory, ExecutorService executor) throws IOException {
-        Path folder = Files.createDirectories(kubeletDir.resolve("device-plugins"));
-        Path socket = folder.resolve("kubelet.sock");
+        Path socket = socket(kubeletDir);
+        Path folder = Files.createDirectories(socket.getParent());
         UnixServer.requireUnused(socket);
         try (DirectoryStream<Path> files = Files.newDirectoryStream(folder)) {
             for (Path file : files) {

@@ -56,10 +56,14 @@ public final class PodResourcesService extends PodResourcesListerGrpc.PodResourc
     }
 
     public static UnixServer open(Path kubeletDir, Sources sources, ExecutorService executor) throws IOException {
-        Path socket = kubeletDir.resolve("pod-resources/kubelet.sock");
+        Path socket = socket(kubeletDir);
         PrivateFiles.createDirectory(socket.getParent());
         UnixServer.requireUnused(socket);
         return new UnixServer(socket, executor, new PodResourcesService(sources));
+    }
+
+    public static Path socket(Path kubeletDir) {
+        return kubeletDir.resolve("pod-resources/kubelet.sock");
     }
 
     @Override

@@ -56,7 +56,8 @@ final class ContainerParts {
         }
         own = List.of(handlers, users, swap);
         confinement = Confinement.ofThisMachine(new Sysctls(isolation.unsafeSysctls()), handlers::abilities);
-        SecurityContexts security = new SecurityContexts(around.files().node().resolve("seccomp"), users);
+        SecurityContexts security =
+                new SecurityContexts(around.files().node().resolve("seccomp"), isolation.seccompDefault(), users);
         hostNames = new HostNames(settings.nodeName(), settings.clusterDomain());
         NameResolution resolution =
                 new NameResolution(settings.dnsServiceAddress(), settings.clusterDomain(), Path.of("/etc/resolv.conf"));

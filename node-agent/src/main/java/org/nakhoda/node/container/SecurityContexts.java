@@ -37,10 +37,15 @@ public final class SecurityContexts {
             List.of("/proc/bus", "/proc/fs", "/proc/irq", "/proc/sys", "/proc/sysrq-trigger");
 
     private final Path seccompProfiles;
+    private final boolean seccompDefault;
     private final UserRanges users;
 
-    /** @param seccompProfiles where profiles of type Localhost are */
-    public SecurityContexts(Path seccompProfiles, UserRanges users) {
+    /**
+     * @param seccompProfiles where profiles of type Localhost are
+     * @param seccompDefault whether no profile means the runtime's
+     */
+    public SecurityContexts(Path seccompProfiles, boolean seccompDefault, UserRanges users) {
+        this.seccompDefault = seccompDefault;
         this.users = users;
         this.seccompProfiles = seccompProfiles;
     }
@@ -137,10 +142,11 @@ public final class SecurityContexts {
 
     public SecurityProfile seccomp(SeccompProfile profile, boolean privileged) {
         SecurityProfile.Builder result = SecurityProfile.newBuilder();
-        if (profile == null || privileged || "Unconfined".equals(profile.getType())) {
+        String type = profile != null ? profile.getType() : seccompDefault ? "RuntimeDefault" : "Unconfined";
+        if (privileged || "Unconfined".equals(type)) {
             return result.setProfileType(SecurityProfile.ProfileType.Unconfined).build();
         }
-        if ("Localhost".equals(profile.getType())) {
+        if ("Localhost".equals(type)) {
             return result.setProfileType(SecurityProfile.ProfileType.Localhost)
                     .setLocalhostRef(seccompProfiles
                             .resolve(profile.getLocalhostProfile())

@@ -106,6 +106,8 @@ public enum Setting {
             "allowed-unsafe-sysctls",
             "",
             "sysctls that pods may set beside the safe ones, such as net.core.somaxconn,kernel.msg*"),
+    SECCOMP_DEFAULT(
+            "seccomp-default", "false", "give containers that name no seccomp profile the runtime's default one"),
     REGISTRY_MIRRORS(
             "registry-mirrors",
             "",

@@ -176,6 +176,7 @@ public final class SettingsFile {
             case SYSTEM_LOGS -> Boolean.toString(s.node().systemLogs());
             case SWAP_BEHAVIOR -> s.node().isolation().swap().text();
             case ALLOWED_UNSAFE_SYSCTLS -> joined(s.node().isolation().unsafeSysctls());
+            case SECCOMP_DEFAULT -> Boolean.toString(s.node().isolation().seccompDefault());
             case REGISTRY_MIRRORS -> joined(images.mirrors());
             case REGISTRY_CA_FILE -> text(images.caFile());
             case REGISTRY_PROXY -> images.proxy().map(Object::toString).orElse("");

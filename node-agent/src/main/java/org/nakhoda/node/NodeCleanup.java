@@ -89,6 +89,7 @@ final class NodeCleanup {
         for (String uid : uids) {
             attempt("control group of pod " + uid, () -> cgroups.remove(uid));
         }
+        attempt("limits of all pods", cgroups::forgetTiers);
         attempt("volumes of CSI drivers", csi::unmountTheRest);
         attempt("mounts below " + files.node(), () -> MemoryMounts.removeAll(files.node()));
         attempt("files of pods", () -> Trees.delete(files.pods()));

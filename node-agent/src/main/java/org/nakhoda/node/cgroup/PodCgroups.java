@@ -9,10 +9,10 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 import org.nakhoda.api.pod.QosClass;
-import org.nakhoda.client.host.Command;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -28,6 +28,9 @@ public final class PodCgroups {
     private final Path root;
     private final boolean unified;
     private final boolean systemd;
+    /** Empty also where a runtime only names its groups as systemd would. */
+    private final Optional<Slices> slices;
+
     private final List<String> top;
     private final PodLimits ofAll;
     private final Object tiersLock = new Object();
@@ -44,6 +47,7 @@ public final class PodCgroups {
         this.root = root;
         this.unified = Files.exists(root.resolve("cgroup.controllers"));
         this.systemd = systemd;
+        this.slices = systemd && Slices.areOnThisMachine() ? Optional.of(new Slices(unified)) : Optional.empty();
         if (systemd) {
             this.top =
                     below.isEmpty() ? List.of("kubepods.slice") : List.of(below + ".slice", below + "-kubepods.slice");
@@ -109,7 +113,7 @@ public final class PodCgroups {
         return Stream.concat(parents.stream(), Stream.of(child)).toList();
     }
 
-    /** Makes the pod's group and sets its limits. Under systemd only what systemd has made already is limited. */
+    /** Makes the pod's group and sets its limits. */
     public void ensure(String podUid, QosClass qos, PodLimits limits) throws IOException {
         limit(path(podUid, qos), limits);
         if (qos == QosClass.BURSTABLE) {
@@ -134,6 +138,11 @@ public final class PodCgroups {
     }
 
     private void limit(List<String> path, PodLimits limits) throws IOException {
+        if (slices.isPresent()) {
+            Path group = (unified ? root : root.resolve("systemd")).resolve(String.join("/", path));
+            slices.get().limit(path.get(path.size() - 1), Files.exists(group), limits);
+            return;
+        }
         if (unified) {
             Path group = make(root, path);
             if (group != null) {
@@ -185,16 +194,24 @@ public final class PodCgroups {
                     kept = e;
                 }
             }
-            if (there && systemd) {
-                try {
-                    Command.run("systemctl", "stop", path.get(path.size() - 1));
-                } catch (IOException e) {
-                    LOG.debug("systemd keeps {}: {}", path.get(path.size() - 1), e.getMessage());
+            if (slices.isPresent()) {
+                if (there) {
+                    slices.get().stop(path.get(path.size() - 1));
                 }
+                slices.get().forget(path.get(path.size() - 1));
             }
         }
         if (kept != null) {
             throw kept;
+        }
+    }
+
+    /** After the last pod: a node that starts here later may have other limits. */
+    public void forgetTiers() throws IOException {
+        if (slices.isPresent()) {
+            for (String tier : tiers()) {
+                slices.get().forget(tier.substring(tier.lastIndexOf('/') + 1));
+            }
         }
     }
 

@@ -77,6 +77,14 @@ class PodLimitsTest {
     }
 
     @Test
+    void systemdIsToldWholePercentsAndThatALimitIsGone() {
+        assertThat(new Slices(true).properties(new PodLimits(1024, 50_500, 4096)))
+                .containsExactly("CPUWeight=39", "CPUQuota=51%", "MemoryMax=4096");
+        assertThat(new Slices(false).properties(new PodLimits(1024, 0, 0)))
+                .containsExactly("CPUShares=1024", "CPUQuota=", "MemoryLimit=infinity");
+    }
+
+    @Test
     void severalNodesOfOneMachineHaveGroupsOfTheirOwn(@TempDir Path root) {
         PodCgroups plain = new PodCgroups(root, "node2", false);
         PodCgroups slices = new PodCgroups(root, "node2", true);

@@ -1,0 +1,79 @@
+package org.nakhoda.node.cgroup;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Stream;
+import org.nakhoda.client.host.Command;
+import org.nakhoda.client.host.FileTree;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The groups of tiers and pods as systemd has them. It writes a group's files anew whenever it reloads, so it has to know the limits
+ * itself. A slice is the business of one thread at a time.
+ */
+final class Slices {
+    private static final Logger LOG = LoggerFactory.getLogger(Slices.class);
+    /** Where systemd keeps what it is told, until the machine's next start and also for slices that are gone. */
+    private static final Path TOLD = Path.of("/run/systemd/system.control");
+
+    private static final long PERCENT = CpuUnits.PERIOD / 100;
+
+    private final boolean unified;
+    private final Map<String, PodLimits> told = new ConcurrentHashMap<>();
+
+    Slices(boolean unified) {
+        this.unified = unified;
+    }
+
+    static boolean areOnThisMachine() {
+        return Files.isDirectory(Path.of("/run/systemd/system"));
+    }
+
+    /** @param there whether its group is; if not, it is made */
+    void limit(String slice, boolean there, PodLimits limits) {
+        if (there && limits.equals(told.get(slice))) {
+            return;
+        }
+        told.remove(slice);
+        try {
+            if (!there) {
+                Command.run("systemctl", "start", slice);
+            }
+            Command.run(Stream.concat(
+                            Stream.of("systemctl", "set-property", "--runtime", slice), properties(limits).stream())
+                    .toArray(String[]::new));
+            told.put(slice, limits);
+        } catch (IOException e) {
+            LOG.warn("systemd does not take the limits of {}: {}", slice, e.getMessage());
+        }
+    }
+
+    /** The quota is rounded up to whole percents: systemd would round it down when it reloads, a small one to none at all. */
+    List<String> properties(PodLimits limits) {
+        return List.of(
+                unified ? "CPUWeight=" + CpuUnits.weight(limits.cpuShares()) : "CPUShares=" + limits.cpuShares(),
+                "CPUQuota=" + (limits.cpuQuota() > 0 ? (limits.cpuQuota() + PERCENT - 1) / PERCENT + "%" : ""),
+                (unified ? "MemoryMax=" : "MemoryLimit=")
+                        + (limits.memoryBytes() > 0 ? limits.memoryBytes() : "infinity"));
+    }
+
+    /** Ends whatever still runs in it. */
+    void stop(String slice) {
+        try {
+            Command.run("systemctl", "stop", slice);
+        } catch (IOException e) {
+            LOG.debug("systemd keeps {}: {}", slice, e.getMessage());
+        }
+    }
+
+    /** Not by {@code systemctl revert}, which would have systemd reload for each pod. */
+    void forget(String slice) throws IOException {
+        told.remove(slice);
+        FileTree.delete(TOLD.resolve(slice + ".d"));
+    }
+}

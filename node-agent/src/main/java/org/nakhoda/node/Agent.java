@@ -3,6 +3,7 @@ package org.nakhoda.node;
 import java.util.concurrent.CountDownLatch;
 import org.nakhoda.api.settings.Settings;
 import org.nakhoda.client.settings.ProcessSettings;
+import org.nakhoda.node.shutdown.LastingLog;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -11,6 +12,11 @@ import org.slf4j.LoggerFactory;
  * {@code cleanup} removes everything that it has made on this machine. {@code warm-up} is the build's.
  */
 public final class Agent {
+    static {
+        // before the first logger is made
+        System.setProperty("java.util.logging.manager", LastingLog.class.getName());
+    }
+
     private static final Logger LOG = LoggerFactory.getLogger(Agent.class);
 
     private Agent() {}
@@ -45,7 +51,7 @@ public final class Agent {
             agent.start();
             ended.await();
         } catch (InterruptedException e) {
-            LOG.info("the agent ends; its pods run on");
+            LOG.info("the agent ends; its pods run on unless the machine shuts down");
         }
     }
 }

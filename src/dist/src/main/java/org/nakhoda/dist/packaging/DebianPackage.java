@@ -17,7 +17,7 @@ import org.nakhoda.dist.host.HostPackages;
  * /usr/lib/nakhoda/                   the archive's content
  * /usr/bin/nakhoda                    a link to the launcher in it
  * /usr/bin/kubectl-history            a link to the plugin in it
- * /usr/lib/systemd/system/            nakhoda.service
+ * /usr/lib/systemd/system/            nakhoda.service, and what it needs of the scopes of containers
  * /etc/nakhoda/nakhoda.properties     settings, the user's to change
  * /var/cache/nakhoda/                 images, made on this machine from its own busybox
  * </pre>
@@ -27,6 +27,10 @@ record DebianPackage(Architecture architecture) {
     static final String UNIT = "usr/lib/systemd/system/nakhoda.service";
     static final String SETTINGS = "etc/nakhoda/nakhoda.properties";
 
+    /** How the names of containers' scopes begin. */
+    private static final List<String> RUNTIMES = List.of("cri-containerd", "crio");
+
+    private static final String OF_SCOPES = "nakhoda-containers.conf";
     private static final List<String> SCRIPTS = List.of("postinst", "prerm", "postrm");
 
     String fileName() {
@@ -57,6 +61,12 @@ record DebianPackage(Architecture architecture) {
         link(root.resolve("usr/bin/nakhoda"), "../lib/nakhoda/nakhoda");
         link(root.resolve("usr/bin").resolve(Packaging.PLUGIN), "../lib/nakhoda/" + Packaging.PLUGIN);
         write(root.resolve(UNIT), resource("nakhoda.service"), "rw-r--r--");
+        for (String runtime : RUNTIMES) {
+            write(
+                    root.resolve(UNIT).resolveSibling(runtime + "-.scope.d").resolve(OF_SCOPES),
+                    resource(OF_SCOPES),
+                    "rw-r--r--");
+        }
         write(root.resolve(SETTINGS), resource("nakhoda.properties"), "rw-r--r--");
         write(root.resolve("DEBIAN/conffiles"), "/" + SETTINGS + "\n", "rw-r--r--");
         write(root.resolve("DEBIAN/control"), control(), "rw-r--r--");

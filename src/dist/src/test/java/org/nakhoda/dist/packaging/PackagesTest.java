@@ -111,6 +111,15 @@ class PackagesTest {
     }
 
     @Test
+    void the_scopes_of_containers_outlast_the_unit_and_end_as_a_whole() throws Exception {
+        DEBIAN.lay(content, folder.resolve("root"));
+        Path unit = folder.resolve("root").resolve(DebianPackage.UNIT);
+
+        assertThat(Files.readAllLines(unit.resolveSibling("cri-containerd-.scope.d/nakhoda-containers.conf")))
+                .contains("Before=" + unit.getFileName(), "OOMPolicy=kill");
+    }
+
+    @Test
     void systemd_follows_the_supervisor_and_lets_pods_outlive_the_unit() throws Exception {
         DEBIAN.lay(content, folder.resolve("root"));
         List<String> unit = Files.readAllLines(folder.resolve("root").resolve(DebianPackage.UNIT));
@@ -121,8 +130,9 @@ class PackagesTest {
                         "Type=forking",
                         "PIDFile=" + run.resolve(Supervisor.COMPONENT + ".pid"),
                         "KillMode=process",
+                        "SuccessExitStatus=143",
                         "Delegate=yes")
-                .anyMatch(line -> line.startsWith("ExecStop=/usr/bin/nakhoda down --keep-pods"));
+                .anyMatch(line -> line.startsWith("ExecStop=-/usr/bin/nakhoda down --keep-pods"));
         // of which systemd reads the first line, and wants a number there
         long self = ProcessHandle.current().pid();
         new PidFile(folder, Supervisor.COMPONENT).write(ProcessRef.of(self).orElseThrow());

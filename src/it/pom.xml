@@ -150,7 +150,7 @@
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-failsafe-plugin</artifactId>
         <configuration>
-          <excludedGroups>${test.left.out},wildfly,liberty</excludedGroups>
+          <excludedGroups>${test.left.out},wildfly,liberty,guest</excludedGroups>
           <additionalClasspathDependencies>
             <dependency>
               <groupId>fish.payara.arquillian</groupId>

@@ -5,8 +5,8 @@ import java.util.List;
 import org.nakhoda.it.cluster.Shell;
 
 /** The objects of the stories, and how a page is fetched. */
-final class Manifests {
-    static final String IMAGE = "localhost/nakhoda/demo:1";
+public final class Manifests {
+    public static final String IMAGE = "localhost/nakhoda/demo:1";
 
     private Manifests() {}
 
@@ -59,7 +59,7 @@ final class Manifests {
     }
 
     /** A pod that runs one shell command. {@code extra} is YAML of the pod's spec, indented by two. */
-    static String pod(String namespace, String name, String restartPolicy, String command, String extra) {
+    public static String pod(String namespace, String name, String restartPolicy, String command, String extra) {
         return """
                 apiVersion: v1
                 kind: Pod

@@ -5,8 +5,11 @@ import java.util.function.Supplier;
 
 /** Waits for what a cluster brings about in its own time. The bound is generous: it ends a hopeless wait and judges no speed. */
 public final class Eventually {
-    private static final Duration LONGEST = Duration.ofMinutes(2);
-    private static final long PAUSE_MILLIS = 250;
+    /** The system property by which all waits and pauses are multiplied, for nodes that are emulated. */
+    public static final String SLOWNESS = "nakhoda.slowness";
+
+    private static final Duration LONGEST = Duration.ofMinutes(2L * Integer.getInteger(SLOWNESS, 1));
+    private static final long PAUSE_MILLIS = 250L * Integer.getInteger(SLOWNESS, 1);
 
     private Eventually() {}
 

@@ -53,6 +53,12 @@ public final class TestCluster implements AutoCloseable {
         return shared;
     }
 
+    /** Makes a cluster that runs already the {@link #shared} one; closing it is the caller's. */
+    public static synchronized TestCluster share(String name, String address) {
+        shared = new TestCluster(name, address, System.getenv("PATH"));
+        return shared;
+    }
+
     /**
      * The network for a cluster that the caller starts with options of its own, and closes.
      *

@@ -12,7 +12,6 @@ import java.security.GeneralSecurityException;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.ArrayDeque;
-import java.util.Collection;
 import java.util.Deque;
 import java.util.List;
 import java.util.Map;
@@ -28,17 +27,14 @@ import org.nakhoda.client.certificate.NodeCertificate;
 import org.nakhoda.client.connect.ClientIdentity;
 import org.nakhoda.client.connect.Connection;
 import org.nakhoda.client.event.EventRecorder;
-import org.nakhoda.client.host.Layout;
 import org.nakhoda.client.informer.Informer;
 import org.nakhoda.client.informer.Informers;
 import org.nakhoda.client.queue.ObjectName;
 import org.nakhoda.node.certificate.ApiRequests;
 import org.nakhoda.node.certificate.CertificateKeeper;
-import org.nakhoda.node.cgroup.GroupReader;
 import org.nakhoda.node.cri.Cri;
 import org.nakhoda.node.event.PodEvents;
 import org.nakhoda.node.eviction.Evictions;
-import org.nakhoda.node.image.ImageCollector;
 import org.nakhoda.node.log.LogRotation;
 import org.nakhoda.node.masters.KnownMasters;
 import org.nakhoda.node.network.NodeNetwork;
@@ -46,31 +42,14 @@ import org.nakhoda.node.objects.ApiObjects;
 import org.nakhoda.node.plugin.PluginRegistry;
 import org.nakhoda.node.pod.PodWorkers;
 import org.nakhoda.node.pod.StatusSink;
-import org.nakhoda.node.problem.NodeProblems;
-import org.nakhoda.node.registration.Health;
 import org.nakhoda.node.registration.Machine;
-import org.nakhoda.node.registration.NodeLease;
 import org.nakhoda.node.registration.NodeRegistration;
-import org.nakhoda.node.runtime.RuntimeReader;
 import org.nakhoda.node.runtime.RuntimeWatch;
 import org.nakhoda.node.server.AgentServer;
-import org.nakhoda.node.server.Checkpoints;
-import org.nakhoda.node.server.ClusterReviews;
-import org.nakhoda.node.server.ContainerLogs;
-import org.nakhoda.node.server.Pages;
-import org.nakhoda.node.server.PodLookup;
-import org.nakhoda.node.server.Streams;
-import org.nakhoda.node.server.SystemLogs;
-import org.nakhoda.node.server.TokenAccess;
-import org.nakhoda.node.server.UnreadInput;
 import org.nakhoda.node.source.ApiPods;
 import org.nakhoda.node.source.MirrorStatuses;
 import org.nakhoda.node.source.StaticPods;
-import org.nakhoda.node.spec.PodSpecs;
-import org.nakhoda.node.stats.NodeFigures;
-import org.nakhoda.node.stats.PressureMeter;
 import org.nakhoda.node.status.StatusWriter;
-import org.nakhoda.node.volume.DirectoryRemovals;
 import org.nakhoda.node.volume.PodFiles;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -187,32 +166,15 @@ final class NodeAgent implements AutoCloseable {
         RuntimeWatch watch = opened(new RuntimeWatch(cri, workers::wake, workers::compare));
         watch.start();
         opened(new LogRotation(cri, parts.files.logs(), timer)).start();
-        AgentServer server = serve(
-                cri,
+        AgentServer server = ServerParts.serve(
+                around,
                 parts,
                 statuses,
-                client,
                 new AgentServer.Identity(serving.certificate(), serving.key(), pki.resolve("ca.crt")));
 
-        NodeProblems problems = new NodeProblems(parts.files.node(), criSocket(settings), clock);
-        NodeRegistration registration = opened(new NodeRegistration(
-                client,
-                cri,
-                new NodeRegistration.Address(
-                        settings.nodeName(), settings.nodeAddresses(), settings.kubeletPort(), !settings.worker()),
-                runtime.version(),
-                new NodeRegistration.Room(
-                        settings.dataDir(),
-                        settings.node(),
-                        () -> new Health(
-                                parts.pressure.conditions(), problems.conditions(), parts.shutdown.isUnderWay()),
-                        parts.equipment::report),
-                recorder,
-                clock));
-        status = Optional.of(registration);
-        Node node = registration.register();
-        opened(new NodeLease(client, node, clock)).start();
-        problems.followKernel((reason, message) -> recorder.warning(node, reason, message));
+        MachineParts machine = new MachineParts(around, parts, recorder);
+        status = Optional.of(machine.registration);
+        Node node = machine.register();
         keepCertificates(
                 client,
                 new CertificateKeeper.Kept(NodeCertificate.CLIENT, known, List.of(), identity::changed),
@@ -222,43 +184,16 @@ final class NodeAgent implements AutoCloseable {
                         List.of(settings.nodeName(), settings.nodeAddress()),
                         server::renewed));
         new ApiPods(podInformer, workers).start();
-        nodes.onChange(change -> {
-            boolean appeared = change.isAddition()
-                    && change.latest().getMetadata().getName().equals(settings.nodeName());
-            if (appeared) {
-                // the mirrors of static pods have waited for the node that they belong to
-                workers.all().stream()
-                        .filter(PodSpecs::isStatic)
-                        .forEach(pod -> workers.wake(pod.getMetadata().getUid()));
-            }
-        });
-        DirectoryRemovals removals = new DirectoryRemovals(parts.files, client);
-        nodes.onChange(change -> {
-            boolean asked = change.after()
-                    .filter(own -> own.getMetadata().getName().equals(settings.nodeName()))
-                    .filter(own -> !DirectoryRemovals.wanted(own).isEmpty())
-                    .isPresent();
-            if (asked) {
-                executor.execute(() -> removals.carryOut(change.latest()));
-            }
-        });
+        machine.follow(nodes);
         informers.start();
         informers.synced().thenRun(network::start);
         informers.synced().thenRunAsync(around.plugins()::start, executor);
-        Evictions evictions = opened(new Evictions(
-                settings.node(),
-                new PressureMeter(cri, GroupReader.at(PodParts.CGROUPS), parts.cgroups, parts.files, clock),
-                parts.pressure,
-                new ImageCollector(cri, clock, new Layout(settings.dataDir()).archivedImages()),
-                workers,
-                (reason, message) -> recorder.warning(node, reason, message),
-                clock,
-                daemons("evictions")));
+        Evictions evictions = machine.evictions(node, daemons("evictions"));
         podInformer.synced().thenRunAsync(workers::sourcesKnown, executor).thenRun(evictions::start);
         // the last to be opened is the first at the agent's end, while all else still works
         opened(() -> {
             if (parts.shutdown.begins()) {
-                registration.lookNow();
+                machine.registration.lookNow();
                 parts.shutdown.end(workers);
                 writer.drain(LAST_WORDS);
             }
@@ -280,48 +215,6 @@ final class NodeAgent implements AutoCloseable {
     private void keepCertificates(KubernetesClient client, CertificateKeeper.Kept... all) {
         opened(new CertificateKeeper(settings.nodeName(), List.of(all), new ApiRequests(client), clock))
                 .start();
-    }
-
-    private AgentServer serve(
-            Cri cri, PodParts parts, StatusSink statuses, KubernetesClient client, AgentServer.Identity identity)
-            throws IOException {
-        PodWorkers workers = parts.workers;
-        PodLookup pods = new PodLookup() {
-            @Override
-            public Optional<Pod> find(String namespace, String name) {
-                return workers.find(namespace, name);
-            }
-
-            @Override
-            public Collection<Pod> all() {
-                return workers.all();
-            }
-        };
-        RuntimeReader reader = new RuntimeReader(cri);
-        NodeFigures figures = opened(new NodeFigures(
-                new NodeFigures.Sources(
-                        cri,
-                        GroupReader.at(PodParts.CGROUPS),
-                        parts.cgroups,
-                        parts.files,
-                        workers::all,
-                        parts.probes.tally(),
-                        parts.drivers),
-                settings.nodeName(),
-                clock));
-        figures.start();
-        Pages pages = new Pages(
-                pods,
-                new ContainerLogs(pods, statuses, reader, cri, clock),
-                figures,
-                new SystemLogs(settings.node().systemLogs(), settings.dataDir().resolve("logs"), Path.of("/var/log")),
-                new Checkpoints(pods, reader, cri, settings.node().kubeletDir().resolve("checkpoints"), clock),
-                client.getKubernetesSerialization());
-        opened(new UnreadInput(cri, executor)).start();
-        TokenAccess tokens = new TokenAccess(new ClusterReviews(client, settings.nodeName()), clock);
-        AgentServer server = opened(new AgentServer(identity, tokens, pages, new Streams(pods, reader, cri), executor));
-        server.start(settings.kubeletPort());
-        return server;
     }
 
     private <T extends AutoCloseable> T opened(T part) {

@@ -46,4 +46,11 @@ record Surroundings(
         Supplier<List<Pod>> activePods,
         Consumer<String> wake,
         Runnable nodeChanged,
-        Consumer<AutoCloseable> opened) {}
+        Consumer<AutoCloseable> opened) {
+
+    /** Until the agent's end. */
+    <T extends AutoCloseable> T keep(T part) {
+        opened.accept(part);
+        return part;
+    }
+}

@@ -15,17 +15,16 @@ import org.nakhoda.api.settings.HardwareSettings.CpuOption;
 import org.nakhoda.client.pod.PodNeeds;
 import org.nakhoda.node.cri.v1.ContainerConfig;
 import org.nakhoda.node.cri.v1.LinuxContainerResources;
-import org.nakhoda.node.equipment.Ledger;
 import org.nakhoda.node.topology.Demand;
 import org.nakhoda.node.topology.Grant;
 import org.nakhoda.node.topology.Hardware;
 import org.nakhoda.node.topology.Hint;
 import org.nakhoda.node.topology.IdList;
+import org.nakhoda.node.topology.RecordedSupply;
 import org.nakhoda.node.topology.Shortage;
-import org.nakhoda.node.topology.Supply;
 
 /** Who has which processors to itself, until its pod ends. All other containers share those that nobody has. */
-public final class OwnCpus implements Supply {
+public final class OwnCpus extends RecordedSupply<OwnCpus.Held> {
     private static final String CPU = "cpu";
 
     record Held(Demand demand, Set<Integer> ids) implements Grant<Integer> {}
@@ -34,15 +33,14 @@ public final class OwnCpus implements Supply {
     private final CpuChoice choice;
     private final Set<Integer> reserved;
     private final boolean strict;
-    private final Ledger<Held> held;
 
     /** @param reservedMillis of {@code reserved}; so many processors, rounded up, are chosen if the settings name none */
     public OwnCpus(Hardware hardware, HardwareSettings settings, long reservedMillis, Path file) throws IOException {
+        super(file, Held.class);
         this.hardware = hardware;
         this.choice = new CpuChoice(hardware, settings.cpuManagerOptions());
         this.strict = settings.cpuManagerOptions().contains(CpuOption.STRICT_CPU_RESERVATION);
         this.reserved = settings.reservedCpus().isEmpty() ? first(hardware, reservedMillis) : settings.reservedCpus();
-        this.held = new Ledger<>(file, Held.class);
         // the settings or the machine have changed: such a container shares until its next start
         held.removeIf((uid, one) -> !allocatable().containsAll(one.ids));
     }
@@ -68,11 +66,7 @@ public final class OwnCpus implements Supply {
 
     /** Empty for a container that shares. */
     public Set<Integer> of(String uid, String container) {
-        return held.of(uid).stream()
-                .filter(one -> one.demand.isFor(container))
-                .findFirst()
-                .map(Held::ids)
-                .orElse(Set.of());
+        return heldBy(uid, container).stream().findFirst().map(Held::ids).orElse(Set.of());
     }
 
     /** Even under strict reservation the reserved ones serve when no others are left: a container must run somewhere. */
@@ -99,12 +93,7 @@ public final class OwnCpus implements Supply {
     @Override
     public List<Demand> lacking(Pod pod, Container container) {
         Quantity cpus = PodNeeds.requirements(container).requests().get(CPU);
-        return cpus.signum() > 0
-                        && cpus.isWhole()
-                        && Demand.isGuaranteed(pod)
-                        && of(pod.getMetadata().getUid(), container.getName()).isEmpty()
-                ? List.of(Demand.of(pod, container, CPU, cpus.value()))
-                : List.of();
+        return cpus.isWhole() ? lackingIfGuaranteed(pod, container, CPU, cpus.value()) : List.of();
     }
 
     @Override
@@ -152,15 +141,5 @@ public final class OwnCpus implements Supply {
         return Demand.changes(CPU, granted, wanted)
                 ? Optional.of("Resize is infeasible for Guaranteed Pods alongside CPU Manager policy \"static\"")
                 : Optional.empty();
-    }
-
-    @Override
-    public void release(String uid) {
-        held.remove(uid);
-    }
-
-    @Override
-    public void keepOnly(Set<String> uids) {
-        held.keepOnly(uids);
     }
 }

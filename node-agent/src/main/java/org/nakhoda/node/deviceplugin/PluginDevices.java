@@ -27,18 +27,17 @@ import org.nakhoda.node.equipment.ContainerEdits;
 import org.nakhoda.node.equipment.EquipmentException;
 import org.nakhoda.node.equipment.ExtendedResources;
 import org.nakhoda.node.equipment.HealthReports;
-import org.nakhoda.node.equipment.Ledger;
 import org.nakhoda.node.topology.Demand;
 import org.nakhoda.node.topology.Grant;
 import org.nakhoda.node.topology.Hint;
+import org.nakhoda.node.topology.RecordedSupply;
 import org.nakhoda.node.topology.Shortage;
-import org.nakhoda.node.topology.Supply;
 
 /**
  * Which container holds which devices of plugins, until its pod ends. A plugin's answer is kept, so that a container can start again
  * while the plugin is away; but not over a boot of the machine, which undoes what the plugin had prepared.
  */
-public final class PluginDevices implements Supply {
+public final class PluginDevices extends RecordedSupply<PluginDevices.Held> {
     /**
      * @param answer of Allocate, in base 64
      * @param boot the machine's, when that was given
@@ -50,13 +49,12 @@ public final class PluginDevices implements Supply {
     }
 
     private final Inventory inventory;
-    private final Ledger<Held> held;
     private final String boot;
 
     /** @param wake gets the uids of the pods whose devices' health may have changed */
     public PluginDevices(Inventory inventory, Path file, String boot, Consumer<String> wake) throws IOException {
+        super(file, Held.class);
         this.inventory = inventory;
-        this.held = new Ledger<>(file, Held.class);
         this.boot = boot;
         inventory.onChange(
                 resource -> held.all().filter(one -> one.isOf(resource)).forEach(one -> wake.accept(one.demand.uid())));
@@ -67,10 +65,6 @@ public final class PluginDevices implements Supply {
         Map<String, Set<String>> ids = new TreeMap<>();
         heldBy(uid, container).forEach(one -> ids.put(one.demand.resource(), new TreeSet<>(one.ids)));
         return ids;
-    }
-
-    private List<Held> heldBy(String uid, String container) {
-        return held.of(uid).stream().filter(one -> one.demand.isFor(container)).toList();
     }
 
     @Override
@@ -197,15 +191,5 @@ public final class PluginDevices implements Supply {
     @Override
     public void report(NodeStatus status) {
         inventory.report(status);
-    }
-
-    @Override
-    public void release(String uid) {
-        held.remove(uid);
-    }
-
-    @Override
-    public void keepOnly(Set<String> uids) {
-        held.keepOnly(uids);
     }
 }

@@ -16,34 +16,33 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.nakhoda.client.pod.PodNeeds;
 import org.nakhoda.node.cri.v1.ContainerConfig;
-import org.nakhoda.node.equipment.Ledger;
 import org.nakhoda.node.topology.Demand;
 import org.nakhoda.node.topology.Hardware;
 import org.nakhoda.node.topology.Hint;
 import org.nakhoda.node.topology.IdList;
+import org.nakhoda.node.topology.RecordedSupply;
+import org.nakhoda.node.topology.Share;
 import org.nakhoda.node.topology.Shortage;
-import org.nakhoda.node.topology.Supply;
 
 /**
  * Who takes how much memory from which NUMA nodes. The kernel does not say from which of its nodes a container takes. So nodes that
  * serve one together serve others only in the same company, and a node that serves one alone joins none.
  */
-public final class PinnedMemory implements Supply {
+public final class PinnedMemory extends RecordedSupply<PinnedMemory.Held> {
     private static final String MEMORY = "memory";
 
     /** The demand's amount is in bytes. */
-    public record Held(Demand demand, Set<Integer> nodes) {}
+    public record Held(Demand demand, Set<Integer> nodes) implements Share {}
 
     private final SortedMap<Integer, Long> allocatable = new TreeMap<>();
-    private final Ledger<Held> held;
 
     /** @param reservedBytes which pods cannot have; each node gives its part of them */
     public PinnedMemory(Hardware hardware, long reservedBytes, Path file) throws IOException {
+        super(file, Held.class);
         long total =
                 hardware.memory().values().stream().mapToLong(Long::longValue).sum();
         double part = Math.min(1, (double) reservedBytes / total);
         hardware.memory().forEach((node, bytes) -> allocatable.put(node, bytes - Math.round(part * bytes)));
-        held = new Ledger<>(file, Held.class);
         held.removeIf((uid, one) -> !hardware.nodes().containsAll(one.nodes));
     }
 
@@ -53,17 +52,13 @@ public final class PinnedMemory implements Supply {
     }
 
     public Optional<Held> of(String uid, String container) {
-        return held.of(uid).stream().filter(one -> one.demand.isFor(container)).findFirst();
+        return heldBy(uid, container).stream().findFirst();
     }
 
     @Override
     public List<Demand> lacking(Pod pod, Container container) {
         long bytes = PodNeeds.requirements(container).requests().get(MEMORY).value();
-        return bytes > 0
-                        && Demand.isGuaranteed(pod)
-                        && of(pod.getMetadata().getUid(), container.getName()).isEmpty()
-                ? List.of(Demand.of(pod, container, MEMORY, bytes))
-                : List.of();
+        return lackingIfGuaranteed(pod, container, MEMORY, bytes);
     }
 
     @Override
@@ -118,15 +113,5 @@ public final class PinnedMemory implements Supply {
         return Demand.changes(MEMORY, granted, wanted)
                 ? Optional.of("Resize is infeasible for Guaranteed Pods alongside Memory Manager policy \"Static\"")
                 : Optional.empty();
-    }
-
-    @Override
-    public void release(String uid) {
-        held.remove(uid);
-    }
-
-    @Override
-    public void keepOnly(Set<String> uids) {
-        held.keepOnly(uids);
     }
 }

@@ -5,9 +5,7 @@ import java.util.List;
 import java.util.Set;
 
 /** Things with names, processors or devices, that a container holds. */
-public interface Grant<T> {
-    Demand demand();
-
+public interface Grant<T> extends Share {
     Set<T> ids();
 
     /** What init containers of a pod hold, and none of its lasting containers does. */

@@ -1,10 +1,8 @@
 package org.nakhoda.node.equipment;
 
 import java.io.IOException;
-import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -128,10 +126,6 @@ public final class Ledger<E> {
             return;
         }
         PrivateFiles.createDirectory(file.getParent());
-        Path next = file.resolveSibling(file.getFileName() + ".new");
-        try (OutputStream out = PrivateFiles.create(next)) {
-            out.write(Json.mapper().writeValueAsBytes(content));
-        }
-        Files.move(next, file, StandardCopyOption.ATOMIC_MOVE);
+        PrivateFiles.writeDurably(file, Json.mapper().writeValueAsBytes(content));
     }
 }

@@ -2,10 +2,8 @@ package org.nakhoda.node.image;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import java.io.IOException;
-import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.LinkedHashSet;
@@ -247,10 +245,6 @@ public final class PullRecords {
                     .put("preloaded", access.preloaded)
                     .putArray("proofs")::add));
         });
-        Path incoming = file.resolveSibling(file.getFileName() + ".new");
-        try (OutputStream out = PrivateFiles.create(incoming)) {
-            out.write(Json.bytes(saved));
-        }
-        Files.move(incoming, file, StandardCopyOption.ATOMIC_MOVE);
+        PrivateFiles.writeDurably(file, Json.bytes(saved));
     }
 }

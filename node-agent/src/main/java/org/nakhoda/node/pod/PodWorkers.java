@@ -2,9 +2,6 @@ package org.nakhoda.node.pod;
 
 import io.fabric8.kubernetes.api.model.Pod;
 import java.io.IOException;
-import java.nio.file.DirectoryStream;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -17,7 +14,6 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import org.nakhoda.client.queue.Backoff;
-import org.nakhoda.client.queue.Delays;
 import org.nakhoda.client.queue.WorkQueue;
 import org.nakhoda.client.reconcile.ControllerRunner;
 import org.nakhoda.client.reconcile.Result;
@@ -132,7 +128,7 @@ public final class PodWorkers implements Evictions.Pods, MachineShutdown.Pods, A
     public void sourcesKnown() {
         sourcesKnown = true;
         services.equipment().keepOnly(pods.keySet());
-        removeForgottenFiles();
+        new FormerPods(this::removeFormer, executor).removeAll(services.files().pods());
     }
 
     /** @param found the pods that the runtime has something of, by uid */
@@ -160,33 +156,11 @@ public final class PodWorkers implements Evictions.Pods, MachineShutdown.Pods, A
         }
     }
 
-    /** Folders of pods that were removed while the agent was away and of which the runtime has nothing either. */
-    private void removeForgottenFiles() {
-        Path folder = services.files().pods();
-        if (!Files.isDirectory(folder)) {
-            return;
-        }
-        try (DirectoryStream<Path> entries = Files.newDirectoryStream(folder)) {
-            for (Path entry : entries) {
-                String uid = entry.getFileName().toString();
-                if (!pods.containsKey(uid)) {
-                    removeFiles(uid, 0);
-                }
-            }
-        } catch (IOException e) {
-            LOG.warn("files of former pods not removed: {}", e.getMessage());
-        }
-    }
-
-    private void removeFiles(String uid, int failures) {
-        try {
-            if (!pods.containsKey(uid) && services.reader().read(uid).isEmpty()) {
-                services.cgroups().remove(uid);
-                teardown.release(uid);
-            }
-        } catch (IOException | CriException e) {
-            LOG.warn("files of the former pod {} not removed yet: {}", uid, e.getMessage());
-            Delays.after(BACKOFF.delay(failures), executor, () -> removeFiles(uid, failures + 1));
+    /** One of which the runtime has something is an orphan, and goes that way. */
+    private void removeFormer(String uid) throws IOException {
+        if (!pods.containsKey(uid) && services.reader().read(uid).isEmpty()) {
+            services.cgroups().remove(uid);
+            teardown.release(uid);
         }
     }
 

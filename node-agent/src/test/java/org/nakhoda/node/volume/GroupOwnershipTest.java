@@ -10,6 +10,7 @@ import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.BeforeEach;
@@ -78,15 +79,17 @@ class GroupOwnershipTest {
     void nothing_outside_changes_while_another_pod_exchanges_files_and_folders_for_links() throws IOException {
         String before = state(outside);
         Path file = Files.createFile(volume.resolve("file"));
+        Path toFolder = Files.createSymbolicLink(volume.resolveSibling("to a folder"), outside);
+        Path toFile = Files.createSymbolicLink(volume.resolveSibling("to a file"), outside.resolve("file"));
         AtomicBoolean over = new AtomicBoolean();
         CompletableFuture<Void> otherPod = CompletableFuture.runAsync(() -> {
             while (!over.get()) {
-                exchange(volume.resolve("folder"), outside);
-                exchange(file, outside.resolve("file"));
+                exchange(volume.resolve("folder"), toFolder);
+                exchange(file, toFile);
             }
         });
         try {
-            for (int i = 0; i < 2000; i++) {
+            for (int i = 0; i < 5000; i++) {
                 try {
                     GroupOwnership.give(volume, GROUP);
                 } catch (FileSystemException metALink) {
@@ -102,13 +105,15 @@ class GroupOwnershipTest {
         assertThat(GroupOwnership.isGiven(volume, GROUP)).isTrue();
     }
 
-    /** For a moment; and so that there is something to change again. */
-    private void exchange(Path entry, Path target) {
+    /** To and fro, and so that there is something to change again. */
+    private void exchange(Path entry, Path link) {
+        Path aside = volume.resolveSibling("aside");
         try {
-            Path aside = Files.move(entry, volume.resolveSibling("aside"));
+            Files.move(entry, aside, StandardCopyOption.ATOMIC_MOVE);
+            Files.move(link, entry, StandardCopyOption.ATOMIC_MOVE);
             Modes.set(aside, 0700);
-            Files.delete(Files.createSymbolicLink(entry, target));
-            Files.move(aside, entry);
+            Files.move(entry, link, StandardCopyOption.ATOMIC_MOVE);
+            Files.move(aside, entry, StandardCopyOption.ATOMIC_MOVE);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

@@ -43,7 +43,7 @@ class CsiIT {
 
     @BeforeAll
     void aNodeWithADriver() throws IOException {
-        cluster = TestCluster.prepare("nk-storage", "172.31.241.1");
+        cluster = TestCluster.prepare("nakhoda-it-storage", "172.31.241.1");
         kubelet = cluster.data().resolve("node/kubelet");
         try (InputStream manifest = CsiIT.class.getResourceAsStream("loop-driver.yaml")) {
             driver = new String(manifest.readAllBytes(), StandardCharsets.UTF_8)

@@ -33,7 +33,7 @@ import tools.jackson.databind.JsonNode;
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class DevicesIT {
-    private static final String NAME = "nk-devices";
+    private static final String NAME = "nakhoda-it-devices";
     private static final String ADDRESS = "172.31.242.1";
     private static final String GROUP = "devices";
     private static final Path CDI = Path.of("/var/run/cdi");

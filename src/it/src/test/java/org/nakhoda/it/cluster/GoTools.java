@@ -15,12 +15,17 @@ public final class GoTools {
     public static synchronized Path of(String module) {
         Path tests = TestCluster.HOME.resolve("src/it");
         Path programs = tests.resolve("target/tools").resolve(module);
-        new Shell(List.of(), Map.of("CGO_ENABLED", "0"), tests.resolve(module))
-                .run(
+        Shell shell = new Shell(List.of(), Map.of("CGO_ENABLED", "0"), tests.resolve(module));
+        shell.run(
                         WITH_AN_EMPTY_CACHE,
                         "",
                         List.of("go", "build", "-buildvcs=false", "-ldflags=-s -w", "-o", programs + "/", "tool"))
                 .orFail();
+        // the module's own packages, if it has any
+        if (!shell.run("go", "list", "-buildvcs=false", "./...").out().isBlank()) {
+            shell.run(WITH_AN_EMPTY_CACHE, "", List.of("go", "vet", "-buildvcs=false", "./..."))
+                    .orFail();
+        }
         return programs;
     }
 }

@@ -16,7 +16,7 @@ import org.nakhoda.it.cluster.TestCluster;
 
 /** A cluster with a closed and an open registry and a proxy beside it, and the words in which the stories are told. */
 final class Stage implements AutoCloseable {
-    static final String NAME = "nk-runtime";
+    static final String NAME = "nakhoda-it-runtime";
     static final String ADDRESS = "172.31.243.1";
     static final String GROUP = "runtime";
     static final String DEMO = "localhost/nakhoda/demo:1";

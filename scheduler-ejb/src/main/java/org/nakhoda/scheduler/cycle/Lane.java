@@ -1,10 +1,12 @@
 package org.nakhoda.scheduler.cycle;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
+import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Queue;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -25,6 +27,9 @@ public final class Lane implements Executor {
     @GuardedBy("lock")
     private int running;
 
+    @GuardedBy("lock")
+    private boolean closed;
+
     public Lane(Executor threads, int width) {
         this.threads = threads;
         this.width = width;
@@ -34,6 +39,9 @@ public final class Lane implements Executor {
     @Override
     public void execute(Runnable task) {
         synchronized (lock) {
+            if (closed) {
+                return;
+            }
             waiting.add(task);
             if (running == width) {
                 return;
@@ -59,6 +67,18 @@ public final class Lane implements Executor {
         }
     }
 
+    /** Drops what waits and what is still to come, and gives what runs so long to end. */
+    public void close(Duration patience) throws InterruptedException {
+        long end = System.nanoTime() + patience.toNanos();
+        synchronized (lock) {
+            closed = true;
+            waiting.clear();
+            while (running > 0 && end - System.nanoTime() > 0) {
+                TimeUnit.NANOSECONDS.timedWait(lock, end - System.nanoTime());
+            }
+        }
+    }
+
     private void work() {
         for (Runnable task = next(); task != null; task = next()) {
             try {
@@ -74,6 +94,7 @@ public final class Lane implements Executor {
             Runnable task = waiting.poll();
             if (task == null) {
                 running--;
+                lock.notifyAll();
             } else if (waiting.size() == BACKLOG / 2) {
                 lock.notifyAll();
             }

@@ -48,6 +48,7 @@ import tools.jackson.databind.JsonNode;
 final class Run {
     private static final Logger LOG = LoggerFactory.getLogger(Run.class);
     private static final Duration LONGEST_TAKE = Duration.ofSeconds(1);
+    private static final Duration LAST_WRITES = Duration.ofSeconds(2);
 
     /** The store commits together what comes together. */
     private static final int WRITES = 32;
@@ -58,6 +59,7 @@ final class Run {
     private final Informers informers;
     private final Lister<Pod> pods;
     private final Lane writes;
+    private final Lane reports;
     private final Reporter reporter;
     private final Scheduler scheduler;
     private final WhatIfs whatIfs;
@@ -72,12 +74,13 @@ final class Run {
         this.informers = informers;
         this.pods = informers.of(Pod.class);
         this.writes = new Lane(executor, WRITES);
+        this.reports = new Lane(executor, REPORTS);
         Map<String, EventRecorder> recorders = configuration.profiles().stream()
                 .map(ProfileConfiguration::schedulerName)
                 .collect(Collectors.toMap(name -> name, name -> new EventRecorder(client, name, "", executor, clock)));
         Function<PodInfo, EventRecorder> events =
                 pod -> recorders.get(pod.spec().getSchedulerName());
-        this.reporter = new ClusterReporter(client, pods, events, new Lane(executor, REPORTS), clock);
+        this.reporter = new ClusterReporter(client, pods, events, reports, clock);
         ClusterStorage storage = new ClusterStorage(informers);
         ClaimBinder claims = new ClaimBinder(client, storage);
         DeviceCache devices = new DeviceCache();
@@ -140,6 +143,10 @@ final class Run {
                     whatIfs.look();
                 }
             }
+        } finally {
+            // the client is closed next, and whoever leads then decides anew
+            writes.close(LAST_WRITES);
+            reports.close(LAST_WRITES);
         }
     }
 }

@@ -2,9 +2,13 @@ package org.nakhoda.scheduler.cycle;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.FutureTask;
+import java.util.concurrent.locks.LockSupport;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -32,5 +36,29 @@ class LaneTest {
 
         maker.get();
         assertThat(done).hasSize(1000).isSorted();
+    }
+
+    @Test
+    void at_its_end_what_runs_is_waited_for_and_what_waits_is_dropped() throws Exception {
+        List<String> done = new CopyOnWriteArrayList<>();
+        Lane lane = new Lane(task -> new Thread(task).start(), 1);
+        Thread closer = Thread.currentThread();
+        CountDownLatch begun = new CountDownLatch(1);
+        lane.execute(() -> {
+            begun.countDown();
+            while (closer.getState() != Thread.State.TIMED_WAITING) {
+                LockSupport.parkNanos(1_000_000);
+            }
+            done.add("running");
+        });
+        lane.execute(() -> done.add("waiting"));
+        begun.await();
+
+        lane.close(Duration.ofHours(1));
+        assertThat(done).containsExactly("running");
+
+        lane.execute(() -> done.add("late"));
+        lane.close(Duration.ofHours(1));
+        assertThat(done).containsExactly("running");
     }
 }

@@ -76,19 +76,27 @@ final class ResourceInformers implements AutoCloseable {
         return synced;
     }
 
+    private boolean isClosed() {
+        informersLock.lock();
+        try {
+            return closed;
+        } finally {
+            informersLock.unlock();
+        }
+    }
+
     private void refreshForever() {
+        // the pause may have outlasted the client
+        if (isClosed()) {
+            return;
+        }
         try {
             refresh();
         } catch (KubernetesClientException e) {
             LOG.warn("Cannot discover the resources whose owners matter, trying again: {}", e.getMessage());
         }
-        informersLock.lock();
-        try {
-            if (closed) {
-                return;
-            }
-        } finally {
-            informersLock.unlock();
+        if (isClosed()) {
+            return;
         }
         long pause = synced.isDone() ? REFRESH.toMillis() : 1000;
         Delays.after(Duration.ofMillis(pause), executor, this::refreshForever);

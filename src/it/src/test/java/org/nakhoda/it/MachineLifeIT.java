@@ -6,6 +6,7 @@ import static org.nakhoda.it.cluster.Eventually.eventually;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.List;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -43,6 +44,10 @@ class MachineLifeIT {
                         "up",
                         "--cgroup-root",
                         "nakhodalife",
+                        "--kubelet-dir",
+                        folder.resolve("kubelet").toString(),
+                        "--seccomp-default",
+                        "true",
                         "--system-logs",
                         "true",
                         "--shutdown-grace",
@@ -97,10 +102,10 @@ class MachineLifeIT {
 
     @Test
     @Order(3)
-    void a_critical_pod_is_made_room_for() {
+    void a_critical_pod_is_made_room_for_and_waits_for_it() {
         String most = "    resources: {requests: {cpu: " + (Runtime.getRuntime().availableProcessors() * 1000 - 300)
                 + "m}}\n";
-        run("large", "exec httpd -f", most);
+        run("large", "trap 'sleep 5; exit' TERM; sleep 100000 & wait", most);
         run("small", IDLE, "    resources: {requests: {cpu: 10m}}\n");
         kubectl.ok("wait --for=condition=Ready --timeout=170s pod/large pod/small");
 
@@ -109,6 +114,11 @@ class MachineLifeIT {
         eventually(() -> assertThat(fate("large")).isEqualTo("Failed,Preempting,TerminationByKubelet"));
         eventually(() -> assertThat(fate("vital")).isEqualTo("Running,,"));
         assertThat(fate("small")).isEqualTo("Running,,");
+        assertThat(Instant.parse(kubectl.ok("get pod vital -o jsonpath={..running.startedAt}")))
+                .isAfterOrEqualTo(kubectl.ok("get pod large -o jsonpath={..state.terminated.finishedAt}"));
+        assertThat(kubectl.ok("exec small -- grep Seccomp: /proc/1/status"))
+                .as("by seccomp-default")
+                .endsWith("2\n");
         kubectl.ok("delete pod large small vital --grace-period=1");
     }
 
@@ -132,10 +142,26 @@ class MachineLifeIT {
         Files.writeString(folder.resolve("state"), "running");
 
         assertThat(folder.resolve("ended")).hasContent("application\nnetwork");
-        cluster.nakhoda("up").orFail();
+        cluster.nakhoda("up", "--cgroup-root", "nakhodalife", "--kubelet-dir", folder + "/kubelet")
+                .orFail();
         for (String pod : List.of("application", "network", "later")) {
             assertThat(fate(pod)).isEqualTo("Failed,Terminated,TerminationByKubelet");
         }
+    }
+
+    @Test
+    @Order(5)
+    void no_socket_of_a_killed_agent_outlasts_a_purge() {
+        String sockets = "find " + folder + " -type s";
+        eventually(() ->
+                assertThat(cluster.onNode().run("sh", "-c", sockets).orFail()).hasLineCount(2));
+        for (String process : List.of("run/supervisor.pid", "run/node.pid")) {
+            ProcessHandle.of(cluster.pid(process)).orElseThrow().destroyForcibly();
+        }
+
+        cluster.nakhoda("down", "--purge", "--yes").orFail();
+
+        assertThat(cluster.onNode().run("sh", "-c", sockets).orFail()).isEmpty();
     }
 
     /** The supervisor starts another. */

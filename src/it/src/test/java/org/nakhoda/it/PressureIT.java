@@ -26,6 +26,7 @@ import org.nakhoda.it.cluster.TestCluster;
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class PressureIT {
     private static final String GROUP = "nakhodapressure";
+    private static final String SLOW_TO_END = "trap 'sleep 8; exit 7' TERM; sleep 100000 & wait";
     private static final List<String> PODS = List.of("bystander", "hungry", "hoarding", "forking");
 
     private TestCluster cluster;
@@ -55,16 +56,23 @@ class PressureIT {
                         "--reserved",
                         "memory=" + (memory - 600 * 1024) + "Ki",
                         "--eviction-hard",
-                        "memory.available<100Mi,nodefs.available<50%,pid.available<" + (processes - 1000))
+                        "memory.available<100Mi,nodefs.available<10%,pid.available<" + (processes - 1000),
+                        "--eviction-soft",
+                        "nodefs.available<50%",
+                        "--eviction-soft-grace-period",
+                        "nodefs.available=15s",
+                        "--eviction-max-pod-grace-period",
+                        "60")
                 .orFail();
         kubectl = cluster.kubectl();
-        eventually(() -> PODS.forEach(
-                name -> kubectl.apply(Manifests.pod("default", name, "Always", "sleep 100000", """
+        eventually(() ->
+                PODS.forEach(name -> kubectl.apply(Manifests.pod("default", name, "Always", SLOW_TO_END, """
                     resources: {requests: {cpu: 125m, memory: %s}}
                     volumeMounts: [{name: v, mountPath: /v}]
                   volumes: [{name: v, emptyDir: {}}]
                 """.formatted(
-                                name.equals("bystander") ? "350Mi" : "10Mi")))));
+                                        name.equals("bystander") ? "350Mi" : "10Mi"))
+                        .replace("GracePeriodSeconds: 1", "GracePeriodSeconds: 60"))));
         kubectl.ok("wait --for=condition=Ready --timeout=170s pods --all");
     }
 
@@ -82,7 +90,7 @@ class PressureIT {
                 .orFail();
     }
 
-    private void goesAlone(String pod, String resource, String condition) {
+    private void goesAlone(String pod, String resource, String condition, String news) {
         eventually(() -> assertThat(kubectl.ok("get pod %s -o jsonpath={.status['phase','reason','message']}", pod))
                 .startsWith("Failed Evicted The node was low on resource: " + resource));
         eventually(() -> assertThat(kubectl.ok(
@@ -91,6 +99,12 @@ class PressureIT {
         assertThat(kubectl.ok("get pods --field-selector=status.phase=Failed -o name")
                         .lines())
                 .hasSize(PODS.indexOf(pod));
+        eventually(() -> assertThat(kubectl.ok("describe node node-a"))
+                .contains("EvictionThresholdMet", "Attempting to reclaim " + resource, "status is now: " + news));
+    }
+
+    private String exitCode(String pod) {
+        return kubectl.ok("get pod %s -o jsonpath={.status.containerStatuses[0].state.terminated.exitCode}", pod);
     }
 
     @Test
@@ -107,11 +121,16 @@ class PressureIT {
 
     @Test
     @Order(2)
-    void short_of_memory_the_pod_above_its_request_goes_and_not_the_larger_one() {
+    void short_of_memory_the_pod_above_its_request_goes_and_not_the_larger_one_and_the_next_agent_remembers() {
         begin("bystander", "dd if=/dev/zero bs=300M count=1 | sleep 100000");
         begin("hungry", "dd if=/dev/zero bs=230M count=1 | sleep 100000");
 
-        goesAlone("hungry", "memory", "MemoryPressure");
+        goesAlone("hungry", "memory", "MemoryPressure", "NodeHasInsufficientMemory");
+        assertThat(exitCode("hungry")).isEqualTo("137");
+
+        ProcessHandle agent = ProcessHandle.of(cluster.pid("run/node.pid")).orElseThrow();
+        agent.destroyForcibly();
+        eventually(() -> assertThat(agent.isAlive()).isFalse());
         kubectl.apply(Manifests.pod("default", "late", "Never", "true", "  nodeName: node-a\n"));
         eventually(() -> assertThat(kubectl.ok("get pod late -o jsonpath={.status.message}"))
                 .contains("The node had condition: [MemoryPressure]"));
@@ -120,10 +139,11 @@ class PressureIT {
 
     @Test
     @Order(3)
-    void short_of_disk_the_pod_that_fills_it_goes_and_its_files_with_it() {
+    void short_of_disk_for_a_while_the_pod_that_fills_it_goes_with_its_grace_and_its_files_with_it() {
         begin("hoarding", "head -c 120000000 /dev/zero > /v/much");
 
-        goesAlone("hoarding", "ephemeral-storage", "DiskPressure");
+        goesAlone("hoarding", "ephemeral-storage", "DiskPressure", "NodeHasDiskPressure");
+        assertThat(exitCode("hoarding")).isEqualTo("7");
         assertThat(figure("du -sm " + cluster.data() + "/node | cut -f1")).isLessThan(20);
     }
 
@@ -133,7 +153,7 @@ class PressureIT {
         begin("bystander", "kill $(pidof dd)");
         begin("forking", "for i in $(seq 1200); do sleep 100000 & done");
 
-        goesAlone("forking", "pids", "PIDPressure");
+        goesAlone("forking", "pids", "PIDPressure", "NodeHasInsufficientPID");
         assertThat(kubectl.ok("get pod bystander -o jsonpath={.status.phase},{..restartCount}"))
                 .isEqualTo("Running,0");
     }

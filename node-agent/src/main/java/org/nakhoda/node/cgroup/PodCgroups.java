@@ -140,8 +140,9 @@ public final class PodCgroups {
     private void limit(List<String> path, PodLimits limits) throws IOException {
         if (slices.isPresent()) {
             Path group = (unified ? root : root.resolve("systemd")).resolve(String.join("/", path));
-            slices.get().limit(path.get(path.size() - 1), Files.exists(group), limits);
-            return;
+            if (slices.get().limit(path.get(path.size() - 1), Files.exists(group), limits)) {
+                return;
+            }
         }
         if (unified) {
             Path group = make(root, path);

@@ -34,10 +34,13 @@ final class Slices {
         return Files.isDirectory(Path.of("/run/systemd/system"));
     }
 
-    /** @param there whether its group is; if not, it is made */
-    void limit(String slice, boolean there, PodLimits limits) {
+    /**
+     * @param there whether its group is; if not, it is made
+     * @return whether systemd has taken the limits
+     */
+    boolean limit(String slice, boolean there, PodLimits limits) {
         if (there && limits.equals(told.get(slice))) {
-            return;
+            return true;
         }
         told.remove(slice);
         try {
@@ -48,8 +51,10 @@ final class Slices {
                             Stream.of("systemctl", "set-property", "--runtime", slice), properties(limits).stream())
                     .toArray(String[]::new));
             told.put(slice, limits);
+            return true;
         } catch (IOException e) {
             LOG.warn("systemd does not take the limits of {}: {}", slice, e.getMessage());
+            return false;
         }
     }
 

@@ -96,13 +96,8 @@ final class Cluster implements AutoCloseable {
     /** @param process {@code NAME=PID} */
     static void printMemory(String process) throws IOException {
         String[] nameAndPid = process.split("=", 2);
-        for (String line : Files.readAllLines(Path.of("/proc", nameAndPid[1], "status"))) {
-            if (line.startsWith("VmRSS:")) {
-                System.out.printf(
-                        "resident memory of %s: %s%n",
-                        nameAndPid[0], line.substring(6).strip());
-            }
-        }
+        System.out.printf(
+                Locale.ROOT, "resident memory of %s: %d kB%n", nameAndPid[0], Memory.resident(nameAndPid[1]) / 1024);
     }
 
     @Override

@@ -1,7 +1,5 @@
 package org.nakhoda.bench;
 
-import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Locale;
@@ -61,7 +59,7 @@ public final class SchedulerChurn {
             }
             // an hour would pass before they are as many as they get
             hand.clearEvents();
-            heap[sample] = liveHeap(master);
+            heap[sample] = Memory.liveHeap(master);
             System.out.printf(
                     Locale.ROOT,
                     "| %.0f | %d | %.1f | %.1f |%n",
@@ -94,18 +92,5 @@ public final class SchedulerChurn {
 
     private Batch inRound(Batch batch) {
         return batch.replacing("$round", round).replacing("$ended", round < LIFE ? Integer.MAX_VALUE : round - LIFE);
-    }
-
-    /** In bytes, after a collection. */
-    private static long liveHeap(String pid) throws IOException, InterruptedException {
-        Process jcmd = new ProcessBuilder(
-                        Path.of(System.getProperty("java.home"), "bin/jcmd").toString(), pid, "GC.class_histogram")
-                .redirectErrorStream(true)
-                .start();
-        String histogram = new String(jcmd.getInputStream().readAllBytes(), StandardCharsets.UTF_8).strip();
-        if (jcmd.waitFor() != 0) {
-            throw new IllegalStateException("give the process id of the master's Java: " + histogram);
-        }
-        return Long.parseLong(histogram.substring(histogram.lastIndexOf(' ') + 1));
     }
 }

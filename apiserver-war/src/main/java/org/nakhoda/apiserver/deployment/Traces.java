@@ -42,12 +42,13 @@ public final class Traces {
 
     /**
      * A pool's thread may keep the application that it has once served as its context: those of GlassFish's timers do, and those of Java
-     * that wait for processes. One that is at work, such as the one that undeploys, still needs it.
+     * that wait for processes. These never need it; another that is at work, such as the one that undeploys, does.
      */
     static void leaveIdleThreads(ClassLoader application) {
         Thread.getAllStackTraces().forEach((thread, stack) -> {
             if (thread.getContextClassLoader() == application
-                    && Stream.of(stack).anyMatch(Traces::waitsForTask)) {
+                    && (thread.getName().startsWith("process reaper")
+                            || Stream.of(stack).anyMatch(Traces::waitsForTask))) {
                 thread.setContextClassLoader(ClassLoader.getSystemClassLoader());
             }
         });

@@ -6,12 +6,8 @@ import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
-import java.util.concurrent.ExecutorService;
 import java.util.concurrent.RejectedExecutionException;
-import java.util.concurrent.SynchronousQueue;
 import java.util.concurrent.ThreadFactory;
-import java.util.concurrent.ThreadPoolExecutor;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Function;
 import org.nakhoda.api.settings.Settings;
@@ -35,15 +31,13 @@ import org.slf4j.LoggerFactory;
  */
 public final class Component implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(Component.class);
-    private static final int MOST_THREADS = 200;
     private static final Duration BETWEEN_BEATS = Duration.ofSeconds(1);
-    private static final Duration LINGER = Duration.ofSeconds(30);
 
     private final ReentrantLock lifeLock = new ReentrantLock();
     private final Part part;
     private final Optional<Deployment> deployment;
     private final Function<Place, Work> maker;
-    private final ExecutorService executor;
+    private final ServerThreads executor;
 
     @GuardedBy("lifeLock")
     private Work work;
@@ -73,12 +67,7 @@ public final class Component implements AutoCloseable {
         this.part = part;
         this.deployment = deployment;
         this.maker = maker;
-        this.executor = new ThreadPoolExecutor(
-                0, MOST_THREADS, LINGER.toSeconds(), TimeUnit.SECONDS, new SynchronousQueue<>(), task -> {
-                    Thread thread = threads.newThread(task);
-                    thread.setName(part.component() + "-" + thread.getId());
-                    return thread;
-                });
+        this.executor = new ServerThreads(part.component(), threads);
         if (deployment.isPresent()) {
             deployment.get().beforeStop(this::close);
         } else {
@@ -101,7 +90,7 @@ public final class Component implements AutoCloseable {
     public void keepBeating() {
         executor.execute(() -> {
             try {
-                while (!executor.awaitTermination(BETWEEN_BEATS.toMillis(), TimeUnit.MILLISECONDS)) {
+                while (!executor.awaitEnd(BETWEEN_BEATS)) {
                     beatHere();
                 }
             } catch (InterruptedException closed) {
@@ -167,7 +156,7 @@ public final class Component implements AutoCloseable {
             work = Work.NONE;
             remote = null;
         } finally {
-            executor.shutdownNow();
+            executor.close();
             lifeLock.unlock();
         }
     }

@@ -156,6 +156,8 @@ final class Reflector {
         do {
             try {
                 tasks.remove().run();
+            } catch (RejectedExecutionException e) {
+                LOG.debug("the executor has ended before a change of {} was dealt with", collection.path());
             } catch (RuntimeException e) {
                 LOG.error("a change of {} could not be dealt with", collection.path(), e);
             }

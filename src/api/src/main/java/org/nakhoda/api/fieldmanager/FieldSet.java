@@ -3,6 +3,7 @@ package org.nakhoda.api.fieldmanager;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import org.nakhoda.api.json.Json;
 import tools.jackson.databind.JsonNode;
@@ -63,6 +64,31 @@ public final class FieldSet {
     /** FieldsV1. Not to be edited. */
     public ObjectNode json() {
         return root;
+    }
+
+    /** As {@link #json}, with keys in order: Go's clients keep FieldsV1 as bytes, and compare those with what their own JSON makes of it. */
+    ObjectNode sortedJson() {
+        return sorted(root);
+    }
+
+    /** @return {@code node} itself if it is sorted */
+    private static ObjectNode sorted(ObjectNode node) {
+        Map<String, JsonNode> children = null;
+        String last = "";
+        for (Map.Entry<String, JsonNode> child : node.properties()) {
+            JsonNode below = child.getValue().isEmpty() ? child.getValue() : sorted((ObjectNode) child.getValue());
+            if (children == null && (below != child.getValue() || last.compareTo(child.getKey()) > 0)) {
+                children = new TreeMap<>();
+                for (Map.Entry<String, JsonNode> each : node.properties()) {
+                    children.put(each.getKey(), each.getValue());
+                }
+            }
+            if (children != null) {
+                children.put(child.getKey(), below);
+            }
+            last = child.getKey();
+        }
+        return children == null ? node : Json.object().setAll(children);
     }
 
     public FieldSet union(FieldSet other) {

@@ -227,7 +227,7 @@ public final class ManagedFields {
             if (!entry.time().isEmpty()) {
                 node.put("time", entry.time());
             }
-            node.put("fieldsType", FIELDS_V1).set("fieldsV1", entry.fields().json());
+            node.put("fieldsType", FIELDS_V1).set("fieldsV1", entry.fields().sortedJson());
             if (!entry.manager().subresource().isEmpty()) {
                 node.put("subresource", entry.manager().subresource());
             }

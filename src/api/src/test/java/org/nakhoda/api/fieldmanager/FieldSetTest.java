@@ -44,6 +44,14 @@ class FieldSetTest {
     }
 
     @Test
+    void keys_are_written_in_order_at_every_depth() {
+        FieldSet set = set("{f:a: {f:z: {}, f:y: {f:d: {}, .: {}}}, f:c: {}}").union(set("{f:b: {}}"));
+
+        assertThat(set.sortedJson().toString().replace("\"", ""))
+                .isEqualTo("{f:a:{f:y:{.:{},f:d:{}},f:z:{}},f:b:{},f:c:{}}");
+    }
+
+    @Test
     void operations_on_sets_are_those_on_their_paths() {
         Random random = new Random(4711);
         for (int i = 0; i < 2_000; i++) {

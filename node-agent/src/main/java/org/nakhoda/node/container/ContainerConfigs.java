@@ -157,4 +157,9 @@ public final class ContainerConfigs {
                 RuntimeLabels.POD_GRACE,
                 Long.toString(grace.toSeconds()));
     }
+
+    /** After the container of a configuration has started, or failed to. */
+    void release(Pod pod, Container container) {
+        mounts.release(pod, container);
+    }
 }

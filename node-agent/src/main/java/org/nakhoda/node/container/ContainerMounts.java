@@ -2,6 +2,7 @@ package org.nakhoda.node.container;
 
 import com.google.protobuf.ByteString;
 import io.fabric8.kubernetes.api.model.Container;
+import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.VolumeMount;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -23,9 +24,12 @@ import org.nakhoda.node.volume.PodFiles;
 import org.nakhoda.node.volume.SubPaths;
 import org.nakhoda.node.volume.VolumeException;
 import org.nakhoda.node.volume.Volumes;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** What is mounted into a container: its volumes, the pod's hosts file, and the file for its last words. */
 final class ContainerMounts {
+    private static final Logger LOG = LoggerFactory.getLogger(ContainerMounts.class);
     private static final String DEFAULT_MESSAGE_PATH = "/dev/termination-log";
     private static final String HOSTS = "/etc/hosts";
 
@@ -69,6 +73,19 @@ final class ContainerMounts {
             config.addMounts(Mount.newBuilder()
                     .setContainerPath(messagePath)
                     .setHostPath(messageFile(uid, in.container().getName()).toString()));
+        }
+    }
+
+    /** Undoes what {@link #add} has mounted on the node. What stays goes with the pod. */
+    void release(Pod pod, Container container) {
+        try {
+            SubPaths.release(files.pins(pod.getMetadata().getUid(), container.getName()));
+        } catch (IOException e) {
+            LOG.warn(
+                    "the subPaths of {} in the pod {} stay mounted: {}",
+                    container.getName(),
+                    pod.getMetadata().getName(),
+                    e.toString());
         }
     }
 
@@ -120,7 +137,7 @@ final class ContainerMounts {
                 .setReadonly(true);
     }
 
-    private static Mount.Builder ofHost(Inputs in, VolumeMount mount, Map<String, ByteString> variables)
+    private Mount.Builder ofHost(Inputs in, VolumeMount mount, Map<String, ByteString> variables)
             throws StartException {
         Path volume = in.volumes().get(mount.getName());
         if (volume == null) {
@@ -132,6 +149,15 @@ final class ContainerMounts {
         if (!subPath.isEmpty()) {
             try {
                 source = SubPaths.resolve(volume, subPath);
+                // such a container is privileged, and its mounts have to reach the volume itself
+                if (!"Bidirectional".equals(mount.getMountPropagation())) {
+                    source = SubPaths.pin(
+                            volume,
+                            source,
+                            files.pins(
+                                    in.pod().getMetadata().getUid(),
+                                    in.container().getName()));
+                }
             } catch (VolumeException e) {
                 throw StartException.config("failed to prepare subPath for volumeMount \"" + mount.getName()
                         + "\" of container \"" + in.container().getName() + "\": " + e.getMessage());

@@ -89,8 +89,13 @@ public final class ContainerStarter {
             volumes.put(wish.volume(), there.image());
         });
         Image own = volumes.remove("");
-        String id = create(pod, container, place, inputs.with(own), volumes);
-        runIn(pod, container, id);
+        String id;
+        try {
+            id = create(pod, container, place, inputs.with(own), volumes);
+            runIn(pod, container, id);
+        } finally {
+            configs.release(pod, container);
+        }
         if (container.getLifecycle() != null && container.getLifecycle().getPostStart() != null) {
             postStart(pod, container, id, place.address(), abandoned);
         }

@@ -52,6 +52,11 @@ public record PodFiles(Path node, Path memory, Path logs, Path persistent) {
         return memoryOf(uid).resolve(name);
     }
 
+    /** See {@link SubPaths#pin}. */
+    public Path pins(String uid, String container) {
+        return pod(uid).resolve("subpaths").resolve(container);
+    }
+
     public Path etcHosts(String uid) {
         return pod(uid).resolve("etc-hosts");
     }

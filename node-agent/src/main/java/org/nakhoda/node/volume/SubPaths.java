@@ -3,6 +3,8 @@ package org.nakhoda.node.volume;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.BasicFileAttributes;
+import org.nakhoda.client.host.Command;
 
 /** Parts of a volume that are mounted instead of the whole. */
 public final class SubPaths {
@@ -37,6 +39,57 @@ public final class SubPaths {
             return existing;
         } catch (IOException e) {
             throw new VolumeException("subPath \"" + subPath + "\": " + e, e);
+        }
+    }
+
+    /**
+     * Mounts a part of a volume where no container reaches. A runtime takes a path, and by then a container that runs may have exchanged
+     * any piece of it for a link to the node's own files; a mount stays what it was.
+     *
+     * @param part as {@link #resolve} has found it
+     * @param pins a folder of the agent's, until {@link #release}
+     * @return the path to give to the runtime
+     * @throws VolumeException if the part is no longer where it was found
+     */
+    public static Path pin(Path volume, Path part, Path pins) throws VolumeException {
+        try {
+            Path root = volume.toRealPath();
+            if (part.equals(root)) {
+                return root;
+            }
+            Files.createDirectories(pins);
+            Path pin =
+                    Files.isDirectory(part) ? Files.createTempDirectory(pins, "") : Files.createTempFile(pins, "", "");
+            // as a slave, so that unmounting it takes nothing from the volume
+            Command.run("mount", "--rbind", "--make-rslave", part.toString(), pin.toString());
+            Object mounted =
+                    Files.readAttributes(pin, BasicFileAttributes.class).fileKey();
+            try (HeldFolder held = HeldFolder.of(root)) {
+                if (!mounted.equals(identity(held, root.relativize(part)))) {
+                    throw new IOException("it has been exchanged");
+                }
+            }
+            return pin;
+        } catch (IOException e) {
+            throw new VolumeException(part + " cannot be held for mounting: " + e, e);
+        }
+    }
+
+    /** Of the entry itself, reached without following a link. */
+    private static Object identity(HeldFolder folder, Path below) throws IOException {
+        if (below.getNameCount() == 1) {
+            return folder.attributes(below).fileKey();
+        }
+        try (HeldFolder inner = folder.folder(below.getName(0))) {
+            return identity(inner, below.subpath(1, below.getNameCount()));
+        }
+    }
+
+    /** When the container has started, and so has mounts of its own, or will not start. */
+    public static void release(Path pins) throws IOException {
+        if (Files.exists(pins)) {
+            MemoryMounts.removeAll(pins);
+            Trees.delete(pins);
         }
     }
 

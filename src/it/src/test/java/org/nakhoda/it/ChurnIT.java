@@ -4,10 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.nakhoda.it.cluster.Eventually.eventually;
 import static org.nakhoda.it.cluster.Eventually.within;
 
+import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Random;
+import java.util.TreeMap;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -15,7 +18,7 @@ import org.junit.jupiter.api.Test;
 import org.nakhoda.it.cluster.Kubectl;
 import org.nakhoda.it.cluster.TestCluster;
 
-/** Pods come and go while the agent and the runtime are killed at random: for {@code -Dchurn.minutes}, by {@code -Dchurn.seed}. */
+/** Pods come and go while the agent, the runtime and a CSI driver are killed at random: for {@code -Dchurn.minutes}, by {@code -Dchurn.seed}. */
 @Tag("long")
 class ChurnIT {
     private static final String GROUP = "nakhodachurn";
@@ -25,21 +28,36 @@ class ChurnIT {
     private static final String VOLUMES = """
                 ports: [{containerPort: 80, hostPort: PORT}]
                 readinessProbe: {exec: {command: ["true"]}, periodSeconds: 5}
-                volumeMounts: [{name: memory, mountPath: /m}, {name: config, mountPath: /c, subPath: ca.crt}, {name: disk, mountPath: /d}]
+                volumeMounts: [{name: memory, mountPath: /m}, {name: config, mountPath: /c, subPath: ca.crt}, {name: disk, mountPath: /d}, {name: more, mountPath: /v}]
               volumes:
               - {name: memory, emptyDir: {medium: Memory}}
               - {name: config, configMap: {name: kube-root-ca.crt}}
               - {name: disk, emptyDir: {}}
+              - {name: more, MORE}
             """;
+
+    private static final String CLAIM =
+            "{storageClassName: loop, accessModes: [ReadWriteOnce], resources: {requests: {storage: 16Mi}}}";
+
+    /** None of the driver's, a claim that pods share, one of the pod's own, and an inline volume. */
+    private static final List<String> MORE = List.of(
+            "emptyDir: {}",
+            "persistentVolumeClaim: {claimName: shared}",
+            "ephemeral: {volumeClaimTemplate: {spec: " + CLAIM + "}}",
+            "csi: {driver: loop.nakhoda.org}");
 
     private final long seed = Long.getLong("churn.seed", System.nanoTime());
     private final Random random = new Random(seed);
     private TestCluster cluster;
     private Kubectl kubectl;
+    private LoopDriver loop;
+    private String driver;
 
     @BeforeEach
-    void aNode() {
+    void aNode() throws IOException {
         cluster = TestCluster.prepare("nakhoda-it-churn", "172.31.245.1");
+        loop = new LoopDriver(cluster);
+        driver = loop.manifest();
         cluster.nakhoda("up", "--cgroup-root", GROUP).orFail();
         kubectl = cluster.kubectl();
     }
@@ -47,6 +65,7 @@ class ChurnIT {
     @AfterEach
     void itGoes() {
         if (cluster != null) {
+            loop.removeDisks();
             cluster.close();
         }
     }
@@ -54,7 +73,10 @@ class ChurnIT {
     /** Mounts, processes, interfaces, routes, control groups, rules, addresses, files and what the runtime keeps. */
     private List<String> traces() {
         return cluster.onNode()
-                .run("sh", "-c", """
+                .run(
+                        "sh",
+                        "-c",
+                        """
                 grep -F " $0/" /proc/mounts | cut -d' ' -f2
                 pgrep -af "[c]ontainerd-shim.* $0/"
                 ip -o link | cut -d: -f2
@@ -63,9 +85,14 @@ class ChurnIT {
                 nft --stateless list ruleset
                 find $0/cni/addresses -name '*.*.*.*'
                 ls $0/node/pods $0/node/memory $0/logs/pods
+                find $0/node/kubelet/pods/* $0/node/kubelet/plugins/kubernetes.io/csi/*/* $2/* 2>/dev/null
+                losetup --list | grep -F $2/
                 ctr -a $0/containerd/containerd.sock -n k8s.io containers ls -q
                 ctr -a $0/containerd/containerd.sock -n k8s.io snapshots ls | grep -v Committed | cut -d' ' -f1
-                """, cluster.data().toString(), GROUP)
+                """,
+                        cluster.data().toString(),
+                        GROUP,
+                        loop.disks().toString())
                 .out()
                 .lines()
                 .toList();
@@ -79,7 +106,8 @@ class ChurnIT {
                         "pod-" + number,
                         random.nextBoolean() ? "Never" : "Always",
                         ends ? "sleep 2" : "sleep 100000",
-                        VOLUMES.replace("PORT", Integer.toString(20_000 + number))),
+                        VOLUMES.replace("PORT", Integer.toString(20_000 + number))
+                                .replace("MORE", MORE.get(random.nextInt(MORE.size())))),
                 "create",
                 "-f",
                 "-");
@@ -93,7 +121,10 @@ class ChurnIT {
         assertThat(before)
                 .anyMatch(line -> line.contains("containerd-shim"))
                 .anyMatch(line -> line.contains("/kubepods/"));
-        int kills = 0;
+        kubectl.apply(driver);
+        kubectl.apply("{apiVersion: v1, kind: PersistentVolumeClaim, metadata: {name: shared}, spec: " + CLAIM + "}");
+        useSharedClaim("writer", "echo kept > /v/file");
+        Map<String, Integer> kills = new TreeMap<>();
 
         long end = System.nanoTime()
                 + Duration.ofMinutes(Long.getLong("churn.minutes", 2)).toNanos();
@@ -107,16 +138,47 @@ class ChurnIT {
                 Thread.sleep(random.nextInt(1500));
             }
             if (random.nextInt(3) == 0) {
-                kills += kill(random.nextBoolean() ? "run/node.pid" : "run/containerd.pid") ? 1 : 0;
+                String victim = List.of("node", "containerd", "driver").get(random.nextInt(3));
+                if (victim.equals("driver") ? killDriver() : kill("run/" + victim + ".pid")) {
+                    kills.merge(victim, 1, Integer::sum);
+                }
             }
         }
         kubectl.ok("delete pods --wait=false --field-selector=metadata.name!=staying");
 
-        System.out.println("seed " + seed + ", " + kills + " kills");
+        System.out.println("seed " + seed + ", killed " + kills);
+        eventually(() -> kubectl.apply(driver));
+        useSharedClaim("reader", "grep kept /v/file");
+        kubectl.ok("delete pvc shared --wait=false");
+        within(SETTLING, () -> assertThat(kubectl.ok("get pv,pvc,volumeattachments -o name"))
+                .isEqualTo(""));
+        kubectl.ok("delete pod -n driver driver");
         within(SETTLING, () -> assertThat(kubectl.ok("get pods -o name")).isEqualTo("pod/staying\n"));
         within(SETTLING, () -> assertThat(traces()).containsExactlyInAnyOrderElementsOf(before));
         assertThat(kubectl.ok("get pod staying -o jsonpath={.status.phase},{..restartCount}"))
                 .isEqualTo("Running,0");
+    }
+
+    private void useSharedClaim(String pod, String script) {
+        kubectl.apply(Manifests.pod("default", pod, "Never", script, """
+                    volumeMounts: [{name: v, mountPath: /v}]
+                  volumes: [{name: v, persistentVolumeClaim: {claimName: shared}}]
+                """));
+        within(SETTLING, () -> assertThat(kubectl.ok("get pod %s -o jsonpath={.status.phase}", pod))
+                .isEqualTo("Succeeded"));
+        kubectl.ok("delete pod %s", pod);
+    }
+
+    /** Its container is started again, ever later: so its pod is replaced at every other turn. */
+    private boolean killDriver() {
+        if (random.nextBoolean()) {
+            kubectl.call("delete pod -n driver driver --force");
+            kubectl.withInput(driver, "apply", "-f", "-");
+            return true;
+        }
+        return cluster.onNode().run("sh", "-c", """
+                for pid in $(pgrep -x loopdriver); do grep -q /$0/ /proc/$pid/cgroup && kill -KILL $pid && exit; done; false
+                """, GROUP).exit() == 0;
     }
 
     /** @return false if it has not come back yet */

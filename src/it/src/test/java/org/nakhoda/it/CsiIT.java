@@ -4,8 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.nakhoda.it.cluster.Eventually.eventually;
 
 import java.io.IOException;
-import java.io.InputStream;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
@@ -20,7 +18,6 @@ import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.nakhoda.api.json.Json;
 import org.nakhoda.client.volume.CsiVolumeId;
-import org.nakhoda.it.cluster.GoTools;
 import org.nakhoda.it.cluster.Kubectl;
 import org.nakhoda.it.cluster.Shell;
 import org.nakhoda.it.cluster.TestCluster;
@@ -34,24 +31,18 @@ import tools.jackson.databind.JsonNode;
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class CsiIT {
-    private static final Path DISKS = TestCluster.HOME.resolve("src/it/target/csi-disks");
-
     private TestCluster cluster;
     private Kubectl kubectl;
     private Path kubelet;
+    private LoopDriver loop;
     private String driver;
 
     @BeforeAll
     void aNodeWithADriver() throws IOException {
         cluster = TestCluster.prepare("nakhoda-it-storage", "172.31.241.1");
         kubelet = cluster.data().resolve("node/kubelet");
-        try (InputStream manifest = CsiIT.class.getResourceAsStream("loop-driver.yaml")) {
-            driver = new String(manifest.readAllBytes(), StandardCharsets.UTF_8)
-                    .replace("$IMAGE", Manifests.IMAGE)
-                    .replace("$KUBELET", kubelet.toString())
-                    .replace("$TOOLS", GoTools.of("storage").toString())
-                    .replace("$DISKS", DISKS.toString());
-        }
+        loop = new LoopDriver(cluster);
+        driver = loop.manifest();
         cluster.nakhoda("up", "--cgroup-root", "storage").orFail();
         kubectl = cluster.kubectl();
         eventually(() -> kubectl.apply(driver));
@@ -60,12 +51,7 @@ class CsiIT {
     @AfterAll
     void itGoes() {
         if (cluster != null) {
-            cluster.onNode()
-                    .run(
-                            "sh",
-                            "-c",
-                            "for f in $0/*; do losetup -n -O NAME -j $f | xargs -r losetup -d; done; rm -rf $0",
-                            DISKS.toString());
+            loop.removeDisks();
             cluster.close();
         }
     }
@@ -315,7 +301,7 @@ class CsiIT {
     @Test
     @Order(8)
     void a_deleted_claim_takes_its_disk_along() {
-        Path disk = DISKS.resolve(volumeOf("sole"));
+        Path disk = loop.disks().resolve(volumeOf("sole"));
         assertThat(disk).exists();
 
         kubectl.ok("delete pvc sole");
@@ -376,7 +362,7 @@ class CsiIT {
     @Test
     @Order(12)
     void taking_the_node_down_has_the_driver_unmount_and_leaves_the_data() {
-        Path disk = DISKS.resolve(volumeOf("data"));
+        Path disk = loop.disks().resolve(volumeOf("data"));
         in("heir", "echo last words > /v/file").orFail();
         assertThat(mounts()).anyMatch(point -> point.endsWith("/globalmount"));
 

@@ -1,4 +1,4 @@
-# The driver of src/it/storage with its side processes, laid out as drivers' charts are. $NAMES are filled in by CsiIT.
+# The driver of src/it/storage with its side processes, laid out as drivers' charts are. $NAMES are filled in by LoopDriver.
 apiVersion: v1
 kind: Namespace
 metadata: {name: driver}

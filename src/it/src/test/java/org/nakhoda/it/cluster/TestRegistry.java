@@ -1,4 +1,4 @@
-package org.nakhoda.it.runtimes;
+package org.nakhoda.it.cluster;
 
 import static org.nakhoda.it.cluster.Eventually.eventually;
 
@@ -7,12 +7,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
-import org.nakhoda.it.cluster.GoTools;
-import org.nakhoda.it.cluster.Shell;
 
 /** The CNCF's registry in a node's network, with a certificate of a private authority. */
-final class TestRegistry implements AutoCloseable {
-    static final String PASSWORD = "secret";
+public final class TestRegistry implements AutoCloseable {
+    public static final String PASSWORD = "secret";
     private static final String BCRYPT = "$2b$04$abcdefghijklmnopqrstuu2r9OfJnfCsdneAXAGHnS4UpFFP8WIrW";
 
     private final Shell shell;
@@ -24,7 +22,7 @@ final class TestRegistry implements AutoCloseable {
      * @param certificates see {@link #certify}
      * @param users all with {@link #PASSWORD}; with none it is open to everybody
      */
-    TestRegistry(Shell shell, Path certificates, String address, int port, String... users) throws IOException {
+    public TestRegistry(Shell shell, Path certificates, String address, int port, String... users) throws IOException {
         this.shell = shell;
         this.certificates = certificates;
         this.host = address + ":" + port;
@@ -53,7 +51,7 @@ final class TestRegistry implements AutoCloseable {
     }
 
     /** Makes ca.crt, and server.crt for the address and for all names below {@code .registry.test}. */
-    static void certify(Shell shell, Path folder, String address) {
+    public static void certify(Shell shell, Path folder, String address) {
         shell.run("sh", "-ec", """
                 cd $0
                 new="openssl req -x509 -days 2 -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes"
@@ -64,36 +62,37 @@ final class TestRegistry implements AutoCloseable {
     }
 
     /** With its port. */
-    String host() {
+    public String host() {
         return host;
     }
 
     /**
-     * Takes an OCI archive as REPOSITORY:1.
+     * Takes an OCI archive.
      *
      * @return the image's whole name
      */
-    String push(Path archive, String repository) {
+    public String push(Path archive, String repository, String tag) {
         shell.run(
                         "sh",
                         "-ec",
                         """
-                cd $(mktemp -dp $0); tar xf $1
+                cd $(mktemp -dp $0); trap 'rm -r $PWD' EXIT; tar xf $1
                 call="curl -sSf --noproxy $4 --cacert $0/ca.crt -u $3"
                 for blob in blobs/sha256/*; do
                   place=$($call -X POST -o /dev/null -w '%header{location}' $2/blobs/uploads/)
                   $call -X PUT -H Content-Type:application/octet-stream --data-binary @$blob "$place&digest=sha256:${blob##*/}"
                 done
                 $call -X PUT -H Content-Type:application/vnd.oci.image.manifest.v1+json \\
-                  --data-binary @blobs/sha256/$(grep -Eo '[0-9a-f]{64}' index.json) $2/manifests/1
+                  --data-binary @blobs/sha256/$(grep -Eo '[0-9a-f]{64}' index.json) $2/manifests/$5
                 """,
                         certificates.toString(),
                         archive.toString(),
                         "https://" + host + "/v2/" + repository,
                         "ann:" + PASSWORD,
-                        host.replaceFirst(":.*", ""))
+                        host.replaceFirst(":.*", ""),
+                        tag)
                 .orFail();
-        return host + "/" + repository + ":1";
+        return host + "/" + repository + ":" + tag;
     }
 
     @Override

@@ -23,9 +23,13 @@ public final class Machine {
     private volatile String address;
 
     public Machine(int number, Network network) {
+        this(number, network, Map.of());
+    }
+
+    Machine(int number, Network network, Map<String, String> environment) {
         this.number = number;
         this.address = Network.address(number);
-        this.shell = new Shell(network.inside(number).prefix(), Map.of(), HOME);
+        this.shell = new Shell(network.inside(number).prefix(), environment, HOME);
     }
 
     int number() {

@@ -22,17 +22,22 @@ public final class Machines implements AutoCloseable {
     private final Network network;
     private final List<Machine> all;
 
-    private Machines(int size) {
+    private Machines(int size, Map<String, String> environment) {
         this.network = Network.make(size);
         this.all = IntStream.rangeClosed(1, size)
-                .mapToObj(number -> new Machine(number, network))
+                .mapToObj(number -> new Machine(number, network, environment))
                 .toList();
     }
 
     /** @return when all nodes are ready; skips the calling test where namespaces cannot be made */
     public static Machines start(int workers) {
+        return start(workers, Map.of());
+    }
+
+    /** @param environment of all programs on all machines */
+    public static Machines start(int workers, Map<String, String> environment) {
         assumeTrue("root".equals(System.getProperty("user.name")), "nodes with real containers need root");
-        Machines machines = new Machines(1 + workers);
+        Machines machines = new Machines(1 + workers, environment);
         try {
             machines.all.parallelStream().forEach(Machine::purge);
             machines.master().start(DUAL_STACK).orFail();

@@ -17,6 +17,7 @@ import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.nakhoda.api.json.Json;
 import org.nakhoda.it.cluster.TestCluster;
+import org.nakhoda.it.cluster.TestRegistry;
 import tools.jackson.databind.JsonNode;
 
 /** Where a node has its images from, and who may use them: the same on each containerd. */

@@ -18,6 +18,7 @@ import org.nakhoda.it.cluster.Containerd2;
 import org.nakhoda.it.cluster.ExternalContainerd;
 import org.nakhoda.it.cluster.Shell;
 import org.nakhoda.it.cluster.TestCluster;
+import org.nakhoda.it.cluster.TestRegistry;
 
 /** The isolation that containerd 2 can give, and at the end the same node on a runtime that behaves as CRI-O does. */
 @Tag("long")

@@ -13,6 +13,8 @@ import org.nakhoda.client.host.FileTree;
 import org.nakhoda.it.cluster.Kubectl;
 import org.nakhoda.it.cluster.Shell;
 import org.nakhoda.it.cluster.TestCluster;
+import org.nakhoda.it.cluster.TestImage;
+import org.nakhoda.it.cluster.TestRegistry;
 
 /** A cluster with a closed and an open registry and a proxy beside it, and the words in which the stories are told. */
 final class Stage implements AutoCloseable {
@@ -79,41 +81,21 @@ final class Stage implements AutoCloseable {
     /** An OCI archive of busybox whose {@code /about/name} has this name in it. Its user 1000 is in the group 50, too. */
     Path archive(String name) {
         Path file = folder.resolve(name.replace('/', '-') + ".tar");
-        cluster.onNode()
-                .run(
-                        "sh",
-                        "-ec",
-                        """
-                cd $(mktemp -dp $(dirname $0)); mkdir -p files/bin files/etc files/about blobs/sha256
-                cp $(command -v busybox) files/bin; for applet in sh sleep cat id; do ln -s busybox files/bin/$applet; done
-                printf $1 > files/about/name
-                printf 'root:x:0:0::/:\\nann:x:1000:1000::/:\\n' > files/etc/passwd
-                printf 'ann:x:1000:\\nstaff:x:50:ann\\n' > files/etc/group
-                digest() { sha256sum $1 | cut -c-64; }
-                blob() {
-                  cp $1 blobs/sha256/$(digest $1)
-                  printf '"mediaType": "application/vnd.oci.image.%s", "digest": "sha256:%s", "size": %s' $2 $(digest $1) $(wc -c < $1)
-                }
-                tar cf layer -C files .
-                printf '{"architecture": "%s", "os": "linux", "config": {"Env": ["PATH=/bin"]},
-                  "rootfs": {"type": "layers", "diff_ids": ["sha256:%s"]}}' $2 $(digest layer) > config
-                printf '{"schemaVersion": 2, "mediaType": "application/vnd.oci.image.manifest.v1+json", "config": {%s}, "layers": [{%s}]}' \\
-                  "$(blob config config.v1+json)" "$(blob layer layer.v1.tar)" > manifest
-                printf '{"schemaVersion": 2, "manifests": [{%s, "annotations": {"io.containerd.image.name": "archived.test/%s:1"}}]}' \\
-                  "$(blob manifest manifest.v1+json)" $1 > index.json
-                echo '{"imageLayoutVersion": "1.0.0"}' > oci-layout
-                tar cf $0 oci-layout index.json blobs
-                """,
-                        file.toString(),
-                        name,
-                        System.getProperty("os.arch").replace("aarch64", "arm64"))
-                .orFail();
+        Path files = Path.of(file + ".files");
+        cluster.onNode().run("sh", "-ec", """
+                rm -rf $0; mkdir -p $0/bin $0/etc $0/about; cd $0
+                cp $(command -v busybox) bin; for applet in sh sleep cat id; do ln -s busybox bin/$applet; done
+                printf $1 > about/name
+                printf 'root:x:0:0::/:\\nann:x:1000:1000::/:\\n' > etc/passwd
+                printf 'ann:x:1000:\\nstaff:x:50:ann\\n' > etc/group
+                """, files.toString(), name).orFail();
+        TestImage.write(file, "archived.test/" + name + ":1", "\"Env\": [\"PATH=/bin\"]", List.of(files));
         return file;
     }
 
     /** @return the whole name of a new image there */
     String push(TestRegistry registry, String repository) {
-        return registry.push(archive(repository), repository);
+        return registry.push(archive(repository), repository, "1");
     }
 
     /** A pod that idles. The last two are fields of YAML mappings, separated by commas. */

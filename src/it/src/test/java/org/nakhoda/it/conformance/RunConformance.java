@@ -1,0 +1,101 @@
+package org.nakhoda.it.conformance;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import org.nakhoda.client.host.FileTree;
+import org.nakhoda.it.cluster.Containerd2;
+import org.nakhoda.it.cluster.Kubectl;
+import org.nakhoda.it.cluster.Shell;
+import org.nakhoda.it.cluster.TestRegistry;
+import org.nakhoda.it.machines.Machines;
+import org.nakhoda.it.wire.Network;
+
+/** The program of {@code src/it/run-conformance}. */
+public final class RunConformance {
+    private static final int REGISTRY_PORT = 5000;
+
+    /** Most tests wait most of their time. */
+    private static final int AT_ONCE = Integer.getInteger("conformance.processes", 8);
+
+    private static final List<String> REGISTRIES = List.of(
+            "promoterE2eRegistry",
+            "buildImageRegistry",
+            "gcEtcdRegistry",
+            "gcRegistry",
+            "sigStorageRegistry",
+            "dockerLibraryRegistry",
+            "cloudProviderGcpRegistry");
+
+    private RunConformance() {}
+
+    public static void main(String[] words) throws IOException, InterruptedException {
+        Path built = Path.of(words[0]);
+        Path beside = built.resolve("registry");
+        FileTree.delete(beside);
+        TestRegistry.certify(new Shell(List.of(), Map.of(), Files.createDirectories(beside)), beside, Network.CLIENTS);
+        Map<String, String> settings = Map.of(
+                "PATH",
+                Containerd2.programs() + ":" + System.getenv("PATH"),
+                "NAKHODA_REGISTRY_CA_FILE",
+                beside.resolve("ca.crt").toString(),
+                "NAKHODA_EVICTION_HARD",
+                "memory.available<100Mi");
+        int exit;
+        try (Machines machines = Machines.start(1, settings);
+                TestRegistry registry = new TestRegistry(machines.outside(), beside, Network.CLIENTS, REGISTRY_PORT)) {
+            Shell suite = new Shell(
+                    machines.master().shell().prefix(),
+                    Map.of("KUBE_TEST_REPO_LIST", registries(beside).toString()),
+                    built);
+            Images.push(
+                    built,
+                    suite.run("./e2e.test", "--list-images")
+                            .orFail()
+                            .lines()
+                            .filter(image -> image.startsWith(registry.host() + "/"))
+                            .toList(),
+                    registry);
+            exit = run(suite, machines.master().data().resolve("admin.kubeconfig"), words.length > 1 ? words[1] : "");
+        }
+        FileTree.delete(beside);
+        System.exit(exit);
+    }
+
+    /** The suite's list of registries: ours, but for those from which a pull is meant to fail. */
+    private static Path registries(Path folder) throws IOException {
+        List<String> lines = new ArrayList<>(
+                List.of("invalidRegistry: " + Network.CLIENTS + ":1", "privateRegistry: " + Network.CLIENTS + ":1"));
+        REGISTRIES.forEach(name -> lines.add(name + ": " + Network.CLIENTS + ":" + REGISTRY_PORT));
+        return Files.write(folder.resolve("registries.yaml"), lines);
+    }
+
+    /** Ginkgo itself keeps the tests that need the cluster to themselves for the end. */
+    private static int run(Shell suite, Path kubeconfig, String focus) throws IOException, InterruptedException {
+        List<Path> kubectls = Kubectl.binaries();
+        Process ginkgo = suite.start(List.of(
+                "sh",
+                "-c",
+                "exec \"$@\" 2>&1",
+                "-",
+                "./ginkgo",
+                "--procs=" + AT_ONCE,
+                "--no-color",
+                "--silence-skips",
+                "--timeout=3h",
+                "--label-filter=Conformance",
+                "--focus=" + focus,
+                "./e2e.test",
+                "--",
+                "--provider=skeleton",
+                "--kubeconfig=" + kubeconfig,
+                "--kubectl-path=" + kubectls.get(kubectls.size() - 1),
+                "--disable-log-dump",
+                "--report-dir=" + suite.directory().resolve("report")));
+        ginkgo.getInputStream().transferTo(System.out);
+        return ginkgo.waitFor();
+    }
+}

@@ -1,6 +1,7 @@
 package org.nakhoda.it.servers;
 
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import org.nakhoda.it.cluster.Shell;
@@ -13,7 +14,10 @@ public final class War {
 
     public static Path in(Path folder) {
         new Shell(List.of(), Map.of("NAKHODA_NO_BUILD", "1"), HOME)
-                .run(HOME.resolve("nakhoda").toString(), "package", "--war", "--to", folder.toString())
+                .run(
+                        Duration.ofMinutes(10),
+                        "",
+                        List.of(HOME.resolve("nakhoda").toString(), "package", "--war", "--to", folder.toString()))
                 .orFail();
         return folder.resolve("nakhoda.war");
     }

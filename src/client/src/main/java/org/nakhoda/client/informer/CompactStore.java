@@ -30,15 +30,24 @@ final class CompactStore<T> {
     private static final class Recent<T> {
         private final T object;
         private final byte[] json;
+        private final Turn turn;
         private volatile boolean touched;
 
-        Recent(T object, byte[] json) {
+        Recent(ObjectName name, T object, byte[] json) {
+            this.turn = new Turn(name);
             this.object = object;
             this.json = json;
         }
     }
 
-    private record Turn<T>(ObjectName name, Recent<T> item) {}
+    /** A place in the queue. It does not hold its object, which may be replaced or removed long before the turn comes. */
+    private static final class Turn {
+        private final ObjectName name;
+
+        Turn(ObjectName name) {
+            this.name = name;
+        }
+    }
 
     private final Function<byte[], T> reader;
     private final Packing packing = new Packing();
@@ -48,7 +57,7 @@ final class CompactStore<T> {
     private final ReentrantLock turnsLock = new ReentrantLock();
 
     @GuardedBy("turnsLock")
-    private final Queue<Turn<T>> turns = new ArrayDeque<>();
+    private final Queue<Turn> turns = new ArrayDeque<>();
 
     /** @param reader makes an object of its JSON */
     CompactStore(Function<byte[], T> reader) {
@@ -57,9 +66,9 @@ final class CompactStore<T> {
 
     /** @return the former state; null if there was none */
     T put(ObjectName name, T object, byte[] json) {
-        Recent<T> item = new Recent<>(object, json);
+        Recent<T> item = new Recent<>(name, object, json);
         T former = object(items.put(name, item));
-        queue(name, item);
+        queue(item.turn);
         return former;
     }
 
@@ -73,9 +82,9 @@ final class CompactStore<T> {
         Object item = items.get(name);
         if (item instanceof byte[] packed) {
             byte[] json = packing.unpack(packed);
-            Recent<T> recent = new Recent<>(reader.apply(json), json);
+            Recent<T> recent = new Recent<>(name, reader.apply(json), json);
             if (items.replace(name, packed, recent)) {
-                queue(name, recent);
+                queue(recent.turn);
             }
             return recent.object;
         }
@@ -110,20 +119,20 @@ final class CompactStore<T> {
         return item instanceof byte[] packed ? reader.apply(packing.unpack(packed)) : recent(item).object;
     }
 
-    private void queue(ObjectName name, Recent<T> item) {
+    private void queue(Turn turn) {
         turnsLock.lock();
         try {
-            turns.add(new Turn<>(name, item));
+            turns.add(turn);
             while (turns.size() > RECENT) {
-                Turn<T> first = turns.remove();
-                if (items.get(first.name()) != first.item()) {
+                Turn first = turns.remove();
+                if (!(items.get(first.name) instanceof Recent<?> item) || item.turn != first) {
                     continue; // replaced or removed meanwhile
                 }
-                if (first.item().touched) {
-                    first.item().touched = false;
+                if (item.touched) {
+                    item.touched = false;
                     turns.add(first);
                 } else {
-                    items.replace(first.name(), first.item(), packing.pack(first.item().json));
+                    items.replace(first.name, item, packing.pack(item.json));
                 }
             }
         } finally {

@@ -6,6 +6,7 @@ import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodBuilder;
 import io.fabric8.kubernetes.api.model.Quantity;
 import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
+import java.lang.ref.WeakReference;
 import java.nio.charset.StandardCharsets;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -41,6 +42,19 @@ class CompactStoreTest {
             put(i);
             assertThat(store.get(key(0))).isSameAs(first);
         }
+    }
+
+    @Test
+    void what_is_replaced_or_removed_is_let_go() {
+        put(0);
+        put(1);
+        WeakReference<Pod> replaced = new WeakReference<>(put(0, pod(0)));
+        WeakReference<Pod> removed = new WeakReference<>(store.remove(key(1)));
+
+        System.gc();
+
+        assertThat(replaced.get()).isNull();
+        assertThat(removed.get()).isNull();
     }
 
     @Test

@@ -86,6 +86,7 @@ public final class ClusterProcesses {
                 "-Xmn12m",
                 "-XX:MinHeapFreeRatio=20",
                 "-XX:MaxHeapFreeRatio=40",
+                "-XX:-ShrinkHeapInSteps",
                 "-XX:+ExitOnOutOfMemoryError",
                 // the optimizing compiler took half of an agent's start, for code that never runs again
                 "-XX:Tier4InvocationThreshold=100000",

@@ -119,6 +119,7 @@ public final class PodSpecs {
                         .withEnvFrom(e.getEnvFrom())
                         .withResources(e.getResources())
                         .withVolumeMounts(e.getVolumeMounts())
+                        .withVolumeDevices(e.getVolumeDevices())
                         .withSecurityContext(e.getSecurityContext())
                         .withStdin(e.getStdin())
                         .withStdinOnce(e.getStdinOnce())

@@ -197,6 +197,12 @@ class CsiIT {
         assertThat(in("raw", "test -b /dev/disk && echo -n bare > /dev/disk && head -c 4 /dev/disk")
                         .orFail())
                 .isEqualTo("bare");
+        String debugger = """
+                {"spec": {"ephemeralContainers": [{"name": "debugger", "image": "%s", "command": ["head", "-c4", "/dev/same"],
+                  "volumeDevices": [{"name": "v", "devicePath": "/dev/same"}]}]}}""".formatted(Manifests.IMAGE);
+        kubectl.run("patch", "pod", "raw", "--subresource=ephemeralcontainers", "-p", debugger)
+                .orFail();
+        eventually(() -> assertThat(kubectl.ok("logs raw -c debugger")).startsWith("bare"));
         eventually(() -> assertThat(get("pod/mistaken", ".status.containerStatuses[0].state.waiting.message"))
                 .contains("has volumeMode Block, but is specified in volumeMounts"));
         kubectl.ok("delete pod mistaken");

@@ -97,7 +97,7 @@ class ManagedFieldsTest {
         assertThat(entry(created, "kubectl").path("fieldsV1"))
                 .isEqualTo(Json.parse(
                         "{\"f:metadata\":{\"f:labels\":{\".\":{},\"f:l\":{}}},\"f:data\":{\".\":{},\"f:k\":{}}}"));
-        assertThat(entry(updated, "two").path("fieldsV1").toString()).isEqualTo("{\"f:data\":{\"f:o\":{},\"f:k\":{}}}");
+        assertThat(entry(updated, "two").path("fieldsV1").toString()).isEqualTo("{\"f:data\":{\"f:k\":{},\"f:o\":{}}}");
         assertThat(entry(updated, "kubectl").at("/fieldsV1/f:data").toString()).isEqualTo("{}");
         assertThat(entry(removed, "two").at("/fieldsV1/f:data").propertyNames()).containsExactly("f:k");
         assertThat(managers(removed)).doesNotContain("three Update");

@@ -1,6 +1,7 @@
 package org.nakhoda.client.component;
 
 import java.time.Duration;
+import java.util.Arrays;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
@@ -28,6 +29,8 @@ final class ServerThreads implements Executor, AutoCloseable {
     private final ThreadPoolExecutor pool = new ThreadPoolExecutor(
             0, MOST, LINGER.toSeconds(), TimeUnit.SECONDS, new SynchronousQueue<>(), this::newThread);
 
+    private volatile boolean over;
+
     ServerThreads(String name, ThreadFactory server) {
         this.name = name;
         this.server = server;
@@ -36,7 +39,7 @@ final class ServerThreads implements Executor, AutoCloseable {
     private Thread newThread(Runnable worker) {
         made.removeIf(thread -> thread.getState() == Thread.State.TERMINATED);
         Thread thread = server.newThread(() -> {
-            if (!pool.isTerminated()) {
+            if (!over) {
                 worker.run();
             }
         });
@@ -58,16 +61,20 @@ final class ServerThreads implements Executor, AutoCloseable {
     /** Interrupts the tasks and waits for them, for a server gives no more classes to an application that has stopped. Idempotent, for one caller at a time. */
     @Override
     public void close() {
+        if (pool.isShutdown()) {
+            return;
+        }
         pool.shutdownNow();
         try {
-            if (!awaitEnd(ENDING)) {
-                LOG.warn("some threads of {} have not ended", name);
-                return;
-            }
+            boolean ended = awaitEnd(ENDING);
+            over = true;
             for (Thread thread : made) {
                 if (thread.getState() == Thread.State.NEW) {
                     LOG.debug("{} was made, and is started only to end", thread.getName());
                     thread.start();
+                } else if (!ended && thread.isAlive()) {
+                    LOG.warn("{} has not ended, at {}", thread.getName(), Arrays.toString(thread.getStackTrace()));
+                    continue;
                 }
                 thread.join(ENDING.toMillis());
             }

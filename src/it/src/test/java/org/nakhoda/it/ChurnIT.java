@@ -70,14 +70,17 @@ class ChurnIT {
         }
     }
 
-    /** Mounts, processes, interfaces, routes, control groups, rules, addresses, files and what the runtime keeps. */
+    /**
+     * Mounts, processes, interfaces, routes, control groups, rules, addresses, files and what the runtime keeps. Not the kubelet's folder
+     * itself, which is a mount from the first driver on until the node goes down.
+     */
     private List<String> traces() {
         return cluster.onNode()
                 .run(
                         "sh",
                         "-c",
                         """
-                grep -F " $0/" /proc/mounts | cut -d' ' -f2
+                grep -F " $0/" /proc/mounts | cut -d' ' -f2 | grep -Fvx $0/node/kubelet
                 pgrep -af "[c]ontainerd-shim.* $0/"
                 ip -o link | cut -d: -f2
                 ip route

@@ -29,6 +29,7 @@ final class ServerThreads implements Executor, AutoCloseable {
     private final ThreadPoolExecutor pool = new ThreadPoolExecutor(
             0, MOST, LINGER.toSeconds(), TimeUnit.SECONDS, new SynchronousQueue<>(), this::newThread);
 
+    /** From then on a thread that starts does nothing: the pool has given it up, and refused its task. */
     private volatile boolean over;
 
     ServerThreads(String name, ThreadFactory server) {

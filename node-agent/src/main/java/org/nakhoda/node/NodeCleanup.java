@@ -1,7 +1,6 @@
 package org.nakhoda.node;
 
 import java.io.IOException;
-import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -29,7 +28,7 @@ import org.nakhoda.node.grpc.SocketFile;
 import org.nakhoda.node.network.NodeNetwork;
 import org.nakhoda.node.podresources.PodResourcesService;
 import org.nakhoda.node.runtime.RuntimeLabels;
-import org.nakhoda.node.volume.MemoryMounts;
+import org.nakhoda.node.volume.Mounts;
 import org.nakhoda.node.volume.PodFiles;
 import org.nakhoda.node.volume.Trees;
 import org.slf4j.Logger;
@@ -80,18 +79,14 @@ final class NodeCleanup {
                 faults.add("interrupted");
             }
         }
-        if (Files.isDirectory(files.pods())) {
-            try (DirectoryStream<Path> entries = Files.newDirectoryStream(files.pods())) {
-                entries.forEach(entry -> uids.add(entry.getFileName().toString()));
-            }
-        }
+        uids.addAll(files.uids());
         PodCgroups cgroups = new PodCgroups(Path.of("/sys/fs/cgroup"), settings.cgroupRoot(), systemd);
         for (String uid : uids) {
             attempt("control group of pod " + uid, () -> cgroups.remove(uid));
         }
         attempt("limits of all pods", cgroups::forgetTiers);
         attempt("volumes of CSI drivers", csi::unmountTheRest);
-        attempt("mounts below " + files.node(), () -> MemoryMounts.removeAll(files.node()));
+        attempt("mounts below " + files.node(), () -> Mounts.removeAll(files.node()));
         attempt("files of pods", () -> Trees.delete(files.pods()));
         attempt("memory volumes", () -> Trees.delete(files.memory()));
         attempt("sockets", () -> removeSockets(settings.node().kubeletDir()));

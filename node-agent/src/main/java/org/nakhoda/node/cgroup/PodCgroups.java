@@ -1,6 +1,7 @@
 package org.nakhoda.node.cgroup;
 
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -207,6 +208,32 @@ public final class PodCgroups {
         }
     }
 
+    /**
+     * For a pod whose containers and sandboxes have stopped. What still runs in its group, such as the first process of a container that a
+     * dying runtime had half made, is killed.
+     *
+     * @throws IOException if there was such a thing: it takes a moment to end, and the next call finds the group empty
+     */
+    public void removeByForce(String podUid) throws IOException {
+        try {
+            remove(podUid);
+        } catch (IOException kept) {
+            for (QosClass qos : QosClass.values()) {
+                for (Path hierarchy : unified ? List.of(root) : hierarchies()) {
+                    for (Path group : deepestFirst(hierarchy.resolve(String.join("/", path(podUid, qos))))) {
+                        new GroupFolder(group)
+                                .processes().stream()
+                                        // those of other process namespaces are listed as 0
+                                        .filter(pid -> pid > 0)
+                                        .flatMap(pid -> ProcessHandle.of(pid).stream())
+                                        .forEach(ProcessHandle::destroyForcibly);
+                    }
+                }
+            }
+            throw kept;
+        }
+    }
+
     /** After the last pod: a node that starts here later may have other limits. */
     public void forgetTiers() throws IOException {
         if (slices.isPresent()) {
@@ -270,17 +297,21 @@ public final class PodCgroups {
     }
 
     private static void removeTree(Path group) throws IOException {
-        if (!Files.exists(group)) {
-            return;
+        for (Path each : deepestFirst(group)) {
+            Files.deleteIfExists(each);
         }
-        List<Path> groups;
+    }
+
+    private static List<Path> deepestFirst(Path group) throws IOException {
+        if (!Files.exists(group)) {
+            return List.of();
+        }
         try (Stream<Path> tree = Files.walk(group)) {
-            groups = tree.filter(Files::isDirectory)
+            return tree.filter(Files::isDirectory)
                     .sorted(Comparator.reverseOrder())
                     .toList();
-        }
-        for (Path each : groups) {
-            Files.deleteIfExists(each);
+        } catch (UncheckedIOException changing) {
+            throw changing.getCause();
         }
     }
 }

@@ -1,18 +1,16 @@
 package org.nakhoda.node.pod;
 
 import java.io.IOException;
-import java.nio.file.DirectoryStream;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.concurrent.Executor;
 import org.nakhoda.client.queue.Backoff;
 import org.nakhoda.client.queue.Delays;
 import org.nakhoda.node.cri.CriException;
+import org.nakhoda.node.volume.PodFiles;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Pods that were removed while the agent was away, of which only a folder tells. What cannot go at once is tried until it can. */
+/** Pods that were removed while the agent was away, of which only files tell. What cannot go at once is tried until it can. */
 record FormerPods(Removal removal, Executor executor) {
     private static final Logger LOG = LoggerFactory.getLogger(FormerPods.class);
     private static final Backoff BACKOFF = new Backoff(Duration.ofMillis(200), Duration.ofSeconds(20));
@@ -22,13 +20,9 @@ record FormerPods(Removal removal, Executor executor) {
         void remove(String uid) throws IOException;
     }
 
-    /** @param folder with one for each pod, named by its uid */
-    void removeAll(Path folder) {
-        if (!Files.isDirectory(folder)) {
-            return;
-        }
-        try (DirectoryStream<Path> entries = Files.newDirectoryStream(folder)) {
-            entries.forEach(entry -> remove(entry.getFileName().toString(), 0));
+    void removeAll(PodFiles files) {
+        try {
+            files.uids().forEach(uid -> remove(uid, 0));
         } catch (IOException e) {
             LOG.warn("files of former pods not removed: {}", e.getMessage());
         }

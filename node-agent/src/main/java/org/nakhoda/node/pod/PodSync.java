@@ -4,6 +4,7 @@ import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -127,6 +128,8 @@ final class PodSync {
         Duration again = REFRESH;
         Map<String, Path> volumes;
         try {
+            // before all else that the pod gets: by its folder the next agent finds it, should this one die
+            Files.createDirectories(services.files().pod(state.identity.uid()));
             boolean sized = state.resize.apply(pod, runtime);
             if (!services.equipment().prepare(pod)) {
                 reports.publish(state, pod, runtime);

@@ -4,6 +4,7 @@ import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodStatus;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -118,9 +119,7 @@ final class PodTeardown {
         runtime.containers().stream().filter(RuntimeContainer::exited).forEach(state::message);
         if (!state.tornDown) {
             services.policies().forget(identity.uid());
-            services.volumes().remove(identity.uid());
-            services.equipment().release(identity.uid());
-            services.cgroups().remove(identity.uid());
+            release(identity.uid());
             services.probes().stop(identity.uid());
             services.backoff().forget(identity.uid());
             services.images().forget(identity.uid());
@@ -147,15 +146,23 @@ final class PodTeardown {
         for (RuntimeSandbox sandbox : runtime.sandboxes()) {
             services.cri().stopPodSandbox(sandbox.id());
         }
-        services.cgroups().remove(identity.uid());
         release(identity.uid());
         // last, for it is by these that the pod is found again
         remove(identity, runtime);
     }
 
-    /** Gives back what a pod had of which nothing runs. */
-    void release(String uid) throws IOException {
-        services.equipment().release(uid);
+    /** Ends a pod of which only files tell. */
+    void removeFormer(String uid) throws IOException {
+        release(uid);
+        for (Path logs : services.files().logsOf(uid)) {
+            Trees.delete(logs);
+        }
+    }
+
+    /** Gives back what a pod had of which no container runs. Its folder goes after its control group, which only that tells of. */
+    private void release(String uid) throws IOException {
+        services.cgroups().removeByForce(uid);
         services.volumes().remove(uid);
+        services.equipment().release(uid);
     }
 }

@@ -128,7 +128,7 @@ public final class PodWorkers implements Evictions.Pods, MachineShutdown.Pods, A
     public void sourcesKnown() {
         sourcesKnown = true;
         services.equipment().keepOnly(pods.keySet());
-        new FormerPods(this::removeFormer, executor).removeAll(services.files().pods());
+        new FormerPods(this::removeFormer, executor).removeAll(services.files());
     }
 
     /** @param found the pods that the runtime has something of, by uid */
@@ -159,8 +159,7 @@ public final class PodWorkers implements Evictions.Pods, MachineShutdown.Pods, A
     /** One of which the runtime has something is an orphan, and goes that way. */
     private void removeFormer(String uid) throws IOException {
         if (!pods.containsKey(uid) && services.reader().read(uid).isEmpty()) {
-            services.cgroups().remove(uid);
-            teardown.release(uid);
+            teardown.removeFormer(uid);
         }
     }
 

@@ -1,6 +1,12 @@
 package org.nakhoda.node.volume;
 
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Where a pod's files are on the node.
@@ -68,5 +74,34 @@ public record PodFiles(Path node, Path memory, Path logs, Path persistent) {
     /** {@code NAMESPACE_NAME_UID}, the layout that log collectors know. */
     public Path logs(String namespace, String name, String uid) {
         return logs.resolve(namespace + "_" + name + "_" + uid);
+    }
+
+    /** The logs of a pod whose name is not known any more. */
+    public List<Path> logsOf(String uid) throws IOException {
+        return entries(logs).stream()
+                .filter(folder -> uidOf(folder).equals(uid))
+                .toList();
+    }
+
+    /** Of the pods that have a folder or logs. */
+    public Set<String> uids() throws IOException {
+        return Stream.concat(entries(pods()).stream(), entries(logs).stream())
+                .map(PodFiles::uidOf)
+                .filter(uid -> !uid.isEmpty())
+                .collect(Collectors.toSet());
+    }
+
+    private static String uidOf(Path folder) {
+        String name = folder.getFileName().toString();
+        return name.substring(name.lastIndexOf('_') + 1);
+    }
+
+    private static List<Path> entries(Path folder) throws IOException {
+        if (!Files.isDirectory(folder)) {
+            return List.of();
+        }
+        try (Stream<Path> entries = Files.list(folder)) {
+            return entries.filter(Files::isDirectory).toList();
+        }
     }
 }

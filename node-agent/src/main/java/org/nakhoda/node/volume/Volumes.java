@@ -13,6 +13,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
+import org.nakhoda.client.host.Mount;
 import org.nakhoda.client.pod.Amounts;
 import org.nakhoda.node.cgroup.PodLimits;
 import org.nakhoda.node.objects.ClusterObjects;
@@ -118,8 +119,8 @@ public final class Volumes {
             throws IOException {
         boolean made = !Files.exists(folder);
         Files.createDirectories(folder);
-        if ("Memory".equals(source.getMedium()) && !MemoryMounts.isMounted(folder)) {
-            MemoryMounts.ensure(folder, memory(pod, source));
+        if ("Memory".equals(source.getMedium()) && !Mount.isAt(folder)) {
+            Mounts.ensureMemory(folder, memory(pod, source));
             made = true;
         }
         if (made) {
@@ -142,7 +143,7 @@ public final class Volumes {
 
     private Path written(Path folder, Payload payload, Optional<Long> group) throws IOException {
         if (folder.startsWith(files.memory())) {
-            MemoryMounts.ensure(files.memory(), 0);
+            Mounts.ensureMemory(files.memory(), 0);
         }
         new AtomicWriter(folder, group.orElse(null)).write(payload);
         if (group.isPresent()) {
@@ -169,7 +170,7 @@ public final class Volumes {
 
     /** Unmounts and deletes everything of a pod that is gone. */
     public void remove(String uid) throws IOException {
-        MemoryMounts.removeAll(files.pod(uid));
+        Mounts.removeAll(files.pod(uid));
         Trees.delete(files.memoryOf(uid));
         Trees.delete(files.pod(uid));
         objects.forget(uid);

@@ -9,17 +9,20 @@ import java.util.concurrent.LinkedBlockingQueue;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.nakhoda.node.volume.PodFiles;
 
 @Timeout(60)
 class FormerPodsTest {
     @Test
-    void a_folder_that_cannot_go_holds_up_no_other_and_is_tried_until_it_can(@TempDir Path pods) throws Exception {
-        Files.createDirectory(pods.resolve("free"));
+    void a_folder_that_cannot_go_holds_up_no_other_and_is_tried_until_it_can(@TempDir Path data) throws Exception {
+        PodFiles files = PodFiles.under(data);
+        Path pods = files.pods();
+        Files.createDirectories(pods.resolve("free"));
         Path obstacle =
                 Files.createFile(Files.createDirectory(pods.resolve("held")).resolve("obstacle"));
         BlockingQueue<Runnable> retries = new LinkedBlockingQueue<>();
 
-        new FormerPods(uid -> Files.delete(pods.resolve(uid)), retries::add).removeAll(pods);
+        new FormerPods(uid -> Files.delete(pods.resolve(uid)), retries::add).removeAll(files);
         retries.take().run();
 
         assertThat(pods.toFile().list()).containsExactly("held");

@@ -68,10 +68,10 @@ class SubPathsTest {
 
     @Test
     void what_is_mounted_inside_is_seen_and_stays() throws Exception {
-        MemoryMounts.ensure(volume, 0);
+        Mounts.ensureMemory(volume, 0);
         try {
             Command.run("mount", "--make-shared", volume.toString());
-            MemoryMounts.ensure(volume.resolve("a/disk"), 0);
+            Mounts.ensureMemory(volume.resolve("a/disk"), 0);
             Files.writeString(volume.resolve("a/disk/file"), "kept");
 
             assertThat(SubPaths.pin(volume, SubPaths.resolve(volume, "a"), pins).resolve("disk/file"))
@@ -80,7 +80,7 @@ class SubPathsTest {
 
             assertThat(volume.resolve("a/disk/file")).hasContent("kept");
         } finally {
-            MemoryMounts.removeAll(volume);
+            Mounts.removeAll(volume);
         }
     }
 }

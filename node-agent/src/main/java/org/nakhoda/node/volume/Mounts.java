@@ -1,0 +1,38 @@
+package org.nakhoda.node.volume;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import org.nakhoda.client.host.Command;
+import org.nakhoda.client.host.Mount;
+
+/** What the agent mounts in its own folder. */
+public final class Mounts {
+    /** Held from looking to mounting: a second file system over the first would hide what was written there. */
+    private static final Object MOUNTING = new Object();
+
+    private Mounts() {}
+
+    /** @param sizeBytes 0 for the kernel's default */
+    public static void ensureMemory(Path target, long sizeBytes) throws IOException {
+        Files.createDirectories(target);
+        synchronized (MOUNTING) {
+            if (!Mount.isAt(target.toRealPath())) {
+                String options = sizeBytes > 0 ? "nodev,size=" + sizeBytes : "nodev";
+                Command.run("mount", "-t", "tmpfs", "-o", options, "tmpfs", target.toString());
+            }
+        }
+    }
+
+    /** Unmounts the folder and whatever is mounted below it, the last mounted first. */
+    public static void removeAll(Path folder) throws IOException {
+        if (!Files.exists(folder)) {
+            return;
+        }
+        List<Path> mounts = Mount.pointsUnder(folder.toRealPath());
+        for (int i = mounts.size() - 1; i >= 0; i--) {
+            Command.run("umount", "--lazy", mounts.get(i).toString());
+        }
+    }
+}

@@ -71,7 +71,7 @@ class ChurnIT {
     }
 
     /**
-     * Mounts, processes, interfaces, routes, control groups, rules, addresses, files and what the runtime keeps. Not the kubelet's folder
+     * Mounts, unused network namespaces, processes, interfaces, routes, control groups, rules, addresses, files and what the runtime keeps. Not the kubelet's folder
      * itself, which is a mount from the first driver on until the node goes down.
      */
     private List<String> traces() {
@@ -81,6 +81,7 @@ class ChurnIT {
                         "-c",
                         """
                 grep -F " $0/" /proc/mounts | cut -d' ' -f2 | grep -Fvx $0/node/kubelet
+                for net in $(grep -o '/netns/cni-[^ ]*' /proc/mounts | cut -d/ -f3); do [ -n "$(ip netns pids $net)" ] || echo $net; done
                 pgrep -af "[c]ontainerd-shim.* $0/"
                 ip -o link | cut -d: -f2
                 ip route

@@ -2,7 +2,6 @@ package org.nakhoda.dist.cluster;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.FileVisitResult;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
@@ -20,13 +19,14 @@ import java.util.stream.Stream;
 import org.nakhoda.client.host.Command;
 import org.nakhoda.client.host.Layout;
 import org.nakhoda.client.host.ProcessRef;
+import org.nakhoda.dist.runtime.Containerd;
 
 /**
  * What a node may leave on its host when something died in the wrong moment: shims with their containers, mounts under the
  * data folder, network namespaces, the bridge, the firewall tables, control groups. Finds it by the data folder or by the
  * cluster's own names and removes it.
  */
-public final class Leftovers {
+final class Leftovers {
     private static final List<String> DEVICES = List.of("nakhoda0", "nakhoda-vxlan");
     /** What the routes to other nodes' pods are marked with. */
     private static final String ROUTES = "78";
@@ -55,10 +55,10 @@ public final class Leftovers {
         return removed;
     }
 
-    /** Shims name this containerd's socket in their arguments; their children are the containers. */
+    /** The children of shims are the containers. */
     private Set<Path> killContainers(List<String> removed) throws IOException, InterruptedException {
         Set<Path> namespaces = new TreeSet<>();
-        for (ProcessRef shim : processesWithArgument(layout.containerd().toString() + "/", "containerd-shim")) {
+        for (ProcessRef shim : new Containerd(layout).shims()) {
             for (ProcessHandle container : descendants(shim)) {
                 namespaceOf(container).ifPresent(namespaces::add);
                 container.destroyForcibly();
@@ -237,33 +237,5 @@ public final class Leftovers {
             }
         });
         return count[0];
-    }
-
-    /** Processes of a program, one of whose arguments begins with this text. */
-    public static List<ProcessRef> processesWithArgument(String argument, String program) throws IOException {
-        List<ProcessRef> found = new ArrayList<>();
-        try (Stream<Path> processes = Files.list(Path.of("/proc"))) {
-            for (Path process : processes
-                    .filter(p -> p.getFileName().toString().chars().allMatch(Character::isDigit))
-                    .toList()) {
-                List<String> arguments = arguments(process);
-                if (!arguments.isEmpty()
-                        && arguments.get(0).contains(program)
-                        && arguments.stream().anyMatch(a -> a.startsWith(argument))) {
-                    ProcessRef.of(Long.parseLong(process.getFileName().toString()))
-                            .ifPresent(found::add);
-                }
-            }
-        }
-        return found;
-    }
-
-    private static List<String> arguments(Path process) {
-        try {
-            return List.of(
-                    new String(Files.readAllBytes(process.resolve("cmdline")), StandardCharsets.UTF_8).split("\0"));
-        } catch (IOException e) {
-            return List.of();
-        }
     }
 }

@@ -19,6 +19,7 @@ import org.nakhoda.client.host.PidFile;
 import org.nakhoda.client.host.ProcessRef;
 import org.nakhoda.client.pki.Expiry;
 import org.nakhoda.client.settings.SettingsFile;
+import org.nakhoda.dist.host.Processes;
 import org.nakhoda.dist.runtime.Containerd;
 import org.nakhoda.dist.supervise.Supervisor;
 import tools.jackson.databind.JsonNode;
@@ -155,7 +156,7 @@ public record Status(boolean started, List<Component> components, List<String> r
 
         /** The postmaster is the one of its processes that is started by the master. */
         private Component database() throws IOException {
-            Optional<ProcessRef> server = Leftovers.processesWithArgument(layout.postgres() + "/", "postgres").stream()
+            Optional<ProcessRef> server = Processes.withArgument(layout.postgres() + "/", "postgres").stream()
                     .findFirst();
             return component("postgres", server, "ok");
         }

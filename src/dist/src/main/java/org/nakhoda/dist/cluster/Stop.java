@@ -15,6 +15,7 @@ import org.nakhoda.client.host.Layout;
 import org.nakhoda.client.host.PidFile;
 import org.nakhoda.client.host.ProcessRef;
 import org.nakhoda.client.settings.SettingsFile;
+import org.nakhoda.dist.host.Processes;
 import org.nakhoda.dist.masters.Departure;
 import org.nakhoda.dist.progress.Progress;
 import org.nakhoda.dist.runtime.Containerd;
@@ -206,7 +207,7 @@ public final class Stop {
     /** The master stops its database; if it was killed, its database is still there. */
     private void stopDatabase() throws IOException, InterruptedException {
         Path pidFile = layout.postgres();
-        for (ProcessRef server : Leftovers.processesWithArgument(pidFile.toString() + "/", "postgres")) {
+        for (ProcessRef server : Processes.withArgument(pidFile.toString() + "/", "postgres")) {
             server.stop(PATIENCE);
         }
     }

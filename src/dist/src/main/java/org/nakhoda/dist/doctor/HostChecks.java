@@ -17,10 +17,10 @@ import org.nakhoda.client.settings.SettingsFile;
 import org.nakhoda.dist.cluster.ClusterProcesses;
 import org.nakhoda.dist.cluster.DatabaseTrial;
 import org.nakhoda.dist.cluster.Distribution;
-import org.nakhoda.dist.cluster.Leftovers;
 import org.nakhoda.dist.host.HostName;
 import org.nakhoda.dist.host.HostPackages;
 import org.nakhoda.dist.host.Kernel;
+import org.nakhoda.dist.host.Processes;
 import org.nakhoda.dist.runtime.Containerd;
 import org.nakhoda.dist.runtime.RuntimeSocket;
 
@@ -146,7 +146,6 @@ public final class HostChecks {
 
     private boolean databaseRuns() throws IOException {
         return Files.isDirectory(layout.postgres())
-                && !Leftovers.processesWithArgument(layout.postgres() + "/", "postgres")
-                        .isEmpty();
+                && !Processes.withArgument(layout.postgres() + "/", "postgres").isEmpty();
     }
 }

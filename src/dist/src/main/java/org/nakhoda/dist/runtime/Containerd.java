@@ -16,7 +16,9 @@ import org.nakhoda.client.host.Command;
 import org.nakhoda.client.host.FileTree;
 import org.nakhoda.client.host.Layout;
 import org.nakhoda.client.host.PrivateFiles;
+import org.nakhoda.client.host.ProcessRef;
 import org.nakhoda.dist.host.Capabilities;
+import org.nakhoda.dist.host.Processes;
 import org.nakhoda.dist.image.BundledImages;
 
 /** The cluster's own containerd: its root, state, socket and configuration are in the data folder. One configuration serves 1.6 to 2.x. */
@@ -202,6 +204,21 @@ public final class Containerd {
                 .results()
                 .map(line -> line.group(1))
                 .toList();
+    }
+
+    /** One for each pod, also while containerd is away. They name its socket in their arguments. */
+    public List<ProcessRef> shims() throws IOException {
+        return Processes.withArgument(layout.containerd() + "/", "containerd-shim");
+    }
+
+    /** The ids of the containers and sandboxes that have a process, or an exit code that nobody has asked for yet. */
+    List<String> tasks() throws IOException, InterruptedException {
+        Command.Result result = ctr("tasks", "list", "--quiet");
+        if (!result.ok()) {
+            throw new IOException(
+                    "containerd does not list its tasks: " + result.output().strip());
+        }
+        return result.lines();
     }
 
     /** Whether it answers. */

@@ -23,6 +23,8 @@ import org.nakhoda.dist.cluster.ApiProbe;
 import org.nakhoda.dist.cluster.ClusterProcesses;
 import org.nakhoda.dist.cluster.Distribution;
 import org.nakhoda.dist.cluster.Predecessor;
+import org.nakhoda.dist.runtime.Containerd;
+import org.nakhoda.dist.runtime.Strays;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -58,6 +60,10 @@ public final class Supervisor {
             }
             if (!settings.worker()) {
                 startMasterWatch(layout, settings);
+            }
+            if (children.stream().anyMatch(child -> child.name().equals(ClusterProcesses.CONTAINERD))) {
+                PidFile containerd = new PidFile(layout.run(), ClusterProcesses.CONTAINERD);
+                begin("strays", new Strays(new Containerd(layout), containerd, Clock.systemUTC()));
             }
             rotateLogs(layout);
         } catch (GeneralSecurityException e) {

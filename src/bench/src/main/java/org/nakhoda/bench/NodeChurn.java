@@ -1,5 +1,6 @@
 package org.nakhoda.bench;
 
+import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.dsl.PodResource;
 import java.io.IOException;
@@ -92,6 +93,7 @@ public final class NodeChurn {
     }
 
     private void make() {
-        client.resource(POD.formatted(made++)).inNamespace(NAMESPACE).create();
+        Pod pod = client.getKubernetesSerialization().unmarshal(POD.formatted(made++), Pod.class);
+        client.pods().inNamespace(NAMESPACE).resource(pod).create();
     }
 }

@@ -14,6 +14,7 @@
   <properties>
     <!-- the tags of tests that only the long round and run-servers run -->
     <test.left.out>long,servers</test.left.out>
+    <test.one.runtime>true</test.one.runtime>
   </properties>
 
   <dependencies>
@@ -194,6 +195,22 @@
                   <includes>
                     <include>**/*Lane.java</include>
                   </includes>
+                </configuration>
+              </execution>
+              <execution>
+                <id>second-runtime</id>
+                <goals>
+                  <goal>integration-test</goal>
+                </goals>
+                <configuration>
+                  <skipITs>${test.one.runtime}</skipITs>
+                  <reportNameSuffix>containerd2</reportNameSuffix>
+                  <includes>
+                    <include>**/SecondRuntime.java</include>
+                  </includes>
+                  <systemPropertyVariables>
+                    <containerd2>true</containerd2>
+                  </systemPropertyVariables>
                 </configuration>
               </execution>
               <execution>

@@ -42,10 +42,14 @@ public final class TestCluster implements AutoCloseable {
                 HOME);
     }
 
-    /** The running cluster; skips the calling test where one cannot be: without root there are no containers. */
+    /**
+     * The running cluster, on the host's containerd unless {@code -Dcontainerd2=true} is given. Skips the calling test where one cannot
+     * be: without root there are no containers.
+     */
     public static synchronized TestCluster shared() {
         if (shared == null) {
-            TestCluster cluster = prepare("nakhoda-it", "172.31.255.1");
+            String path = Boolean.getBoolean("containerd2") ? Containerd2.programs() + ":" : "";
+            TestCluster cluster = prepare("nakhoda-it", "172.31.255.1", path + System.getenv("PATH"));
             Runtime.getRuntime().addShutdownHook(new Thread(cluster::close));
             cluster.nakhoda("up").orFail();
             shared = cluster;

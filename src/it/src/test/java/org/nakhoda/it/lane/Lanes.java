@@ -14,5 +14,8 @@ final class Lanes {
     /** Masters that find no processor take each other for dead, and pressure is measured on the whole machine. */
     static final String ALONE = ".*\\.(masters\\..*|TenMachines|Pressure|ConsoleOfThreeMasters|Servers)IT";
 
+    /** Those of {@code TestCluster.shared()} whose outcome depends on the runtime. */
+    static final String OF_THE_RUNTIME = ".*\\.(Faults|Isolation|Lifecycle|Network|Node|Restarts|Volumes)IT";
+
     private Lanes() {}
 }

@@ -216,6 +216,7 @@ public final class ControllerRunner<K> {
             return;
         }
         boolean takeTurn = false;
+        long at = System.nanoTime() + due.get().toNanos();
         stateLock.lock();
         try {
             if (state != State.RUNNING || queue != current) {
@@ -227,7 +228,6 @@ public final class ControllerRunner<K> {
                     turns++;
                 }
             } else {
-                long at = System.nanoTime() + due.get().toNanos();
                 if (wakeAtNanos != Long.MAX_VALUE && wakeAtNanos - at <= 0) {
                     return;
                 }
@@ -239,13 +239,17 @@ public final class ControllerRunner<K> {
         if (takeTurn) {
             submitTurn(current);
         } else if (!due.get().isZero()) {
-            timer.accept(due.get(), () -> wake(current));
+            timer.accept(due.get(), () -> wake(current, at));
         }
     }
 
-    private void wake(WorkQueue<K> current) {
+    /** An alarm that an earlier one has replaced does nothing: else each would set the next, and they would grow in number for ever. */
+    private void wake(WorkQueue<K> current, long at) {
         stateLock.lock();
         try {
+            if (wakeAtNanos != at) {
+                return;
+            }
             wakeAtNanos = Long.MAX_VALUE;
         } finally {
             stateLock.unlock();

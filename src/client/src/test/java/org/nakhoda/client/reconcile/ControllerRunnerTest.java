@@ -84,6 +84,25 @@ class ControllerRunnerTest {
             .observer((name, outcome, took, depth) -> outcomes.add(outcome))
             .build();
 
+    @Test
+    void alarmsDoNotGrowInNumberWhileKeysComeAgainAndAgain() {
+        behaviour = key -> Result.after(Duration.ofHours(Long.parseLong(key)));
+        // each is due before the last, and so replaces its alarm
+        started("9", "8", "7", "6", "5");
+
+        for (int round = 0; round < 3; round++) {
+            List<Alarm> ringing = List.copyOf(alarms);
+            alarms.clear();
+            ringing.forEach(alarm -> alarm.task().run());
+            assertThat(alarms).hasSize(1);
+        }
+        nanos.addAndGet(Duration.ofHours(9).toNanos());
+        alarms.get(0).task().run();
+        executor.run();
+
+        assertThat(seen).hasSize(10);
+    }
+
     private void started(String... keys) {
         source.keys.addAll(Arrays.asList(keys));
         source.synced.complete(null);

@@ -35,7 +35,7 @@ public record Mount(Path point, String type, Set<String> options) {
         // the path itself is not touched: it may be the mount of a server that does not answer
         Path real = parent == null ? path : parent.toRealPath().resolve(path.getFileName());
         return table().stream()
-                .map(line -> parse(line).point)
+                .map(line -> point(line.split(" ", 3)[1]))
                 .filter(point -> point.startsWith(real))
                 .toList();
     }
@@ -71,13 +71,13 @@ public record Mount(Path point, String type, Set<String> options) {
 
     private static Mount parse(String line) {
         String[] fields = line.split(" ");
-        return new Mount(
-                Path.of(fields[1]
-                        .replace("\\040", " ")
-                        .replace("\\011", "\t")
-                        .replace("\\012", "\n")
-                        .replace("\\134", "\\")),
-                fields[2],
-                Set.of(fields[3].split(",")));
+        return new Mount(point(fields[1]), fields[2], Set.of(fields[3].split(",")));
+    }
+
+    private static Path point(String field) {
+        return Path.of(field.replace("\\040", " ")
+                .replace("\\011", "\t")
+                .replace("\\012", "\n")
+                .replace("\\134", "\\"));
     }
 }

@@ -30,16 +30,19 @@ public final class HostNames {
     }
 
     private static String shortName(Pod pod) {
+        if (pod.getSpec().getHostnameOverride() != null) {
+            return pod.getSpec().getHostnameOverride();
+        }
         String wanted = pod.getSpec().getHostname();
         String name = wanted == null || wanted.isEmpty() ? pod.getMetadata().getName() : wanted;
         String cut = name.length() <= LONGEST ? name : name.substring(0, LONGEST);
         return cut.replaceFirst("[-.]+$", "");
     }
 
-    /** {@code HOSTNAME.SUBDOMAIN.NAMESPACE.svc.DOMAIN}; empty without a subdomain. */
+    /** {@code HOSTNAME.SUBDOMAIN.NAMESPACE.svc.DOMAIN}; empty without a subdomain, and where the pod has a name of its own choice. */
     private String fullName(Pod pod, String hostname) {
         String subdomain = pod.getSpec().getSubdomain();
-        return subdomain == null || subdomain.isEmpty()
+        return subdomain == null || subdomain.isEmpty() || pod.getSpec().getHostnameOverride() != null
                 ? ""
                 : hostname + "." + subdomain + "." + pod.getMetadata().getNamespace() + ".svc." + clusterDomain;
     }

@@ -115,6 +115,23 @@ class HostNamesTest {
     }
 
     @Test
+    void aNameOfThePodsOwnChoiceGoesBeforeHostNameAndSubdomain() throws Exception {
+        Pod pod = new PodBuilder(pod())
+                .editSpec()
+                .withHostname("db-0")
+                .withSubdomain("db")
+                .withHostnameOverride("kdc.corp.example")
+                .endSpec()
+                .build();
+        Path hosts = folder.resolve("etc-hosts");
+
+        names.writeHosts(pod, List.of("10.244.0.5"), hosts);
+
+        assertThat(names.hostname(pod)).isEqualTo("kdc.corp.example");
+        assertThat(Files.readAllLines(hosts)).contains("10.244.0.5\tkdc.corp.example");
+    }
+
+    @Test
     void aHostNameIsCutToWhatTheKernelTakes() {
         Pod pod = new PodBuilder(pod())
                 .editMetadata()

@@ -16,6 +16,7 @@ import tools.jackson.databind.node.ObjectNode;
 
 /** Kubernetes' rules for a pod's specification, in a pod and in a workload's template. */
 public final class PodSpecValidation {
+    private static final int LONGEST_HOST_NAME = 64;
     private static final List<String> DNS_POLICIES =
             List.of("ClusterFirst", "ClusterFirstWithHostNet", "Default", "None");
 
@@ -81,6 +82,7 @@ public final class PodSpecValidation {
         name("schedulerName", Names::qualified);
         name("hostname", Names::label);
         name("subdomain", Names::label);
+        hostnameOverride();
         name("priorityClassName", Names::subdomain);
         name("runtimeClassName", Names::subdomain);
         Values.oneOf(spec, "preemptionPolicy", List.of("Never", "PreemptLowerPriority"), path, errors);
@@ -96,6 +98,26 @@ public final class PodSpecValidation {
         hostAliases();
         SecurityValidation.pod(spec, path, errors);
         ResourceValidation.podLevel(spec, path, errors);
+    }
+
+    private void hostnameOverride() {
+        if (!spec.hasNonNull("hostnameOverride")) {
+            return;
+        }
+        FieldPath at = path.child("hostnameOverride");
+        for (String rival : List.of("setHostnameAsFQDN", "hostNetwork")) {
+            if (spec.path(rival).asBoolean(false)) {
+                errors.forbidden(at, "may not be specified when " + rival + " is true");
+            }
+        }
+        String name = Tree.text(spec, "hostnameOverride");
+        if (name.length() > LONGEST_HOST_NAME) {
+            errors.tooLong(at, LONGEST_HOST_NAME);
+        }
+        String fault = Names.subdomain(name);
+        if (fault != null) {
+            errors.invalid(at, name, fault);
+        }
     }
 
     /** Names that conditions and controllers give to gates. */

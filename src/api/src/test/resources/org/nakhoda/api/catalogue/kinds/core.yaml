@@ -168,6 +168,10 @@
     "spec.dnsConfig.nameservers ": {spec: {dnsConfig: {nameservers: [1.1.1.1, 1.1.1.2, 1.1.1.3, 1.1.1.4]}}}
     "spec.dnsConfig.searches[0]": {spec: {dnsConfig: {searches: ["a b"]}}}
     "spec.dnsConfig.options[0]": {spec: {dnsConfig: {options: [{value: x}]}}}
+    "spec.hostnameOverride": {spec: {hostnameOverride: A_B}}
+    "spec.hostnameOverride ": {spec: {hostnameOverride: aaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaa.bbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbb}}
+    "spec.hostnameOverride  ": {spec: {hostnameOverride: a, hostNetwork: true}}
+    "spec.hostnameOverride   ": {spec: {hostnameOverride: a, setHostnameAsFQDN: true}}
     "spec.hostAliases[0].hostnames[0]": {spec: {hostAliases: [{ip: 10.1.2.3, hostnames: [A_B]}]}}
     spec.securityContext.runAsUser: {spec: {securityContext: {runAsUser: 4294967296}}}
     "spec.securityContext.supplementalGroups[0]": {spec: {securityContext: {supplementalGroups: [-1]}}}

@@ -2,6 +2,8 @@ package org.nakhoda.node.pod;
 
 import io.fabric8.kubernetes.api.model.Node;
 import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.api.model.PodOS;
+import io.fabric8.kubernetes.api.model.Taint;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -14,13 +16,14 @@ import org.nakhoda.client.pod.Amounts;
 import org.nakhoda.client.pod.HostPort;
 import org.nakhoda.client.pod.NodeChoice;
 import org.nakhoda.client.pod.PodNeeds;
+import org.nakhoda.client.pod.Tolerations;
 import org.nakhoda.node.equipment.ExtendedResources;
 import org.nakhoda.node.spec.PodSpecs;
 import org.nakhoda.node.status.PodFacts.Failure;
 
 /**
  * Whether the node takes a pod that was bound to it. Normally the scheduler has seen to that; two schedulers, a pod bound
- * by hand or a node whose labels have changed can make it otherwise. Static pods are not asked.
+ * by hand or a node whose labels have changed can make it otherwise. Static pods are asked for their system alone.
  */
 @FunctionalInterface
 public interface NodeAdmission {
@@ -32,8 +35,9 @@ public interface NodeAdmission {
      * @param others that run on the node
      */
     static Optional<Failure> check(Pod pod, Optional<Node> node, Collection<Pod> others) {
-        if (node.isEmpty() || PodSpecs.isStatic(pod)) {
-            return Optional.empty();
+        Optional<Failure> foreign = ofAnotherSystem(pod);
+        if (foreign.isPresent() || node.isEmpty() || PodSpecs.isStatic(pod)) {
+            return foreign;
         }
         ResourceList allocatable = node.get().getStatus() == null
                 ? ResourceList.EMPTY
@@ -48,12 +52,34 @@ public interface NodeAdmission {
         if (!NodeChoice.allows(pod.getSpec(), node.get().getMetadata().getName(), labels == null ? Map.of() : labels)) {
             return Optional.of(failed("NodeAffinity", "node(s) didn't match Pod's node affinity/selector"));
         }
+        List<Taint> taints =
+                node.get().getSpec() == null ? List.of() : node.get().getSpec().getTaints();
+        if (taints.stream()
+                .filter(taint -> Tolerations.NO_EXECUTE.equals(taint.getEffect()))
+                .anyMatch(taint -> !Tolerations.tolerate(pod.getSpec().getTolerations(), taint))) {
+            return Optional.of(failed("TaintToleration", "node(s) had taints that the pod didn't tolerate"));
+        }
         Collection<HostPort> ports = HostPort.of(pod.getSpec());
         return others.stream()
                         .flatMap(other -> HostPort.of(other.getSpec()).stream())
                         .anyMatch(taken -> ports.stream().anyMatch(taken::conflictsWith))
                 ? Optional.of(failed("NodePorts", "node(s) didn't have free ports for the requested pod ports"))
                 : Optional.empty();
+    }
+
+    private static Optional<Failure> ofAnotherSystem(Pod pod) {
+        String label = pod.getMetadata().getLabels().getOrDefault("kubernetes.io/os", "linux");
+        if (!label.equals("linux")) {
+            return Optional.of(new Failure(
+                    "PodOSSelectorNodeLabelDoesNotMatch",
+                    "Pod was rejected: its label kubernetes.io/os is " + label + ", and this node runs linux"));
+        }
+        return Optional.ofNullable(pod.getSpec().getOs())
+                .map(PodOS::getName)
+                .filter(system -> !system.equals("linux"))
+                .map(system -> new Failure(
+                        "PodOSNotSupported",
+                        "Pod was rejected: its spec.os is " + system + ", and this node runs linux"));
     }
 
     private static Failure failed(String predicate, String reason) {

@@ -11,6 +11,7 @@ import io.fabric8.kubernetes.api.model.ContainerBuilder;
 import io.fabric8.kubernetes.api.model.Node;
 import io.fabric8.kubernetes.api.model.NodeBuilder;
 import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.api.model.PodBuilder;
 import io.fabric8.kubernetes.api.model.Quantity;
 import java.util.List;
 import java.util.Map;
@@ -48,6 +49,51 @@ class NodeAdmissionTest {
                 .isEmpty();
         assertThat(refusal(pod(using("a", "hugepages-2Mi=2Mi", "hugepages-2Mi=2Mi"))))
                 .isPresent();
+    }
+
+    @Test
+    void aPodForAnotherSystemIsRefusedAlsoBeforeTheNodeIsKnown() {
+        Pod windows = new PodBuilder(pod(container("a")))
+                .editSpec()
+                .withNewOs("windows")
+                .endSpec()
+                .build();
+        Pod labelled = new PodBuilder(pod(container("a")))
+                .editMetadata()
+                .addToLabels("kubernetes.io/os", "windows")
+                .endMetadata()
+                .build();
+
+        assertThat(NodeAdmission.check(windows, Optional.empty(), List.of()).map(Failure::reason))
+                .contains("PodOSNotSupported");
+        assertThat(NodeAdmission.check(labelled, Optional.of(NODE), List.of()).map(Failure::reason))
+                .contains("PodOSSelectorNodeLabelDoesNotMatch");
+    }
+
+    @Test
+    void ofTaintsOnlyThoseThatEvictKeepOutAPodThatIsBound() {
+        Pod plain = pod(container("a"));
+        Pod tolerant = new PodBuilder(plain)
+                .editSpec()
+                .addNewToleration()
+                .withOperator("Exists")
+                .endToleration()
+                .endSpec()
+                .build();
+
+        assertThat(NodeAdmission.check(plain, tainted("NoSchedule"), List.of())).isEmpty();
+        assertThat(NodeAdmission.check(plain, tainted("NoExecute"), List.of()).map(Failure::reason))
+                .contains("TaintToleration");
+        assertThat(NodeAdmission.check(tolerant, tainted("NoExecute"), List.of()))
+                .isEmpty();
+    }
+
+    private static Optional<Node> tainted(String effect) {
+        return Optional.of(new NodeBuilder(NODE)
+                .withNewSpec()
+                .addNewTaint(effect, "repair", null, null)
+                .endSpec()
+                .build());
     }
 
     @Test

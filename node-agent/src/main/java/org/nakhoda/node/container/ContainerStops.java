@@ -7,6 +7,7 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CancellationException;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
@@ -34,6 +35,10 @@ public final class ContainerStops {
     private static final Duration LEAST = Duration.ofSeconds(2);
 
     private final Map<String, Instant> deadlines = new ConcurrentHashMap<>();
+
+    /** The hooks that were begun ahead of their containers' stops, by the pod's uid and the container's id. */
+    private final Map<String, Map<String, Future<?>>> ahead = new ConcurrentHashMap<>();
+
     private final Cri cri;
     private final Hooks hooks;
     private final PodEvents events;
@@ -54,6 +59,20 @@ public final class ContainerStops {
 
     public boolean stopping(String containerId) {
         return deadlines.containsKey(containerId);
+    }
+
+    /** A sidecar learns by its hook that the pod ends, while its signal still waits for the containers that need it. */
+    public void beginHook(Pod pod, RuntimeContainer container, Duration grace, String address) {
+        if (!stopping(container.id())) {
+            withHook(pod, container, grace).ifPresent(spec -> ahead.computeIfAbsent(
+                            pod.getMetadata().getUid(), uid -> new ConcurrentHashMap<>())
+                    .computeIfAbsent(container.id(), id -> hook(spec, container, grace, address)));
+        }
+    }
+
+    /** None of the pod's containers runs any more. */
+    public void forget(String uid) {
+        Optional.ofNullable(ahead.remove(uid)).ifPresent(hooks -> hooks.values().forEach(hook -> hook.cancel(true)));
     }
 
     /** @param address of the pod */
@@ -86,10 +105,9 @@ public final class ContainerStops {
 
     private void run(Pod pod, RuntimeContainer container, Duration grace, String address, boolean withHook) {
         Instant began = clock.instant();
-        Optional<Container> spec = PodSpecs.container(pod, container.name())
-                .filter(c -> c.getLifecycle() != null && c.getLifecycle().getPreStop() != null);
+        Optional<Container> spec = withHook(pod, container, grace);
         Duration left = grace;
-        if (withHook && spec.isPresent() && container.running() && !grace.isZero()) {
+        if (withHook && spec.isPresent()) {
             preStop(pod, spec.get(), container, grace, address);
             left = grace.minus(Duration.between(began, clock.instant()));
             left = left.compareTo(LEAST) < 0 ? LEAST : left;
@@ -97,11 +115,24 @@ public final class ContainerStops {
         cri.stopContainer(container.id(), left);
     }
 
-    private void preStop(Pod pod, Container spec, RuntimeContainer container, Duration grace, String address) {
-        Future<?> hook = executor.submit(() -> {
+    private static Optional<Container> withHook(Pod pod, RuntimeContainer container, Duration grace) {
+        return PodSpecs.container(pod, container.name())
+                .filter(spec ->
+                        spec.getLifecycle() != null && spec.getLifecycle().getPreStop() != null)
+                .filter(spec -> container.running() && !grace.isZero());
+    }
+
+    private Future<?> hook(Container spec, RuntimeContainer container, Duration grace, String address) {
+        return executor.submit(() -> {
             hooks.run(spec.getLifecycle().getPreStop(), spec, container.id(), address, grace);
             return null;
         });
+    }
+
+    private void preStop(Pod pod, Container spec, RuntimeContainer container, Duration grace, String address) {
+        Future<?> begun =
+                ahead.getOrDefault(pod.getMetadata().getUid(), Map.of()).get(container.id());
+        Future<?> hook = begun == null ? hook(spec, container, grace, address) : begun;
         try {
             hook.get(grace.toMillis(), TimeUnit.MILLISECONDS);
         } catch (ExecutionException e) {
@@ -113,6 +144,8 @@ public final class ContainerStops {
         } catch (TimeoutException e) {
             hook.cancel(true);
             events.warning(pod, container.name(), "FailedPreStopHook", "PreStopHook did not end in time");
+        } catch (CancellationException e) {
+            LOG.debug("container {} has ended before its hook", container.id());
         } catch (InterruptedException e) {
             hook.cancel(true);
             Thread.currentThread().interrupt();

@@ -65,8 +65,14 @@ final class Hooks {
     private static void http(HTTPGetAction action, Container container, String address, Duration limit)
             throws HookException {
         try {
-            // that it is answered counts, not how
-            HttpCheck.get(HttpCheck.Target.of(action, container, address), limit);
+            HttpCheck.Target target = HttpCheck.Target.of(action, container, address);
+            try {
+                // that it is answered counts, not how
+                HttpCheck.get(target, limit);
+            } catch (HttpCheck.AnsweredPlainly e) {
+                // kubelets before 1.25 ignored a hook's scheme, and pods still count on that
+                HttpCheck.get(target.plain(), limit);
+            }
         } catch (IOException | IllegalArgumentException e) {
             throw new HookException(e.getMessage());
         }

@@ -84,8 +84,13 @@ final class PodTeardown {
                 ? (PodSpecs.grace(pod).compareTo(LEAST) < 0 ? PodSpecs.grace(pod) : LEAST)
                 : left;
         String address = reports.addresses(pod, runtime).stream().findFirst().orElse("127.0.0.1");
-        for (RuntimeContainer container : nextToStop(pod, runtime.alive(), left.isNegative())) {
-            services.stops().stop(pod, container, "Stopping container " + container.name(), grace, address);
+        List<RuntimeContainer> next = nextToStop(pod, runtime.alive(), left.isNegative());
+        for (RuntimeContainer container : runtime.alive()) {
+            if (next.contains(container)) {
+                services.stops().stop(pod, container, "Stopping container " + container.name(), grace, address);
+            } else {
+                services.stops().beginHook(pod, container, grace, address);
+            }
         }
     }
 
@@ -120,6 +125,7 @@ final class PodTeardown {
         if (!state.tornDown) {
             services.policies().forget(identity.uid());
             release(identity.uid());
+            services.stops().forget(identity.uid());
             services.probes().stop(identity.uid());
             services.backoff().forget(identity.uid());
             services.images().forget(identity.uid());

@@ -20,6 +20,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import javax.net.ssl.SSLContext;
+import javax.net.ssl.SSLException;
 import javax.net.ssl.SSLSocket;
 import javax.net.ssl.SSLSocketFactory;
 import javax.net.ssl.TrustManager;
@@ -63,6 +64,27 @@ public final class HttpCheck {
                     Ports.number(action.getPort(), container),
                     action.getPath() == null || action.getPath().isEmpty() ? "/" : action.getPath(),
                     headers);
+        }
+
+        /** The same without TLS, and so without its credentials. */
+        public Target plain() {
+            return new Target(
+                    false,
+                    host,
+                    port,
+                    path,
+                    headers.stream()
+                            .filter(header -> !header.getKey().equalsIgnoreCase("Authorization"))
+                            .toList());
+        }
+    }
+
+    /** The server was asked by HTTPS and speaks something else. */
+    public static final class AnsweredPlainly extends IOException {
+        private static final long serialVersionUID = 1L;
+
+        AnsweredPlainly(SSLException cause) {
+            super("server gave HTTP response to HTTPS client", cause);
         }
     }
 
@@ -116,7 +138,12 @@ public final class HttpCheck {
             Socket socket = plain;
             if (target.tls) {
                 SSLSocket secured = (SSLSocket) TRUSTING.createSocket(plain, target.host, target.port, true);
-                secured.startHandshake();
+                try {
+                    secured.startHandshake();
+                } catch (SSLException e) {
+                    // its subclasses are for a server that speaks TLS
+                    throw e.getClass() == SSLException.class ? new AnsweredPlainly(e) : e;
+                }
                 socket = secured;
             }
             socket.getOutputStream().write(request(target).getBytes(StandardCharsets.UTF_8));

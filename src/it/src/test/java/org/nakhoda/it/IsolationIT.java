@@ -39,6 +39,14 @@ class IsolationIT {
                   - {name: config, configMap: {name: kube-root-ca.crt}}
                   - {name: about, downwardAPI: {items: [{path: name, fieldRef: {fieldPath: metadata.name}}]}}
                 """;
+        String leaving = """
+                    volumeMounts: [{name: v, mountPath: /v}]
+                  hostnameOverride: kdc.corp.example
+                  volumes: [{name: v, emptyDir: {}}]
+                  initContainers:
+                  - {name: beside, image: %s, restartPolicy: Always, command: [sh, -c, "%s"], volumeMounts: [{name: v, mountPath: /v}],
+                    lifecycle: {preStop: {exec: {command: [touch, /v/warned]}}}}
+                """.formatted(Manifests.IMAGE, IDLE);
         String sized = """
                     resources: {requests: {cpu: 100m, memory: 20Mi}, limits: {cpu: 200m, memory: 64Mi}}
                   - name: java
@@ -55,6 +63,10 @@ class IsolationIT {
                         "    resources: {requests: {cpu: 500m}}\n    readinessProbe: {tcpSocket: {port: 8080}, periodSeconds: 1}\n"),
                 pod("greedy", "head -c 2000000 /dev/zero > /v/much; " + IDLE, volume),
                 pod("sparse", "truncate -s 1G /v/holes; " + IDLE, volume),
+                pod(
+                        "leaving",
+                        "trap 'until test -e /v/warned; do sleep 0.2; done; exit 0' TERM; echo here; sleep 100000 & wait",
+                        leaving),
                 pod("private", IDLE, "  hostUsers: false\n"),
                 pod("sized", IDLE, sized))));
         kubectl.ok("-n %s wait --for=condition=Ready --timeout=170s pod/server pod/sized pod/sparse", namespace);
@@ -95,6 +107,24 @@ class IsolationIT {
                                 "touch /config/a /about/a /var/run/secrets/kubernetes.io/serviceaccount/a 2>&1 | grep -c Read-only"))
                 .isEqualTo("3");
         assertThat(field("named", ".status.containerStatuses[0].restartCount")).isEqualTo("0");
+    }
+
+    @Test
+    void a_pod_has_the_name_of_its_choice_and_its_sidecar_is_warned_before_the_main_container_has_ended() {
+        eventually(() ->
+                assertThat(kubectl.ok("-n %s logs leaving -c main", namespace)).isEqualTo("here\n"));
+        assertThat(in("leaving", "main", "hostname; hostname -f")).isEqualTo("kdc.corp.example\nkdc.corp.example");
+
+        // it ends, and stays to be looked at
+        kubectl.ok(
+                "-n %s patch pod leaving -p %s", namespace, "{\"metadata\":{\"finalizers\":[\"nakhoda.org/look\"]}}");
+        try {
+            kubectl.ok("-n %s delete pod leaving --grace-period=100 --wait=false", namespace);
+            eventually(() -> assertThat(field("leaving", ".status.containerStatuses[0].state.terminated.exitCode"))
+                    .isEqualTo("0"));
+        } finally {
+            kubectl.ok("-n %s patch pod leaving -p %s", namespace, "{\"metadata\":{\"finalizers\":null}}");
+        }
     }
 
     @Test

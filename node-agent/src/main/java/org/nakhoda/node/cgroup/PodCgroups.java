@@ -1,5 +1,6 @@
 package org.nakhoda.node.cgroup;
 
+import io.fabric8.kubernetes.api.model.Pod;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.DirectoryStream;
@@ -12,8 +13,12 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.nakhoda.api.pod.PodResources;
 import org.nakhoda.api.pod.QosClass;
+import org.nakhoda.client.pod.PodNeeds;
+import org.nakhoda.node.spec.HugePages;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -121,6 +126,19 @@ public final class PodCgroups {
             burstableShares.put(podUid, limits.cpuShares());
         }
         weigh(qos);
+    }
+
+    /** @param ofMachine the bytes that are set aside in each size; a pod has none of those that it has not asked for */
+    public void limitHugePages(Pod pod, Map<HugePages, Long> ofMachine) throws IOException {
+        if (ofMachine.values().stream().anyMatch(bytes -> bytes > 0)) {
+            PodResources needs = PodNeeds.of(pod.getSpec());
+            HugePageLimits.set(
+                    root,
+                    path(pod.getMetadata().getUid(), needs.qosClass()),
+                    ofMachine.keySet().stream().collect(Collectors.toMap(size -> size, size -> needs.requests()
+                            .get(size.resource())
+                            .value())));
+        }
     }
 
     /** Against a Guaranteed pod, which stands beside it, a tier weighs what its pods have requested together. */

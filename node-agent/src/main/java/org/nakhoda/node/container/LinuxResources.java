@@ -8,7 +8,9 @@ import org.nakhoda.api.quantity.Quantity;
 import org.nakhoda.api.quantity.ResourceList;
 import org.nakhoda.client.pod.PodNeeds;
 import org.nakhoda.node.cgroup.CpuUnits;
+import org.nakhoda.node.cri.v1.HugepageLimit;
 import org.nakhoda.node.cri.v1.LinuxContainerResources;
+import org.nakhoda.node.registration.Machine;
 
 /** A container's requests and limits as the kernel enforces them. */
 public final class LinuxResources {
@@ -42,6 +44,11 @@ public final class LinuxResources {
             // without it the kernel may leave a container half alive
             resources.putAllUnified(Map.of("memory.oom.group", "1"));
         }
+        Machine.hugePages()
+                .keySet()
+                .forEach(size -> resources.addHugepageLimits(HugepageLimit.newBuilder()
+                        .setPageSize(size.ofKernel())
+                        .setLimit(limits.get(size.resource()).value())));
         swap.limit(pod, container, memoryCapacity, unified, resources);
         return resources.build();
     }

@@ -9,6 +9,7 @@ import org.nakhoda.client.pod.Amounts;
 import org.nakhoda.client.pod.PodNeeds;
 import org.nakhoda.node.spec.PodSpecs;
 import org.nakhoda.node.stats.PodUse;
+import org.nakhoda.node.volume.EmptyDirs;
 
 /** What a pod has promised not to exceed on the node's disk. No kernel holds it to that. */
 final class DiskLimits {
@@ -30,7 +31,7 @@ final class DiskLimits {
     private static Quantity ofVolume(Volume volume) {
         return volume.getEmptyDir() == null
                         || volume.getEmptyDir().getSizeLimit() == null
-                        || "Memory".equals(volume.getEmptyDir().getMedium())
+                        || !EmptyDirs.isOnDisk(volume.getEmptyDir())
                 ? Quantity.ZERO
                 : Amounts.of(volume.getEmptyDir().getSizeLimit());
     }

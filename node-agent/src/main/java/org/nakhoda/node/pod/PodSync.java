@@ -17,6 +17,7 @@ import org.nakhoda.node.container.ContainerConfigs;
 import org.nakhoda.node.container.ContainerStarter;
 import org.nakhoda.node.container.StartException;
 import org.nakhoda.node.cri.CriException;
+import org.nakhoda.node.registration.Machine;
 import org.nakhoda.node.runtime.PodRuntime;
 import org.nakhoda.node.runtime.Round;
 import org.nakhoda.node.runtime.RuntimeContainer;
@@ -187,7 +188,7 @@ final class PodSync {
     }
 
     /** @return when to try again, if it failed */
-    private Optional<Duration> newSandbox(PodState state, Pod pod, PodRuntime runtime, Instant now) {
+    private Optional<Duration> newSandbox(PodState state, Pod pod, PodRuntime runtime, Instant now) throws IOException {
         int attempt = runtime.sandbox().map(old -> old.attempt() + 1).orElse(0);
         try {
             Optional<String> fault = services.sandboxes().networkFault(pod);
@@ -205,6 +206,7 @@ final class PodSync {
             }
             String parent = services.cgroups()
                     .parent(state.identity.uid(), PodNeeds.of(pod.getSpec()).qosClass());
+            services.cgroups().limitHugePages(pod, Machine.hugePages());
             services.sandboxes().run(pod, attempt, parent);
             state.sandboxFailures = 0;
             return Optional.empty();

@@ -1,17 +1,21 @@
 package org.nakhoda.node.registration;
 
+import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.TreeMap;
 import java.util.stream.Stream;
+import org.nakhoda.node.spec.HugePages;
 
 /** Facts about the machine, out of {@code /proc}, {@code /sys} and {@code /etc}. */
 public final class Machine {
@@ -25,6 +29,19 @@ public final class Machine {
 
     public static long availableMemoryBytes() {
         return memory("MemAvailable:");
+    }
+
+    /** The bytes that are set aside, by each size that the kernel knows. */
+    public static Map<HugePages, Long> hugePages() {
+        Map<HugePages, Long> bytes = new TreeMap<>(Comparator.comparingLong(HugePages::pageBytes));
+        File[] folders = new File("/sys/kernel/mm/hugepages").listFiles();
+        for (File folder : folders == null ? new File[0] : folders) {
+            // as in hugepages-2048kB
+            long page = Long.parseLong(folder.getName().replaceAll("\\D", "")) * KIB;
+            String count = read(folder + "/nr_hugepages");
+            bytes.put(new HugePages(page), count.isEmpty() ? 0 : Long.parseLong(count) * page);
+        }
+        return bytes;
     }
 
     public static long swapBytes() {

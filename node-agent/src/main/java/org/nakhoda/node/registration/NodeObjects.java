@@ -25,6 +25,7 @@ import org.nakhoda.client.meta.ConditionKind;
 import org.nakhoda.client.meta.Timestamps;
 import org.nakhoda.node.cri.v1.Image;
 import org.nakhoda.node.cri.v1.RuntimeCondition;
+import org.nakhoda.node.spec.HugePages;
 
 /** Builds the Node object and its status. Pure but for the facts about the machine. */
 final class NodeObjects {
@@ -98,13 +99,19 @@ final class NodeObjects {
         long cpu = 1000L * Machine.processors();
         long memory = Machine.memoryBytes();
         ResourceList reserved = settings.reserved();
-        Map<String, Quantity> capacity = resources(cpu, memory, measured.diskTotal);
+        Map<HugePages, Long> hugePages = Machine.hugePages();
+        long setAside = hugePages.values().stream().mapToLong(Long::longValue).sum();
+        Map<String, Quantity> capacity = resources(cpu, memory, measured.diskTotal, hugePages);
         Map<String, Quantity> allocatable = resources(
                 cpu - reserved.get("cpu").milliValue(),
-                memory - reserved.get("memory").value() - settings.threshold(NodeSettings.Signal.MEMORY, memory),
+                memory
+                        - setAside
+                        - reserved.get("memory").value()
+                        - settings.threshold(NodeSettings.Signal.MEMORY, memory),
                 measured.diskTotal
                         - reserved.get("ephemeral-storage").value()
-                        - settings.threshold(NodeSettings.Signal.NODE_BYTES, measured.diskTotal));
+                        - settings.threshold(NodeSettings.Signal.NODE_BYTES, measured.diskTotal),
+                hugePages);
         return new NodeStatusBuilder()
                 .withAddresses(addresses.stream()
                         .map(address -> new NodeAddress(address, "InternalIP"))
@@ -133,15 +140,17 @@ final class NodeObjects {
                 .build();
     }
 
-    private static Map<String, Quantity> resources(long milliCpu, long memory, long disk) {
+    private static Map<String, Quantity> resources(
+            long milliCpu, long memory, long disk, Map<HugePages, Long> hugePages) {
         Map<String, Quantity> resources = new LinkedHashMap<>();
         resources.put(
                 "cpu",
                 new Quantity(org.nakhoda.api.quantity.Quantity.ofMilli(Math.max(0, milliCpu))
                         .toString()));
         resources.put("ephemeral-storage", new Quantity(Math.max(0, disk) / 1024 + "Ki"));
-        resources.put("hugepages-1Gi", new Quantity("0"));
-        resources.put("hugepages-2Mi", new Quantity("0"));
+        hugePages.forEach((size, bytes) -> resources.put(
+                size.resource(),
+                new Quantity(org.nakhoda.api.quantity.Quantity.ofBytes(bytes).toString())));
         resources.put("memory", new Quantity(Math.max(0, memory) / 1024 + "Ki"));
         resources.put("pods", new Quantity(Integer.toString(MOST_PODS)));
         return resources;

@@ -23,6 +23,7 @@ import org.nakhoda.node.cri.v1.ContainerStats;
 import org.nakhoda.node.registration.Machine;
 import org.nakhoda.node.runtime.PodIdentity;
 import org.nakhoda.node.runtime.RuntimeLabels;
+import org.nakhoda.node.volume.EmptyDirs;
 import org.nakhoda.node.volume.PodFiles;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -126,8 +127,7 @@ public final class PressureMeter {
                 layers.values().stream().mapToLong(Long::longValue).sum(), inodes);
         Map<String, Long> volumes = new TreeMap<>();
         for (Volume volume : withVolumes ? pod.getSpec().getVolumes() : List.<Volume>of()) {
-            if (volume.getEmptyDir() != null
-                    && !"Memory".equals(volume.getEmptyDir().getMedium())) {
+            if (volume.getEmptyDir() != null && EmptyDirs.isOnDisk(volume.getEmptyDir())) {
                 Path folder = files.volume(identity.uid(), volume.getName());
                 FileUse use = FileUse.under(folder);
                 volumes.put(volume.getName(), blocks(folder).orElse(0L));

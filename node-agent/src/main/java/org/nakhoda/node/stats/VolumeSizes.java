@@ -11,6 +11,7 @@ import java.util.Optional;
 import java.util.function.Supplier;
 import org.nakhoda.node.volume.BoundClaim;
 import org.nakhoda.node.volume.DriverVolumes;
+import org.nakhoda.node.volume.EmptyDirs;
 import org.nakhoda.node.volume.PodFiles;
 
 /**
@@ -60,10 +61,7 @@ final class VolumeSizes {
                     .map(disk -> new VolumeUse(name, claim, disk, new FileUse(disk.used(), disk.usedInodes()), false));
         }
         if (volume.getEmptyDir() != null) {
-            return counted(
-                    name,
-                    files.volume(uid, name),
-                    !"Memory".equals(volume.getEmptyDir().getMedium()));
+            return counted(name, files.volume(uid, name), EmptyDirs.isOnDisk(volume.getEmptyDir()));
         }
         if (volume.getConfigMap() != null) {
             return counted(name, files.volume(uid, name), true);

@@ -6,6 +6,7 @@ import java.nio.file.Path;
 import java.util.List;
 import org.nakhoda.client.host.Command;
 import org.nakhoda.client.host.Mount;
+import org.nakhoda.node.spec.HugePages;
 
 /** What the agent mounts in its own folder. */
 public final class Mounts {
@@ -23,6 +24,11 @@ public final class Mounts {
                 Command.run("mount", "-t", "tmpfs", "-o", options, "tmpfs", target.toString());
             }
         }
+    }
+
+    /** Only for a folder that is one pod's. */
+    static void hugePages(Path target, HugePages size) throws IOException {
+        Command.run("mount", "-t", "hugetlbfs", "-o", "nodev,pagesize=" + size.pageBytes(), "nodev", target.toString());
     }
 
     /** Unmounts the folder and whatever is mounted below it, the last mounted first. */

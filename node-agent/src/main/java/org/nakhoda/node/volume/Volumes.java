@@ -1,6 +1,5 @@
 package org.nakhoda.node.volume;
 
-import io.fabric8.kubernetes.api.model.EmptyDirVolumeSource;
 import io.fabric8.kubernetes.api.model.Node;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.Volume;
@@ -13,9 +12,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
-import org.nakhoda.client.host.Mount;
-import org.nakhoda.client.pod.Amounts;
-import org.nakhoda.node.cgroup.PodLimits;
 import org.nakhoda.node.objects.ClusterObjects;
 import org.nakhoda.node.spec.FieldValues;
 import org.nakhoda.node.spec.PodSpecs;
@@ -79,7 +75,7 @@ public final class Volumes {
         String uid = pod.getMetadata().getUid();
         Optional<Long> group = PodSpecs.fsGroup(pod);
         if (volume.getEmptyDir() != null) {
-            return emptyDir(pod, files.volume(uid, volume.getName()), volume.getEmptyDir(), group);
+            return EmptyDirs.prepare(pod, files.volume(uid, volume.getName()), volume.getEmptyDir(), group);
         }
         if (volume.getHostPath() != null) {
             return HostPaths.resolve(
@@ -113,32 +109,6 @@ public final class Volumes {
         throw new VolumeException(
                 "this node supports volumes of the types emptyDir, hostPath, configMap, secret,"
                         + " downwardAPI, projected, image, csi, ephemeral and persistentVolumeClaim (of csi, hostPath and local volumes)");
-    }
-
-    private static Path emptyDir(Pod pod, Path folder, EmptyDirVolumeSource source, Optional<Long> group)
-            throws IOException {
-        boolean made = !Files.exists(folder);
-        Files.createDirectories(folder);
-        if ("Memory".equals(source.getMedium()) && !Mount.isAt(folder)) {
-            Mounts.ensureMemory(folder, memory(pod, source));
-            made = true;
-        }
-        if (made) {
-            Modes.set(folder, 0777);
-            if (group.isPresent()) {
-                GroupOwnership.give(folder, group.get());
-            }
-        }
-        return folder;
-    }
-
-    /** The volume's own limit or the pod's, whichever is less; 0 if there is none. */
-    private static long memory(Pod pod, EmptyDirVolumeSource source) {
-        long own = source.getSizeLimit() == null
-                ? 0
-                : Amounts.of(source.getSizeLimit()).value();
-        long ofPod = PodLimits.of(pod).memoryBytes();
-        return own == 0 || ofPod == 0 ? Math.max(own, ofPod) : Math.min(own, ofPod);
     }
 
     private Path written(Path folder, Payload payload, Optional<Long> group) throws IOException {

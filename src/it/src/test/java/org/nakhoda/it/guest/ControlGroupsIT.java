@@ -153,6 +153,29 @@ class ControlGroupsIT extends OnTheGuest {
     }
 
     @Test
+    @Order(7)
+    void a_pod_is_held_to_its_huge_pages_also_after_a_reload() {
+        try {
+            Guest.sh("echo 4 > /proc/sys/vm/nr_hugepages");
+            eventually(() -> assertThat(ofNode(".status.allocatable['hugepages-2Mi','memory']"))
+                    .isEqualTo("8Mi 492Mi"));
+            apply(pod("paged", IDLE, """
+                        resources: {limits: {memory: 32Mi, hugepages-2Mi: 4Mi}}
+                        volumeMounts: [{name: v, mountPath: /v}]
+                      volumes: [{name: v, emptyDir: {medium: HugePages-2Mi}}]
+                    """));
+            awaitRunning("paged");
+            reload();
+
+            assertThat(in("paged", "for f in a b c; do fallocate -l 2097152 /v/$f 2>/dev/null && echo $f; done; true"))
+                    .isEqualTo("a\nb");
+            ok("delete pod paged");
+        } finally {
+            Guest.sh("echo 0 > /proc/sys/vm/nr_hugepages");
+        }
+    }
+
+    @Test
     @Order(6)
     void neither_the_kernel_nor_systemd_keeps_anything_of_pods_that_are_gone() {
         String traces = "{ find " + ALL + " /run/systemd; systemctl list-units --all --plain; } | grep -E '"

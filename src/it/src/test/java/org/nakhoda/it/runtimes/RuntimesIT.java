@@ -14,6 +14,7 @@ import java.util.Map;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.nakhoda.api.json.Json;
 import org.nakhoda.it.cluster.Containerd2;
 import org.nakhoda.it.cluster.ExternalContainerd;
 import org.nakhoda.it.cluster.Shell;
@@ -167,6 +168,53 @@ class RuntimesIT extends ImageStories {
         assertThat(stage.onNode("cd /sys/fs/cgroup; cat " + group + "/memory.max || cat memory/" + group
                         + "/memory.limit_in_bytes"))
                 .isEqualTo("" + (48 << 20));
+    }
+
+    @Test
+    void a_pod_has_the_huge_pages_that_it_has_asked_for_and_no_more() {
+        String pool = "/sys/kernel/mm/hugepages/hugepages-2048kB/nr_hugepages";
+        assumeTrue(
+                Files.exists(Path.of(pool)) && stage.onNode("cat " + pool).equals("0"),
+                "this machine's huge pages are somebody's");
+        try {
+            stage.onNode("echo 4 > " + pool);
+            eventually(() -> assertThat(ofNode(".allocatable.hugepages-2Mi")).isEqualTo("8Mi"));
+            stage.pod(
+                    "paged",
+                    Stage.DEMO,
+                    "resources: {limits: {memory: 32Mi, hugepages-2Mi: 4Mi}}, volumeMounts: [{name: v, mountPath: /v}]",
+                    "volumes: [{name: v, emptyDir: {medium: HugePages}}]");
+            stage.runs("paged");
+
+            assertThat(
+                            stage.in(
+                                    "paged",
+                                    "for f in a b c; do fallocate -l 2097152 /v/$f 2>/dev/null && echo $f; done; grep ' /v ' /proc/mounts"))
+                    .startsWith("a\nb\nnodev /v hugetlbfs");
+            stage.kubectl.ok("delete pod paged");
+            assertThat(stage.onNode("cat " + pool.replace("nr_", "free_"))).isEqualTo("4");
+        } finally {
+            stage.onNode("echo 0 > " + pool);
+        }
+    }
+
+    @Test
+    void a_checkpoint_has_the_containers_memory_and_the_container_runs_on() {
+        assumeTrue(
+                stage.cluster.onNode().run("sh", "-c", "criu check").exit() == 0,
+                "there is no criu that knows this kernel");
+        stage.pod("frozen", Stage.DEMO, "", "");
+        stage.runs("frozen");
+
+        String archive = Json.parse(stage.kubectl.ok(
+                        "create --raw /api/v1/nodes/node-a/proxy/checkpoint/default/frozen/main -f /dev/null"))
+                .at("/items/0")
+                .asString();
+
+        assertThat(stage.onNode("tar tf " + archive)).contains("checkpoint/pages-1.img", "spec.dump");
+        assertThat(stage.in("frozen", "echo here")).isEqualTo("here");
+        assertThat(stage.field("frozen", ".status.containerStatuses[0].restartCount"))
+                .isEqualTo("0");
     }
 
     @Test

@@ -1,0 +1,80 @@
+package org.nakhoda.node.volume;
+
+import io.fabric8.kubernetes.api.model.EmptyDirVolumeSource;
+import io.fabric8.kubernetes.api.model.Pod;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import org.nakhoda.client.host.Mount;
+import org.nakhoda.client.pod.Amounts;
+import org.nakhoda.node.cgroup.PodLimits;
+import org.nakhoda.node.registration.Machine;
+import org.nakhoda.node.spec.HugePages;
+
+/** A pod's scratch space: on the node's disk, in memory, or in huge pages. */
+public final class EmptyDirs {
+    private static final String MEMORY = "Memory";
+
+    private EmptyDirs() {}
+
+    public static boolean isOnDisk(EmptyDirVolumeSource source) {
+        String medium = medium(source);
+        return !medium.equals(MEMORY) && !medium.startsWith(HugePages.MEDIUM);
+    }
+
+    private static String medium(EmptyDirVolumeSource source) {
+        return source.getMedium() == null ? "" : source.getMedium();
+    }
+
+    static Path prepare(Pod pod, Path folder, EmptyDirVolumeSource source, Optional<Long> group)
+            throws IOException, VolumeException {
+        boolean made = !Files.exists(folder);
+        Files.createDirectories(folder);
+        if (!isOnDisk(source) && !Mount.isAt(folder)) {
+            if (medium(source).equals(MEMORY)) {
+                Mounts.ensureMemory(folder, memory(pod, source));
+            } else {
+                Mounts.hugePages(
+                        folder,
+                        size(
+                                medium(source),
+                                HugePages.of(pod, Machine.hugePages().keySet())));
+            }
+            made = true;
+        }
+        if (made) {
+            Modes.set(folder, 0777);
+            if (group.isPresent()) {
+                GroupOwnership.give(folder, group.get());
+            }
+        }
+        return folder;
+    }
+
+    /** @param requested by the pod */
+    static HugePages size(String medium, List<HugePages> requested) throws VolumeException {
+        List<HugePages> meant = requested.stream()
+                .filter(size -> medium.equals(HugePages.MEDIUM) || medium.equals(size.medium()))
+                .toList();
+        if (meant.size() == 1) {
+            return meant.get(0);
+        }
+        throw new VolumeException(
+                meant.isEmpty()
+                        ? "medium " + medium
+                                + ": the pod requests no such pages; name them in a container's resources.limits"
+                        : "medium " + medium + ": the pod requests several sizes; name one, as in "
+                                + meant.get(0).medium());
+    }
+
+    /** The volume's own limit or the pod's, whichever is less; 0 if there is none. */
+    private static long memory(Pod pod, EmptyDirVolumeSource source) {
+        long own = source.getSizeLimit() == null
+                ? 0
+                : Amounts.of(source.getSizeLimit()).value();
+        long ofPod = PodLimits.of(pod).memoryBytes();
+        return own == 0 || ofPod == 0 ? Math.max(own, ofPod) : Math.min(own, ofPod);
+    }
+}

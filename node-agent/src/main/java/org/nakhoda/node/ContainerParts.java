@@ -21,6 +21,7 @@ import org.nakhoda.node.image.CredentialProviders;
 import org.nakhoda.node.image.Credentials;
 import org.nakhoda.node.image.ImagePuller;
 import org.nakhoda.node.image.PullRecords;
+import org.nakhoda.node.log.LogLinks;
 import org.nakhoda.node.registration.Machine;
 import org.nakhoda.node.runtime.Handlers;
 import org.nakhoda.node.sandbox.HostNames;
@@ -66,7 +67,13 @@ final class ContainerParts {
         resources = new LinuxResources(Machine.memoryBytes(), cgroups.unified(), swap);
         ContainerConfigs configs =
                 new ContainerConfigs(around.files(), around.objects(), security, resources, handlers, equipment);
-        starter = new ContainerStarter(around.cri(), images, configs, around.events(), around.executor());
+        starter = new ContainerStarter(
+                around.cri(),
+                images,
+                configs,
+                new LogLinks(around.files().logLinks()),
+                around.events(),
+                around.executor());
     }
 
     List<Equipment> equipment() {

@@ -35,6 +35,7 @@ import org.nakhoda.node.certificate.CertificateKeeper;
 import org.nakhoda.node.cri.Cri;
 import org.nakhoda.node.event.PodEvents;
 import org.nakhoda.node.eviction.Evictions;
+import org.nakhoda.node.log.LogLinks;
 import org.nakhoda.node.log.LogRotation;
 import org.nakhoda.node.masters.KnownMasters;
 import org.nakhoda.node.network.NodeNetwork;
@@ -140,7 +141,7 @@ final class NodeAgent implements AutoCloseable {
                 cri,
                 runtime,
                 objects,
-                PodFiles.under(settings.dataDir()),
+                PodFiles.of(settings),
                 opened(new PluginRegistry(settings.node().kubeletDir(), executor, timer)),
                 PodEvents.recordedBy(recorder),
                 () -> own(nodes),
@@ -165,7 +166,8 @@ final class NodeAgent implements AutoCloseable {
         staticPods.start();
         RuntimeWatch watch = opened(new RuntimeWatch(cri, workers::wake, workers::compare));
         watch.start();
-        opened(new LogRotation(cri, parts.files.logs(), timer)).start();
+        opened(new LogRotation(cri, parts.files.logs(), new LogLinks(parts.files.logLinks()), timer))
+                .start();
         AgentServer server = ServerParts.serve(
                 around,
                 parts,

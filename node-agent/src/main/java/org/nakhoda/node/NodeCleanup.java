@@ -53,7 +53,7 @@ final class NodeCleanup {
 
     /** @throws IOException naming everything that could not be removed */
     void run() throws IOException {
-        PodFiles files = PodFiles.under(settings.dataDir());
+        PodFiles files = PodFiles.of(settings);
         Set<String> uids = new TreeSet<>();
         ExecutorService executor = Executors.newCachedThreadPool(task -> {
             Thread thread = new Thread(task, "cleanup");

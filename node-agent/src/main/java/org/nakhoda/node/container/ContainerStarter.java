@@ -2,6 +2,7 @@ package org.nakhoda.node.container;
 
 import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.Pod;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
@@ -15,23 +16,32 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.ExecutorService;
 import org.nakhoda.node.cri.Cri;
 import org.nakhoda.node.cri.CriException;
+import org.nakhoda.node.cri.v1.ContainerConfig;
 import org.nakhoda.node.cri.v1.Image;
 import org.nakhoda.node.cri.v1.PodSandboxConfig;
 import org.nakhoda.node.event.PodEvents;
 import org.nakhoda.node.image.ImagePuller;
 import org.nakhoda.node.image.ImageWish;
+import org.nakhoda.node.log.LogLinks;
 
 /** Brings one container from nothing to running: image, configuration, creation, start, and the hook after the start. */
 public final class ContainerStarter {
     private final Cri cri;
     private final ImagePuller images;
     private final ContainerConfigs configs;
+    private final LogLinks links;
     private final Hooks hooks;
     private final PodEvents events;
     private final ExecutorService executor;
 
     public ContainerStarter(
-            Cri cri, ImagePuller images, ContainerConfigs configs, PodEvents events, ExecutorService executor) {
+            Cri cri,
+            ImagePuller images,
+            ContainerConfigs configs,
+            LogLinks links,
+            PodEvents events,
+            ExecutorService executor) {
+        this.links = links;
         this.cri = cri;
         this.images = images;
         this.configs = configs;
@@ -91,8 +101,14 @@ public final class ContainerStarter {
         Image own = volumes.remove("");
         String id;
         try {
-            id = create(pod, container, place, inputs.with(own), volumes);
+            ContainerConfig config = configure(inputs.with(own), volumes);
+            id = create(pod, container, place, config);
             runIn(pod, container, id);
+            links.add(
+                    pod.getMetadata(),
+                    container.getName(),
+                    id,
+                    Path.of(place.sandbox().getLogDirectory(), config.getLogPath()));
         } finally {
             configs.release(pod, container);
         }
@@ -140,17 +156,24 @@ public final class ContainerStarter {
         return time.toMillis() < 1000 ? time.toMillis() + "ms" : time.toMillis() / 1000.0 + "s";
     }
 
-    private String create(
-            Pod pod, Container container, Place place, ContainerConfigs.Inputs inputs, Map<String, Image> volumes)
+    private ContainerConfig configure(ContainerConfigs.Inputs inputs, Map<String, Image> volumes)
             throws StartException {
         try {
-            String id = cri.createContainer(place.sandboxId(), configs.of(inputs, volumes), place.sandbox());
+            return configs.of(inputs, volumes);
+        } catch (CriException e) {
+            throw failed(inputs.pod(), inputs.container(), new StartException("CreateContainerError", e.getMessage()));
+        } catch (StartException e) {
+            throw failed(inputs.pod(), inputs.container(), e);
+        }
+    }
+
+    private String create(Pod pod, Container container, Place place, ContainerConfig config) throws StartException {
+        try {
+            String id = cri.createContainer(place.sandboxId(), config, place.sandbox());
             events.normal(pod, container.getName(), "Created", "Created container: " + container.getName());
             return id;
         } catch (CriException e) {
             throw failed(pod, container, new StartException("CreateContainerError", e.getMessage()));
-        } catch (StartException e) {
-            throw failed(pod, container, e);
         }
     }
 

@@ -33,11 +33,13 @@ public final class LogRotation implements AutoCloseable {
 
     private final Cri cri;
     private final Path logs;
+    private final LogLinks links;
     private final ScheduledExecutorService timer;
     private ScheduledFuture<?> task;
 
     /** @param logs {@code NAMESPACE_NAME_UID/CONTAINER/ATTEMPT.log} */
-    public LogRotation(Cri cri, Path logs, ScheduledExecutorService timer) {
+    public LogRotation(Cri cri, Path logs, LogLinks links, ScheduledExecutorService timer) {
+        this.links = links;
         this.cri = cri;
         this.logs = logs;
         this.timer = timer;
@@ -49,6 +51,7 @@ public final class LogRotation implements AutoCloseable {
 
     private void look() {
         try {
+            links.removeDangling(logs);
             for (Path pod : entries(logs)) {
                 for (Path container : entries(pod)) {
                     for (Path log : entries(container)) {
@@ -97,11 +100,21 @@ public final class LogRotation implements AutoCloseable {
                 }
             }
         }
-        List<Path> old = entries(container).stream()
+        deletePutAside(log, KEPT);
+    }
+
+    /** With all of it that was put aside. */
+    public static void delete(Path log) throws IOException {
+        deletePutAside(log, 0);
+        Files.deleteIfExists(log);
+    }
+
+    private static void deletePutAside(Path log, int kept) throws IOException {
+        List<Path> old = entries(log.getParent()).stream()
                 .filter(file -> file.getFileName().toString().startsWith(log.getFileName() + "."))
                 .sorted(Comparator.comparing(Path::toString).reversed())
                 .toList();
-        for (Path file : old.stream().skip(KEPT).toList()) {
+        for (Path file : old.stream().skip(kept).toList()) {
             Files.deleteIfExists(file);
         }
     }

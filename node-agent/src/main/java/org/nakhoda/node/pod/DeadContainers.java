@@ -1,12 +1,12 @@
 package org.nakhoda.node.pod;
 
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import org.nakhoda.node.cri.CriException;
+import org.nakhoda.node.log.LogRotation;
 import org.nakhoda.node.runtime.PodRuntime;
 import org.nakhoda.node.runtime.RuntimeContainer;
 import org.nakhoda.node.runtime.RuntimeSandbox;
@@ -48,7 +48,7 @@ final class DeadContainers {
         try {
             services.cri().removeContainer(container.id());
             if (!container.logPath().isEmpty()) {
-                Files.deleteIfExists(Path.of(container.logPath()));
+                LogRotation.delete(Path.of(container.logPath()));
             }
         } catch (CriException | IOException e) {
             LOG.debug("container {} not removed: {}", container.id(), e.getMessage());

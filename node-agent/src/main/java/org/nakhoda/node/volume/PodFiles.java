@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.nakhoda.api.settings.Settings;
 
 /**
  * Where a pod's files are on the node.
@@ -21,6 +22,14 @@ public record PodFiles(Path node, Path memory, Path logs, Path persistent) {
         Path node = dataDirectory.resolve("node");
         return new PodFiles(
                 node, node.resolve("memory"), dataDirectory.resolve("logs/pods"), dataDirectory.resolve("volumes"));
+    }
+
+    public static PodFiles of(Settings settings) {
+        PodFiles usual = under(settings.dataDir());
+        return settings.node()
+                .podLogDir()
+                .map(folder -> new PodFiles(usual.node, usual.memory, folder.resolve("pods"), usual.persistent))
+                .orElse(usual);
     }
 
     public Path pods() {
@@ -76,19 +85,28 @@ public record PodFiles(Path node, Path memory, Path logs, Path persistent) {
         return logs.resolve(namespace + "_" + name + "_" + uid);
     }
 
+    /** The links by which log collectors find the logs of containers. */
+    public Path logLinks() {
+        return logs.resolveSibling("containers");
+    }
+
     /** The logs of a pod whose name is not known any more. */
     public List<Path> logsOf(String uid) throws IOException {
-        return entries(logs).stream()
-                .filter(folder -> uidOf(folder).equals(uid))
-                .toList();
+        return logFolders().stream().filter(folder -> uidOf(folder).equals(uid)).toList();
     }
 
     /** Of the pods that have a folder or logs. */
     public Set<String> uids() throws IOException {
-        return Stream.concat(entries(pods()).stream(), entries(logs).stream())
+        return Stream.concat(entries(pods()).stream(), logFolders().stream())
                 .map(PodFiles::uidOf)
-                .filter(uid -> !uid.isEmpty())
                 .collect(Collectors.toSet());
+    }
+
+    /** What else somebody keeps there is not the agent's to delete. */
+    private List<Path> logFolders() throws IOException {
+        return entries(logs).stream()
+                .filter(folder -> folder.getFileName().toString().matches("[^_]+_[^_]+_[^_]+"))
+                .toList();
     }
 
     private static String uidOf(Path folder) {

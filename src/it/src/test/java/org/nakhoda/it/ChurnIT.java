@@ -88,7 +88,7 @@ class ChurnIT {
                 find /sys/fs/cgroup/$1 /sys/fs/cgroup/*/$1 -type d -name 'pod*' 2>/dev/null
                 nft --stateless list ruleset
                 find $0/cni/addresses -name '*.*.*.*'
-                ls $0/node/pods $0/node/memory $0/logs/pods
+                ls $0/node/pods $0/node/memory $0/logs/pods $0/logs/containers
                 find $0/node/kubelet/pods/* $0/node/kubelet/plugins/kubernetes.io/csi/*/* $2/* 2>/dev/null
                 losetup --list | grep -F $2/
                 ctr -a $0/containerd/containerd.sock -n k8s.io containers ls -q

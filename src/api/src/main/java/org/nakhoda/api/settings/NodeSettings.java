@@ -24,6 +24,7 @@ import org.nakhoda.api.quantity.ResourceList;
  * @param reserved what pods cannot have
  * @param imagesHigh percent of the images' file system from which on unused images are removed, until {@code imagesLow}
  * @param kubeletDir where drivers look for the kubelet's sockets and the pods' volumes
+ * @param podLogDir has the folders {@code pods} and {@code containers}; empty for the data folder's {@code logs}
  * @param shutdownGrace how long pods have to end when the machine shuts down; zero if they are not waited for
  * @param shutdownGraceCritical the last part of that time, which is for critical pods
  * @param systemLogs whether {@code /logs/} answers queries
@@ -36,6 +37,7 @@ public record NodeSettings(
         int imagesLow,
         Optional<URI> manifestUrl,
         Path kubeletDir,
+        Optional<Path> podLogDir,
         HardwareSettings hardware,
         Duration shutdownGrace,
         Duration shutdownGraceCritical,
@@ -130,6 +132,7 @@ public record NodeSettings(
                 reader.file(Setting.KUBELET_DIR)
                         .map(Path::normalize)
                         .orElse(defaultKubeletDir(Path.of(reader.text(Setting.DATA_DIR)))),
+                reader.file(Setting.POD_LOG_DIR).map(Path::normalize),
                 HardwareSettings.read(reader, reserved, faults),
                 grace,
                 critical,

@@ -80,6 +80,10 @@ public enum Setting {
             "kubelet-dir",
             "",
             "where drivers look for the kubelet; /var/lib/kubelet with the data-dir /var/lib/nakhoda, else node/kubelet in it"),
+    POD_LOG_DIR(
+            "pod-log-dir",
+            "",
+            "where the folders pods and containers have the containers' logs; logs in the data-dir, or /var/log for log collectors"),
     CPU_MANAGER("cpu-manager", "none", "static gives Guaranteed pods with whole CPUs processors of their own; or none"),
     CPU_MANAGER_OPTIONS(
             "cpu-manager-options",

@@ -162,6 +162,7 @@ public final class SettingsFile {
                 s.node().kubeletDir().equals(NodeSettings.defaultKubeletDir(s.dataDir()))
                         ? ""
                         : s.node().kubeletDir().toString();
+            case POD_LOG_DIR -> s.node().podLogDir().map(Path::toString).orElse("");
             case CPU_MANAGER -> HardwareSettings.text(hardware.cpuManager());
             case CPU_MANAGER_OPTIONS ->
                 joined(hardware.cpuManagerOptions().stream()

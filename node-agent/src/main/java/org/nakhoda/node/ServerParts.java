@@ -18,6 +18,7 @@ import org.nakhoda.node.server.AgentServer;
 import org.nakhoda.node.server.Checkpoints;
 import org.nakhoda.node.server.ClusterReviews;
 import org.nakhoda.node.server.ContainerLogs;
+import org.nakhoda.node.server.KubeletConfig;
 import org.nakhoda.node.server.Pages;
 import org.nakhoda.node.server.PodLookup;
 import org.nakhoda.node.server.Streams;
@@ -69,6 +70,7 @@ final class ServerParts {
                 figures,
                 new SystemLogs(settings.node().systemLogs(), settings.dataDir().resolve("logs"), Path.of("/var/log")),
                 new Checkpoints(pods, reader, cri, settings.node().kubeletDir().resolve("checkpoints"), clock),
+                KubeletConfig.of(settings, parts.files.logs(), around.runtime().systemdCgroups()),
                 client.getKubernetesSerialization());
         around.keep(new UnreadInput(cri, executor)).start();
         TokenAccess tokens = new TokenAccess(new ClusterReviews(client, settings.nodeName()), clock);

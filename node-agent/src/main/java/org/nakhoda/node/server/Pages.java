@@ -32,6 +32,7 @@ public final class Pages {
     private final NodeFigures figures;
     private final SystemLogs system;
     private final Checkpoints checkpoints;
+    private final String config;
     private final KubernetesSerialization serialization;
 
     public Pages(
@@ -40,12 +41,14 @@ public final class Pages {
             NodeFigures figures,
             SystemLogs system,
             Checkpoints checkpoints,
+            String config,
             KubernetesSerialization serialization) {
         this.pods = pods;
         this.logs = logs;
         this.figures = figures;
         this.system = system;
         this.checkpoints = checkpoints;
+        this.config = config;
         this.serialization = serialization;
     }
 
@@ -70,6 +73,7 @@ public final class Pages {
         switch (path) {
             case "/healthz", "/healthz/ping", "/healthz/syncloop" -> send(channel, PLAIN, "ok");
             case "/pods", "/pods/" -> send(channel, JSON, serialization.asJson(list()));
+            case "/configz" -> send(channel, JSON, config);
             case "/metrics" -> send(channel, METRICS, figures.metrics());
             case "/metrics/resource" -> send(channel, METRICS, figures.resources());
             case "/metrics/cadvisor" -> send(channel, METRICS, figures.cadvisor());

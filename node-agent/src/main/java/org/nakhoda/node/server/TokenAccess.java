@@ -11,14 +11,29 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * Lets a program read figures by its service account's token, as Prometheus does, if the cluster's rules allow the account to
- * get {@code nodes/metrics} or {@code nodes/stats}. There is nothing else to be had by a token.
+ * Lets a monitor read about the node by its service account's token, as Prometheus does, if the cluster's rules allow the account to get
+ * that subresource of the node. Logs, streams and checkpoints are not to be had by a token.
  */
 public final class TokenAccess {
     private static final String SCHEME = "Bearer ";
     private static final Duration ALLOWED = Duration.ofMinutes(2);
     private static final Duration REFUSED = Duration.ofSeconds(10);
     private static final int MOST_REMEMBERED = 1000;
+
+    /** Subresources by their paths. */
+    private static final Map<String, String> OF_PROXY = Map.of(
+            "/pods",
+            "pods",
+            "/pods/",
+            "pods",
+            "/healthz",
+            "healthz",
+            "/healthz/ping",
+            "healthz",
+            "/healthz/syncloop",
+            "healthz",
+            "/configz",
+            "configz");
 
     private final Reviews reviews;
     private final InstantSource clock;
@@ -80,7 +95,9 @@ public final class TokenAccess {
         if (user.isEmpty()) {
             return new Answer(HttpResponseStatus.UNAUTHORIZED, "Unauthorized", now.plus(REFUSED));
         }
-        if (!reviews.mayGet(user.get(), question.subresource())) {
+        // these were a part of nodes/proxy before they had names, and charts still ask for that
+        boolean ofProxy = OF_PROXY.containsValue(question.subresource());
+        if (!reviews.mayGet(user.get(), question.subresource()) && !(ofProxy && reviews.mayGet(user.get(), "proxy"))) {
             return new Answer(
                     HttpResponseStatus.FORBIDDEN,
                     "Forbidden (user=" + user.get().getUsername() + ", verb=get, resource=nodes, subresource(s)=["
@@ -94,6 +111,6 @@ public final class TokenAccess {
         if (path.equals("/metrics") || path.startsWith("/metrics/")) {
             return Optional.of("metrics");
         }
-        return path.startsWith("/stats/") ? Optional.of("stats") : Optional.empty();
+        return path.startsWith("/stats/") ? Optional.of("stats") : Optional.ofNullable(OF_PROXY.get(path));
     }
 }

@@ -63,7 +63,7 @@ class AgentServerTest {
 
         @Override
         public boolean mayGet(UserInfo user, String subresource) {
-            return true;
+            return subresource.equals("metrics");
         }
     };
 
@@ -104,6 +104,7 @@ class AgentServerTest {
                         figures,
                         new SystemLogs(false, file, file),
                         new Checkpoints(NO_PODS, reader, cri, file, clock),
+                        "{}",
                         new KubernetesSerialization()),
                 new Streams(NO_PODS, reader, cri),
                 executor);
@@ -144,7 +145,7 @@ class AgentServerTest {
 
         assertThat(probes.statusCode()).isEqualTo(200);
         assertThat(probes.body()).contains("process_start_time_seconds ");
-        assertThat(get("/pods", "good").statusCode()).isEqualTo(401);
+        assertThat(get("/pods", "good").statusCode()).isEqualTo(403);
         assertThat(get("/exec/shop/cart/web?command=id", "good").statusCode()).isEqualTo(401);
     }
 

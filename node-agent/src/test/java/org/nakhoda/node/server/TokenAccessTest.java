@@ -14,7 +14,7 @@ import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 class TokenAccessTest {
-    /** A cluster in which Prometheus may read metrics, and one more account may do nothing. */
+    /** A cluster in which Prometheus may read metrics, and any other account the subresource of its name. */
     private static final class Cluster implements TokenAccess.Reviews {
         private final List<String> asked = new ArrayList<>();
         private boolean allows = true;
@@ -31,7 +31,7 @@ class TokenAccessTest {
 
         @Override
         public boolean mayGet(UserInfo user, String subresource) {
-            return allows && user.getUsername().equals("prometheus") && subresource.equals("metrics");
+            return allows && subresource.equals(user.getUsername().replace("prometheus", "metrics"));
         }
     }
 
@@ -57,11 +57,27 @@ class TokenAccessTest {
     }
 
     @Test
-    void aTokenOpensNothingButFigures() {
-        for (String path : List.of("/exec/shop/cart/web", "/pods", "/containerLogs/shop/cart/web", "/metricsandmore")) {
+    void aTokenOpensNeitherStreamsNorLogs() {
+        for (String path : List.of(
+                "/exec/shop/cart/web",
+                "/checkpoint/shop/cart/web",
+                "/logs/",
+                "/containerLogs/shop/cart/web",
+                "/metricsandmore")) {
             refused(HttpResponseStatus.UNAUTHORIZED, "Bearer prometheus-token", path);
         }
         assertThat(cluster.asked).isEmpty();
+    }
+
+    @Test
+    void podsAreReadByTheirOwnSubresourceOrByThatOfTheProxy() throws HttpProblem {
+        access.check("Bearer pods-token", "/pods");
+        access.check("Bearer proxy-token", "/pods");
+
+        refused(HttpResponseStatus.FORBIDDEN, "Bearer prometheus-token", "/pods");
+        refused(HttpResponseStatus.FORBIDDEN, "Bearer pods-token", "/configz");
+        refused(HttpResponseStatus.FORBIDDEN, "Bearer proxy-token", "/metrics");
+        refused(HttpResponseStatus.UNAUTHORIZED, "Bearer proxy-token", "/exec/shop/cart/web");
     }
 
     @Test

@@ -17,6 +17,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
+import org.nakhoda.api.json.Json;
 import org.nakhoda.it.cluster.Kubectl;
 import org.nakhoda.it.cluster.TestCluster;
 
@@ -46,6 +47,8 @@ class MachineLifeIT {
                         "nakhodalife",
                         "--kubelet-dir",
                         folder.resolve("kubelet").toString(),
+                        "--pod-log-dir",
+                        folder.resolve("log").toString(),
                         "--seccomp-default",
                         "true",
                         "--system-logs",
@@ -98,6 +101,26 @@ class MachineLifeIT {
                 .hasLineCount(1);
         assertThat(kubectl.ok(logs, "containerd")).contains("containerd successfully booted");
         assertThat(kubectl.call(logs, "kubelet&tailLines=many").err()).contains("BadRequest");
+    }
+
+    @Test
+    @Order(2)
+    void a_collector_finds_a_containers_log_by_its_name_where_the_node_says_that_logs_are() {
+        run("talker", "echo words; " + IDLE, "");
+        String links = "cd " + folder + "/log/containers; cat talker_default_main-*.log";
+
+        eventually(
+                () -> assertThat(cluster.onNode().run("sh", "-c", links).out()).endsWith("stdout F words\n"));
+        assertThat(kubectl.ok("logs talker")).isEqualTo("words\n");
+        assertThat(Json.parse(kubectl.ok("get --raw /api/v1/nodes/node-a/proxy/configz"))
+                        .at("/kubeletconfig/podLogsDir")
+                        .asString())
+                .isEqualTo(folder + "/log/pods");
+
+        kubectl.ok("delete pod talker --grace-period=1");
+        eventually(
+                () -> assertThat(cluster.onNode().run("find", folder + "/log").orFail())
+                        .doesNotContain("talker"));
     }
 
     @Test

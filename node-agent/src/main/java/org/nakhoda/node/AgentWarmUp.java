@@ -36,9 +36,9 @@ import org.slf4j.LoggerFactory;
  * root nor a runtime: the node that it registers is never ready.
  */
 final class AgentWarmUp {
-    /** Of what only an agent with a runtime would load. */
-    private static final Pattern NEEDED_LATER =
-            Pattern.compile("(org/nakhoda/node|io/grpc/(internal|netty)|io/netty/handler/codec/http2)/.*\\.class");
+    /** Of what only an agent with a runtime would load. All of the archive is resident, so not the messages of drivers. */
+    private static final Pattern NEEDED_LATER = Pattern.compile(
+            "(org/nakhoda/node(?!/(?!cri/)\\w+/(v1|grpc))|io/grpc/(internal|netty)|io/netty/handler/codec/http2)/.*\\.class");
 
     private static final Logger LOG = LoggerFactory.getLogger(AgentWarmUp.class);
 

@@ -19,7 +19,9 @@ import java.util.Optional;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.ThreadFactory;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.nakhoda.api.settings.Settings;
 import org.nakhoda.client.certificate.CertificateFiles;
@@ -192,6 +194,10 @@ final class NodeAgent implements AutoCloseable {
         informers.synced().thenRunAsync(around.plugins()::start, executor);
         Evictions evictions = machine.evictions(node, daemons("evictions"));
         podInformer.synced().thenRunAsync(workers::sourcesKnown, executor).thenRun(evictions::start);
+        // not while it starts, when every moment counts and all that is made stays
+        ScheduledFuture<?> trimming = timer.scheduleWithFixedDelay(
+                new HeapTrim(), HeapTrim.EVERY.toSeconds(), HeapTrim.EVERY.toSeconds(), TimeUnit.SECONDS);
+        opened(() -> trimming.cancel(false));
         // the last to be opened is the first at the agent's end, while all else still works
         opened(() -> {
             if (parts.shutdown.begins()) {

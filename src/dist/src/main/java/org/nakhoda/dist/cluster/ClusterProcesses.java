@@ -77,22 +77,11 @@ public final class ClusterProcesses {
                     new String(in.readAllBytes(), StandardCharsets.UTF_8)
                             .replace("@level@", PayaraDomain.julLevel(settings.logLevel())));
         }
-        List<String> command = new ArrayList<>(List.of(JavaRuntime.command(), "-Xmx192m", "-XX:+UseSerialGC"));
+        List<String> command = new ArrayList<>(List.of(JavaRuntime.command()));
+        command.addAll(AgentOptions.ALL);
         command.addAll(JavaRuntime.classArchive(distribution.classArchive(NODE)));
         command.addAll(JavaRuntime.thrifty());
         command.addAll(List.of(
-                // a heap that begins at its limit is all touched in time, however little of it is alive
-                "-Xms32m",
-                "-Xmn12m",
-                "-XX:MinHeapFreeRatio=20",
-                "-XX:MaxHeapFreeRatio=40",
-                "-XX:-ShrinkHeapInSteps",
-                "-XX:+ExitOnOutOfMemoryError",
-                // the optimizing compiler took half of an agent's start, for code that never runs again
-                "-XX:Tier4InvocationThreshold=100000",
-                "-XX:Tier4MinInvocationThreshold=20000",
-                "-XX:Tier4CompileThreshold=500000",
-                "-XX:Tier4BackEdgeThreshold=1000000",
                 QUICK_KEY_STORES,
                 "-Djava.util.logging.config.file=" + logging,
                 "-D" + Settings.FILE_PROPERTY + "=" + layout.settingsFile(),

@@ -1,0 +1,28 @@
+package org.nakhoda.node;
+
+import java.time.Duration;
+
+/**
+ * Has the whole heap collected when it holds much more than was alive at the last time. Java 25's serial collector does not do so before
+ * the heap has reached its limit, and all of it is resident by then. It takes a tenth of a second, every few minutes on a busy node.
+ */
+final class HeapTrim implements Runnable {
+    static final Duration EVERY = Duration.ofSeconds(5);
+
+    /** The young generation, and some megabytes for what has died in the old one. */
+    private static final long SLACK = 12L << 20;
+
+    private long alive;
+
+    @Override
+    public void run() {
+        if (used() > alive + Math.max(SLACK, alive / 3)) {
+            System.gc();
+            alive = used();
+        }
+    }
+
+    private static long used() {
+        return Runtime.getRuntime().totalMemory() - Runtime.getRuntime().freeMemory();
+    }
+}

@@ -1,0 +1,40 @@
+package org.nakhoda.dist.cluster;
+
+import java.util.List;
+
+/** What keeps the agent's Java small: each megabyte of it is missing for pods on every node. */
+final class AgentOptions {
+    static final List<String> ALL = List.of(
+            "-XX:+UnlockDiagnosticVMOptions",
+            "-XX:+UseSerialGC",
+            "-XX:+ExitOnOutOfMemoryError",
+            "-Xmx192m",
+            // a heap that begins at its limit is all touched in time, however little of it is alive
+            "-Xms32m",
+            "-Xmn8m",
+            // a whole collection leaves nothing dead, and gives back at once what is free then
+            "-XX:MarkSweepAlwaysCompactCount=1",
+            "-XX:MinHeapFreeRatio=10",
+            "-XX:MaxHeapFreeRatio=20",
+            "-XX:-ShrinkHeapInSteps",
+            // the optimizing compiler took half of an agent's start, for code that never runs again
+            "-XX:Tier4InvocationThreshold=100000",
+            "-XX:Tier4MinInvocationThreshold=20000",
+            "-XX:Tier4CompileThreshold=500000",
+            "-XX:Tier4BackEdgeThreshold=1000000",
+            // so most code stays as the quick compiler has made it, where what counts for the other one doubles its
+            // size
+            "-XX:-C1ProfileBranches",
+            "-XX:-C1ProfileCalls",
+            "-XX:-C1ProfileCheckcasts",
+            "-XX:-C1ProfileInlinedCalls",
+            "-XX:-C1ProfileVirtualCalls",
+            // the class archive at its own address, as before Java 21: moved to a random one, all of it is a private
+            // copy
+            "-XX:ArchiveRelocationMode=0",
+            // buffers are taken from the system in pieces of 256 KiB, not of 4 MiB for each thread
+            "-Dio.netty.allocator.type=pooled",
+            "-Dio.netty.allocator.maxOrder=5");
+
+    private AgentOptions() {}
+}

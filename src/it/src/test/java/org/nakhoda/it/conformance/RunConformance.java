@@ -86,7 +86,7 @@ public final class RunConformance {
                 "--no-color",
                 "--silence-skips",
                 "--timeout=3h",
-                "--label-filter=Conformance",
+                "--label-filter=" + System.getenv().getOrDefault("LABELS", "Conformance"),
                 "--focus=" + focus,
                 "./e2e.test",
                 "--",

@@ -81,6 +81,9 @@ final class RequestHandler extends SimpleChannelInboundHandler<FullHttpRequest> 
             throws HttpProblem {
         try {
             SslHandler tls = context.pipeline().get(SslHandler.class);
+            if (tls == null) {
+                throw new HttpProblem(HttpResponseStatus.REQUEST_TIMEOUT, "the client has gone before its turn came");
+            }
             X509Certificate client = (X509Certificate) tls.engine().getSession().getPeerCertificates()[0];
             String subject = client.getSubjectX500Principal().getName();
             for (Rdn part : new LdapName(subject).getRdns()) {

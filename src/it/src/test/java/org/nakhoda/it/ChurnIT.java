@@ -158,9 +158,24 @@ class ChurnIT {
                 .isEqualTo(""));
         kubectl.ok("delete pod -n driver driver");
         within(SETTLING, () -> assertThat(kubectl.ok("get pods -o name")).isEqualTo("pod/staying\n"));
-        within(SETTLING, () -> assertThat(traces()).containsExactlyInAnyOrderElementsOf(before));
+        letADayPass();
+        within(SETTLING, () -> {
+            List<String> after = traces();
+            assertThat(after.stream().filter(line -> !before.contains(line)))
+                    .as("left behind")
+                    .isEmpty();
+            return assertThat(after).containsExactlyInAnyOrderElementsOf(before);
+        });
         assertThat(kubectl.ok("get pod staying -o jsonpath={.status.phase},{..restartCount}"))
                 .isEqualTo("Running,0");
+    }
+
+    /** The empty folder of a container that containerd was making as it died is held by a lease, which it drops itself after a day. */
+    private void letADayPass() {
+        String leases = "ctr -a " + cluster.data() + "/containerd/containerd.sock -n k8s.io leases";
+        cluster.onNode()
+                .run("sh", "-c", leases + " ls | grep gc.expire | cut -d' ' -f1 | xargs -r " + leases + " rm --sync")
+                .orFail();
     }
 
     private void useSharedClaim(String pod, String script) {

@@ -4,12 +4,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.nakhoda.it.cluster.Eventually.eventually;
 import static org.nakhoda.it.cluster.Eventually.within;
 
+import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.time.Duration;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import java.util.Set;
 import java.util.TreeMap;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -128,6 +131,7 @@ class ChurnIT {
         kubectl.apply(driver);
         kubectl.apply("{apiVersion: v1, kind: PersistentVolumeClaim, metadata: {name: shared}, spec: " + CLAIM + "}");
         useSharedClaim("writer", "echo kept > /v/file");
+        Set<String> volumes = new HashSet<>();
         Map<String, Integer> kills = new TreeMap<>();
 
         long end = System.nanoTime()
@@ -141,6 +145,10 @@ class ChurnIT {
                 // not a wait for anything: it makes the moment of the kill a random one
                 Thread.sleep(random.nextInt(1500));
             }
+            volumes.addAll(kubectl.ok("get pv -o name")
+                    .replace("persistentvolume/", "")
+                    .lines()
+                    .toList());
             if (random.nextInt(3) == 0) {
                 String victim = List.of("node", "containerd", "driver").get(random.nextInt(3));
                 if (victim.equals("driver") ? killDriver() : kill("run/" + victim + ".pid")) {
@@ -159,6 +167,7 @@ class ChurnIT {
         kubectl.ok("delete pod -n driver driver");
         within(SETTLING, () -> assertThat(kubectl.ok("get pods -o name")).isEqualTo("pod/staying\n"));
         letADayPass();
+        removeDisksOtherThan(volumes);
         within(SETTLING, () -> {
             List<String> after = traces();
             assertThat(after.stream().filter(line -> !before.contains(line)))
@@ -176,6 +185,15 @@ class ChurnIT {
         cluster.onNode()
                 .run("sh", "-c", leases + " ls | grep gc.expire | cut -d' ' -f1 | xargs -r " + leases + " rm --sync")
                 .orFail();
+    }
+
+    /** A provisioner that is killed after it has made a disk and before it has made its volume forgets it, if the claim is gone by then. */
+    private void removeDisksOtherThan(Set<String> volumes) {
+        assertThat(volumes).isNotEmpty();
+        for (File disk : loop.disks().toFile().listFiles(file -> !volumes.contains(file.getName()))) {
+            System.out.println(disk + " was never seen as a volume");
+            assertThat(disk.delete()).isTrue();
+        }
     }
 
     private void useSharedClaim(String pod, String script) {

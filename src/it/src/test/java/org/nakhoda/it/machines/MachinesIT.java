@@ -245,11 +245,11 @@ class MachinesIT {
                                 + ", operator: Exists, effect: NoExecute, tolerationSeconds: 1}")
                         .reduce((one, other) -> one + ", " + other)
                         .orElseThrow());
-        String node = kubectl.ok("get pods -l app=patient -o jsonpath={.items[0].spec.nodeName}");
+        List<String> nodes = ready("patient");
         Machine lost = machines.workers().stream()
-                .filter(worker -> worker.name().equals(node))
+                .filter(worker -> nodes.contains(worker.name()))
                 .findFirst()
-                .orElse(machines.workers().get(2));
+                .orElseThrow();
         SteadyRequests requests = SteadyRequests.to(
                 machines.outside(), "http://" + machines.master().address() + ":" + NODE_PORT + "/");
 

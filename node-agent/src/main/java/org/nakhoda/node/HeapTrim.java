@@ -4,7 +4,7 @@ import java.time.Duration;
 
 /**
  * Has the whole heap collected when it holds much more than was alive at the last time. Java 25's serial collector does not do so before
- * the heap has reached its limit, and all of it is resident by then. It takes a tenth of a second, every few minutes on a busy node.
+ * the heap has reached its limit, and all of it is resident by then. The agent stands still meanwhile: up to half a second on a busy machine.
  */
 final class HeapTrim implements Runnable {
     static final Duration EVERY = Duration.ofSeconds(5);

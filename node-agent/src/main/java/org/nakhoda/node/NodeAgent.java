@@ -194,7 +194,7 @@ final class NodeAgent implements AutoCloseable {
         informers.synced().thenRunAsync(around.plugins()::start, executor);
         Evictions evictions = machine.evictions(node, daemons("evictions"));
         podInformer.synced().thenRunAsync(workers::sourcesKnown, executor).thenRun(evictions::start);
-        // not while it starts, when every moment counts and all that is made stays
+        // only now: what is made while it starts stays alive
         ScheduledFuture<?> trimming = timer.scheduleWithFixedDelay(
                 new HeapTrim(), HeapTrim.EVERY.toSeconds(), HeapTrim.EVERY.toSeconds(), TimeUnit.SECONDS);
         opened(() -> trimming.cancel(false));

@@ -70,7 +70,7 @@ final class Hooks {
                 // that it is answered counts, not how
                 HttpCheck.get(target, limit);
             } catch (HttpCheck.AnsweredPlainly e) {
-                // kubelets before 1.25 ignored a hook's scheme, and pods still count on that
+                // earlier kubelets ignored a hook's scheme, and pods still count on that
                 HttpCheck.get(target.plain(), limit);
             }
         } catch (IOException | IllegalArgumentException e) {

@@ -165,7 +165,7 @@ final class PodTeardown {
         }
     }
 
-    /** Gives back what a pod had of which no container runs. Its folder goes after its control group, which only that tells of. */
+    /** Gives back what a pod had of which no container runs. Its folder goes after its control group: by the folder a later agent finds the group. */
     private void release(String uid) throws IOException {
         services.cgroups().removeByForce(uid);
         services.volumes().remove(uid);

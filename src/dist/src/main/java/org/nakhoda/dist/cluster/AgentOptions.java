@@ -22,15 +22,13 @@ final class AgentOptions {
             "-XX:Tier4MinInvocationThreshold=20000",
             "-XX:Tier4CompileThreshold=500000",
             "-XX:Tier4BackEdgeThreshold=1000000",
-            // so most code stays as the quick compiler has made it, where what counts for the other one doubles its
-            // size
+            // so most code stays the quick compiler's, which is much smaller without counters for the other one
             "-XX:-C1ProfileBranches",
             "-XX:-C1ProfileCalls",
             "-XX:-C1ProfileCheckcasts",
             "-XX:-C1ProfileInlinedCalls",
             "-XX:-C1ProfileVirtualCalls",
-            // the class archive at its own address, as before Java 21: moved to a random one, all of it is a private
-            // copy
+            // the class archive at a fixed address: moved to a random one, all of it would be a private copy
             "-XX:ArchiveRelocationMode=0",
             // buffers are taken from the system in pieces of 256 KiB, not of 4 MiB for each thread
             "-Dio.netty.allocator.type=pooled",

@@ -22,7 +22,7 @@ import org.nakhoda.node.image.Credentials;
 import org.nakhoda.node.image.ImagePuller;
 import org.nakhoda.node.image.PullRecords;
 import org.nakhoda.node.log.LogLinks;
-import org.nakhoda.node.registration.Machine;
+import org.nakhoda.node.machine.Machine;
 import org.nakhoda.node.runtime.Handlers;
 import org.nakhoda.node.sandbox.HostNames;
 import org.nakhoda.node.sandbox.NameResolution;

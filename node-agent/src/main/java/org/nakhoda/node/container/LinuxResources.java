@@ -10,7 +10,7 @@ import org.nakhoda.client.pod.PodNeeds;
 import org.nakhoda.node.cgroup.CpuUnits;
 import org.nakhoda.node.cri.v1.HugepageLimit;
 import org.nakhoda.node.cri.v1.LinuxContainerResources;
-import org.nakhoda.node.registration.Machine;
+import org.nakhoda.node.machine.Machine;
 
 /** A container's requests and limits as the kernel enforces them. */
 public final class LinuxResources {

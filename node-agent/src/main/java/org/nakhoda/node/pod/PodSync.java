@@ -17,7 +17,7 @@ import org.nakhoda.node.container.ContainerConfigs;
 import org.nakhoda.node.container.ContainerStarter;
 import org.nakhoda.node.container.StartException;
 import org.nakhoda.node.cri.CriException;
-import org.nakhoda.node.registration.Machine;
+import org.nakhoda.node.machine.Machine;
 import org.nakhoda.node.runtime.PodRuntime;
 import org.nakhoda.node.runtime.Round;
 import org.nakhoda.node.runtime.RuntimeContainer;

@@ -25,6 +25,7 @@ import org.nakhoda.client.meta.ConditionKind;
 import org.nakhoda.client.meta.Timestamps;
 import org.nakhoda.node.cri.v1.Image;
 import org.nakhoda.node.cri.v1.RuntimeCondition;
+import org.nakhoda.node.machine.Machine;
 import org.nakhoda.node.spec.HugePages;
 
 /** Builds the Node object and its status. Pure but for the facts about the machine. */

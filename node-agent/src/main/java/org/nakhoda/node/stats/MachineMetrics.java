@@ -2,7 +2,7 @@ package org.nakhoda.node.stats;
 
 import java.util.List;
 import java.util.function.ToLongFunction;
-import org.nakhoda.node.registration.Machine;
+import org.nakhoda.node.machine.Machine;
 import org.nakhoda.node.stats.Disks.Disk;
 
 /** What cAdvisor tells of the machine itself, and of its file systems as the root group's. */

@@ -20,7 +20,7 @@ import org.nakhoda.node.cgroup.PodCgroups;
 import org.nakhoda.node.cri.Cri;
 import org.nakhoda.node.cri.CriException;
 import org.nakhoda.node.cri.v1.ContainerStats;
-import org.nakhoda.node.registration.Machine;
+import org.nakhoda.node.machine.Machine;
 import org.nakhoda.node.runtime.PodIdentity;
 import org.nakhoda.node.runtime.RuntimeLabels;
 import org.nakhoda.node.volume.EmptyDirs;

@@ -10,7 +10,7 @@ import java.util.Optional;
 import org.nakhoda.client.host.Mount;
 import org.nakhoda.client.pod.Amounts;
 import org.nakhoda.node.cgroup.PodLimits;
-import org.nakhoda.node.registration.Machine;
+import org.nakhoda.node.machine.Machine;
 import org.nakhoda.node.spec.HugePages;
 
 /** A pod's scratch space: on the node's disk, in memory, or in huge pages. */

@@ -1,4 +1,4 @@
-package org.nakhoda.node.registration;
+package org.nakhoda.node.machine;
 
 import java.io.File;
 import java.io.IOException;

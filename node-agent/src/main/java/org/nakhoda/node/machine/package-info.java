@@ -1,0 +1,2 @@
+/** What the kernel and the system say about the machine. */
+package org.nakhoda.node.machine;

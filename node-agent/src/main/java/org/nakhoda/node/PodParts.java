@@ -103,7 +103,7 @@ final class PodParts {
                 containers.images,
                 containers.starter,
                 new ContainerStops(cri, events, executor, clock, around.wake()),
-                new RestartBackoff(),
+                new RestartBackoff(settings.node().longestBackoff()),
                 probes,
                 events,
                 admission,

@@ -8,18 +8,23 @@ import org.nakhoda.node.runtime.RuntimeContainer;
 
 /**
  * How long a container that ends again and again has to wait: not at all the first time, then 10 s after its end, twice as
- * long each time, at most 5 minutes. A container that ran for 10 minutes starts anew.
+ * long each time, up to a limit. A container that ran for 10 minutes starts anew.
  */
 public final class RestartBackoff {
     private static final Duration FIRST = Duration.ofSeconds(10);
-    private static final Duration MOST = Duration.ofMinutes(5);
-    private static final Duration FORGIVEN_AFTER = MOST.multipliedBy(2);
+    private static final Duration FORGIVEN_AFTER = Duration.ofMinutes(10);
 
     private final Map<Key, Delay> delays = new ConcurrentHashMap<>();
+
+    private final Duration longest;
 
     private record Key(String podUid, String container) {}
 
     private record Delay(Duration duration, Instant since) {}
+
+    public RestartBackoff(Duration longest) {
+        this.longest = longest;
+    }
 
     /** When the container may run again. */
     public Instant restartAt(String podUid, RuntimeContainer ended) {
@@ -38,11 +43,8 @@ public final class RestartBackoff {
     public void restarted(String podUid, RuntimeContainer ended, Instant now) {
         Instant end = ended.finishedAt().orElse(ended.createdAt());
         delays.compute(new Key(podUid, ended.name()), (key, delay) -> {
-            if (delay == null || forgiven(delay, end)) {
-                return new Delay(FIRST, now);
-            }
-            Duration doubled = delay.duration.multipliedBy(2);
-            return new Delay(doubled.compareTo(MOST) < 0 ? doubled : MOST, now);
+            Duration next = delay == null || forgiven(delay, end) ? FIRST : delay.duration.multipliedBy(2);
+            return new Delay(next.compareTo(longest) < 0 ? next : longest, now);
         });
     }
 

@@ -39,7 +39,6 @@ final class NodeObjects {
             "InPlacePodVerticalScalingInitContainers",
             "RestartAllContainersOnContainerExits");
 
-    private static final int MOST_PODS = 110;
     private static final int MOST_IMAGES = 50;
     private static final Set<String> OWN_CONDITIONS = Stream.concat(
                     Stream.of(PressureKind.values()).map(PressureKind::type), Stream.of("Ready"))
@@ -141,8 +140,7 @@ final class NodeObjects {
                 .build();
     }
 
-    private static Map<String, Quantity> resources(
-            long milliCpu, long memory, long disk, Map<HugePages, Long> hugePages) {
+    private Map<String, Quantity> resources(long milliCpu, long memory, long disk, Map<HugePages, Long> hugePages) {
         Map<String, Quantity> resources = new LinkedHashMap<>();
         resources.put(
                 "cpu",
@@ -153,7 +151,7 @@ final class NodeObjects {
                 size.resource(),
                 new Quantity(org.nakhoda.api.quantity.Quantity.ofBytes(bytes).toString())));
         resources.put("memory", new Quantity(Math.max(0, memory) / 1024 + "Ki"));
-        resources.put("pods", new Quantity(Integer.toString(MOST_PODS)));
+        resources.put("pods", new Quantity(Integer.toString(settings.mostPods())));
         return resources;
     }
 

@@ -21,6 +21,7 @@ public final class KubeletConfig {
                 .put("clusterDomain", settings.clusterDomain())
                 .put("podLogsDir", podLogs.toString())
                 .put("cgroupDriver", systemdCgroups ? "systemd" : "cgroupfs")
+                .put("maxPods", node.mostPods())
                 .put("imageGCHighThresholdPercent", node.imagesHigh())
                 .put("imageGCLowThresholdPercent", node.imagesLow())
                 .put("maxParallelImagePulls", node.images().parallelPulls())
@@ -42,6 +43,8 @@ public final class KubeletConfig {
                 .put("enableSystemLogQuery", node.systemLogs());
         config.putArray("clusterDNS").add(settings.dnsServiceAddress());
         config.putObject("authentication").putObject("anonymous").put("enabled", false);
+        config.putObject("crashLoopBackOff")
+                .put("maxContainerRestartPeriod", node.longestBackoff().toSeconds() + "s");
         config.putObject("authorization").put("mode", "Webhook");
         ObjectNode thresholds = config.putObject("evictionHard");
         node.thresholds().forEach((signal, threshold) -> thresholds.put(signal.text(), threshold.text()));

@@ -12,8 +12,6 @@ import org.junit.jupiter.api.Test;
 import org.nakhoda.node.runtime.RuntimeContainer;
 
 class RestartBackoffTest {
-    private final RestartBackoff backoff = new RestartBackoff();
-
     private static RuntimeContainer endedAt(Instant end) {
         return new RuntimeContainer(
                 "id",
@@ -36,6 +34,17 @@ class RestartBackoffTest {
 
     @Test
     void theFirstRestartIsAtOnceAndEachFurtherOneTwiceAsLate() {
+        assertThat(waitsUpTo(Duration.ofMinutes(5))).containsExactly(0L, 10L, 20L, 40L, 80L, 160L, 300L, 300L);
+    }
+
+    @Test
+    void aNodeMayHaveThemWaitLessEvenThanTheUsualFirstTime() {
+        assertThat(waitsUpTo(Duration.ofSeconds(30))).startsWith(0L, 10L, 20L, 30L, 30L);
+        assertThat(waitsUpTo(Duration.ofSeconds(2))).startsWith(0L, 2L, 2L);
+    }
+
+    private static List<Long> waitsUpTo(Duration longest) {
+        RestartBackoff backoff = new RestartBackoff(longest);
         Instant end = Instant.parse("2026-01-01T00:00:00Z");
         List<Long> waits = new ArrayList<>();
         for (int i = 0; i < 8; i++) {
@@ -46,11 +55,12 @@ class RestartBackoffTest {
             end = restart.plusSeconds(1);
         }
 
-        assertThat(waits).containsExactly(0L, 10L, 20L, 40L, 80L, 160L, 300L, 300L);
+        return waits;
     }
 
     @Test
     void aContainerThatRanForLongStartsAnew() {
+        RestartBackoff backoff = new RestartBackoff(Duration.ofMinutes(5));
         Instant end = Instant.parse("2026-01-01T00:00:00Z");
         backoff.restarted("pod", endedAt(end), end);
         backoff.restarted("pod", endedAt(end.plusSeconds(30)), end.plusSeconds(30));

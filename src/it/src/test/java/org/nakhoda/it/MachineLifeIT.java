@@ -49,6 +49,10 @@ class MachineLifeIT {
                         folder.resolve("kubelet").toString(),
                         "--pod-log-dir",
                         folder.resolve("log").toString(),
+                        "--max-pods",
+                        "200",
+                        "--max-restart-backoff",
+                        "1s",
                         "--seccomp-default",
                         "true",
                         "--system-logs",
@@ -121,6 +125,20 @@ class MachineLifeIT {
         eventually(
                 () -> assertThat(cluster.onNode().run("find", folder + "/log").orFail())
                         .doesNotContain("talker"));
+    }
+
+    @Test
+    @Order(2)
+    void it_takes_as_many_pods_and_restarts_as_soon_as_it_is_told() {
+        assertThat(kubectl.ok("get node node-a -o jsonpath={.status.capacity.pods},{.status.allocatable.pods}"))
+                .isEqualTo("200,200");
+
+        eventually(() -> kubectl.apply(Manifests.pod("default", "crashing", "Always", "false", "")));
+
+        // with the usual back-off the eighth restart comes after a quarter of an hour
+        eventually(() -> assertThat(kubectl.ok("get pod crashing -o jsonpath={..restartCount}"))
+                .matches("[89]|\\d\\d+"));
+        kubectl.ok("delete pod crashing --grace-period=1");
     }
 
     @Test

@@ -22,6 +22,7 @@ import org.nakhoda.api.quantity.ResourceList;
  *
  * @param thresholds below which pods are evicted; a signal without one is not looked at
  * @param reserved what pods cannot have
+ * @param longestBackoff of a container that ends again and again
  * @param imagesHigh percent of the images' file system from which on unused images are removed, until {@code imagesLow}
  * @param kubeletDir where drivers look for the kubelet's sockets and the pods' volumes
  * @param podLogDir has the folders {@code pods} and {@code containers}; empty for the data folder's {@code logs}
@@ -33,6 +34,8 @@ public record NodeSettings(
         Map<Signal, Threshold> thresholds,
         SoftEviction soft,
         ResourceList reserved,
+        int mostPods,
+        Duration longestBackoff,
         int imagesHigh,
         int imagesLow,
         Optional<URI> manifestUrl,
@@ -46,6 +49,7 @@ public record NodeSettings(
         ImageSettings images) {
     private static final String NONE = "none";
     private static final Duration LONGEST_SHUTDOWN = Duration.ofMinutes(4);
+    private static final Duration LONGEST_BACKOFF = Duration.ofMinutes(5);
     private static final Set<String> RESERVABLE = Set.of("cpu", "memory", "ephemeral-storage");
     private static final Pattern PERCENT = Pattern.compile("\\d{1,2}(\\.\\d+)?%");
 
@@ -126,6 +130,8 @@ public record NodeSettings(
                 thresholds(reader, Setting.EVICTION_HARD, faults),
                 SoftEviction.read(reader, faults),
                 reserved,
+                reader.number(Setting.MAX_PODS, 1, 10_000),
+                longestBackoff(reader, faults),
                 high,
                 low,
                 url(reader.text(Setting.MANIFEST_URL), faults),
@@ -139,6 +145,14 @@ public record NodeSettings(
                 reader.flag(Setting.SYSTEM_LOGS),
                 IsolationSettings.read(reader, faults),
                 ImageSettings.read(reader, faults));
+    }
+
+    private static Duration longestBackoff(SettingsReader reader, List<String> faults) {
+        Duration longest = reader.duration(Setting.MAX_RESTART_BACKOFF);
+        if (!longest.isZero() && (longest.toSeconds() < 1 || longest.compareTo(LONGEST_BACKOFF) > 0)) {
+            faults.add("max-restart-backoff: " + reader.text(Setting.MAX_RESTART_BACKOFF) + " is not from 1s to 5m");
+        }
+        return longest;
     }
 
     /** The kubelet's own for the machine's one cluster, so that drivers' charts work as they are. */

@@ -69,6 +69,12 @@ public enum Setting {
             "eviction-max-pod-grace-period",
             "0",
             "how many seconds of its own grace a pod gets that is evicted for them"),
+    MAX_PODS(
+            "max-pods",
+            "110",
+            "how many pods a node takes; more than 250 need a shorter node-cidr-mask for their addresses"),
+    MAX_RESTART_BACKOFF(
+            "max-restart-backoff", "5m", "how long a container that ends again and again waits at most; from 1s to 5m"),
     RESERVED("reserved", "", "what of a node pods cannot have, such as cpu=500m,memory=1Gi,ephemeral-storage=5Gi"),
     IMAGE_GC_HIGH(
             "image-gc-high",

@@ -154,6 +154,8 @@ public final class SettingsFile {
             case EVICTION_SOFT_GRACE_PERIOD -> s.node().soft().gracePeriodsText();
             case EVICTION_MAX_POD_GRACE_PERIOD ->
                 Long.toString(s.node().soft().longestPodGrace().toSeconds());
+            case MAX_PODS -> Integer.toString(s.node().mostPods());
+            case MAX_RESTART_BACKOFF -> text(s.node().longestBackoff());
             case RESERVED -> s.node().reservedText();
             case IMAGE_GC_HIGH -> Integer.toString(s.node().imagesHigh());
             case IMAGE_GC_LOW -> Integer.toString(s.node().imagesLow());

@@ -168,7 +168,7 @@ final class NodeAgent implements AutoCloseable {
         staticPods.start();
         RuntimeWatch watch = opened(new RuntimeWatch(cri, workers::wake, workers::compare));
         watch.start();
-        opened(new LogRotation(cri, parts.files.logs(), new LogLinks(parts.files.logLinks()), timer))
+        opened(new LogRotation(cri, parts.files.logs(), new LogLinks(parts.files.logLinks()), clock, daemons("logs")))
                 .start();
         AgentServer server = ServerParts.serve(
                 around,

@@ -6,7 +6,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import org.nakhoda.node.cri.CriException;
-import org.nakhoda.node.log.LogRotation;
+import org.nakhoda.node.log.OldLogs;
 import org.nakhoda.node.runtime.PodRuntime;
 import org.nakhoda.node.runtime.RuntimeContainer;
 import org.nakhoda.node.runtime.RuntimeSandbox;
@@ -48,7 +48,7 @@ final class DeadContainers {
         try {
             services.cri().removeContainer(container.id());
             if (!container.logPath().isEmpty()) {
-                LogRotation.delete(Path.of(container.logPath()));
+                new OldLogs(Path.of(container.logPath())).deleteWithTheLog();
             }
         } catch (CriException | IOException e) {
             LOG.debug("container {} not removed: {}", container.id(), e.getMessage());

@@ -113,8 +113,7 @@ class MachineLifeIT {
         run("talker", "echo words; " + IDLE, "");
         String links = "cd " + folder + "/log/containers; cat talker_default_main-*.log";
 
-        eventually(
-                () -> assertThat(cluster.onNode().run("sh", "-c", links).out()).endsWith("stdout F words\n"));
+        eventually(() -> assertThat(sh(links)).endsWith("stdout F words\n"));
         assertThat(kubectl.ok("logs talker")).isEqualTo("words\n");
         assertThat(Json.parse(kubectl.ok("get --raw /api/v1/nodes/node-a/proxy/configz"))
                         .at("/kubeletconfig/podLogsDir")
@@ -139,6 +138,31 @@ class MachineLifeIT {
         eventually(() -> assertThat(kubectl.ok("get pod crashing -o jsonpath={..restartCount}"))
                 .matches("[89]|\\d\\d+"));
         kubectl.ok("delete pod crashing --grace-period=1");
+    }
+
+    @Test
+    @Order(2)
+    void a_large_log_is_put_aside_and_one_that_is_deleted_is_begun_anew() {
+        String flood = "yes $(seq -s- 300) | head -c 11000000";
+        run(
+                "flood",
+                "%s; until [ -e /more ]; do sleep 1; done; %s; while sleep 1; do echo on; done".formatted(flood, flood),
+                "");
+        String logs = folder + "/log/pods/default_flood_*/main";
+        eventually(() -> assertThat(sh("ls " + logs)).matches("0.log\n0.log.[-\\d]+\n"));
+
+        kubectl.ok("exec flood -- touch /more");
+        eventually(() -> assertThat(sh("ls " + logs)).matches("0.log\n0.log.[-\\d]+.gz\n0.log.[-\\d]+\n"));
+        assertThat(sh("zcat " + logs + "/*.gz | head -1")).contains("stdout F 1-2-3-");
+
+        sh("rm " + logs + "/0.log");
+        eventually(() -> assertThat(sh("cat " + logs + "/0.log")).endsWith("stdout F on\n"));
+        assertThat(kubectl.ok("logs flood --tail=1")).isEqualTo("on\n");
+        kubectl.ok("delete pod flood --grace-period=1");
+    }
+
+    private String sh(String script) {
+        return cluster.onNode().run("sh", "-c", script).out();
     }
 
     @Test

@@ -91,6 +91,7 @@ final class MachineParts {
                 new ImageCollector(around.cri(), around.clock(), new Layout(settings.dataDir()).archivedImages()),
                 parts.workers,
                 warningsOf(node),
+                around.activity(),
                 around.clock(),
                 threads));
     }

@@ -32,6 +32,7 @@ import org.nakhoda.client.event.EventRecorder;
 import org.nakhoda.client.informer.Informer;
 import org.nakhoda.client.informer.Informers;
 import org.nakhoda.client.queue.ObjectName;
+import org.nakhoda.node.activity.Activity;
 import org.nakhoda.node.certificate.ApiRequests;
 import org.nakhoda.node.certificate.CertificateKeeper;
 import org.nakhoda.node.cri.Cri;
@@ -52,6 +53,7 @@ import org.nakhoda.node.server.AgentServer;
 import org.nakhoda.node.source.ApiPods;
 import org.nakhoda.node.source.MirrorStatuses;
 import org.nakhoda.node.source.StaticPods;
+import org.nakhoda.node.stats.AgentMetrics;
 import org.nakhoda.node.status.StatusWriter;
 import org.nakhoda.node.volume.PodFiles;
 import org.slf4j.Logger;
@@ -82,6 +84,7 @@ final class NodeAgent implements AutoCloseable {
     private volatile Optional<PodWorkers> loops = Optional.empty();
 
     private volatile Optional<NodeRegistration> status = Optional.empty();
+    private volatile Optional<CertificateKeeper> certificates = Optional.empty();
 
     NodeAgent(Settings settings) {
         this.settings = settings;
@@ -119,7 +122,8 @@ final class NodeAgent implements AutoCloseable {
                         .named("kubelet")
                         .withServers(masters.servers(), identity)
                         .open());
-        Cri cri = opened(new Cri(criSocket(settings), executor));
+        Activity activity = new Activity();
+        Cri cri = opened(new Cri(criSocket(settings), executor, activity));
         Informers informers = opened(new Informers(client, executor));
         NodeNetwork network = opened(new NodeNetwork(settings, informers, executor));
         Informer<Pod> podInformer = informers.selected(Pod.class, Map.of("spec.nodeName", settings.nodeName()));
@@ -146,6 +150,7 @@ final class NodeAgent implements AutoCloseable {
                 PodFiles.of(settings),
                 opened(new PluginRegistry(settings.node().kubeletDir(), executor, timer)),
                 PodEvents.recordedBy(recorder),
+                activity,
                 () -> own(nodes),
                 () -> loops.map(PodWorkers::active).orElse(List.of()),
                 uid -> loops.ifPresent(all -> all.wake(uid)),
@@ -166,7 +171,7 @@ final class NodeAgent implements AutoCloseable {
                 workers::update,
                 workers::remove));
         staticPods.start();
-        RuntimeWatch watch = opened(new RuntimeWatch(cri, workers::wake, workers::compare));
+        RuntimeWatch watch = opened(new RuntimeWatch(cri, activity, workers::wake, workers::compare));
         watch.start();
         opened(new LogRotation(cri, parts.files.logs(), new LogLinks(parts.files.logLinks()), clock, daemons("logs")))
                 .start();
@@ -174,7 +179,10 @@ final class NodeAgent implements AutoCloseable {
                 around,
                 parts,
                 statuses,
-                new AgentServer.Identity(serving.certificate(), serving.key(), pki.resolve("ca.crt")));
+                new AgentServer.Identity(serving.certificate(), serving.key(), pki.resolve("ca.crt")),
+                new AgentMetrics(
+                        activity,
+                        () -> certificates.map(CertificateKeeper::ends).orElse(Map.of())));
 
         MachineParts machine = new MachineParts(around, parts, recorder);
         status = Optional.of(machine.registration);
@@ -221,8 +229,10 @@ final class NodeAgent implements AutoCloseable {
     }
 
     private void keepCertificates(KubernetesClient client, CertificateKeeper.Kept... all) {
-        opened(new CertificateKeeper(settings.nodeName(), List.of(all), new ApiRequests(client), clock))
-                .start();
+        CertificateKeeper keeper =
+                opened(new CertificateKeeper(settings.nodeName(), List.of(all), new ApiRequests(client), clock));
+        certificates = Optional.of(keeper);
+        keeper.start();
     }
 
     private <T extends AutoCloseable> T opened(T part) {

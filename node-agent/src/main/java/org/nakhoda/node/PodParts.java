@@ -106,6 +106,7 @@ final class PodParts {
                 new RestartBackoff(settings.node().longestBackoff()),
                 probes,
                 events,
+                around.activity(),
                 admission,
                 containers.confinement,
                 equipment,

@@ -25,6 +25,7 @@ import org.nakhoda.node.server.Streams;
 import org.nakhoda.node.server.SystemLogs;
 import org.nakhoda.node.server.TokenAccess;
 import org.nakhoda.node.server.UnreadInput;
+import org.nakhoda.node.stats.AgentMetrics;
 import org.nakhoda.node.stats.NodeFigures;
 
 /** What answers at the agent's own port: logs, streams and figures. */
@@ -32,7 +33,8 @@ final class ServerParts {
     private ServerParts() {}
 
     /** @return the server, which listens */
-    static AgentServer serve(Surroundings around, PodParts parts, StatusSink statuses, AgentServer.Identity identity)
+    static AgentServer serve(
+            Surroundings around, PodParts parts, StatusSink statuses, AgentServer.Identity identity, AgentMetrics own)
             throws IOException {
         Settings settings = around.settings();
         InstantSource clock = around.clock();
@@ -60,7 +62,8 @@ final class ServerParts {
                         parts.files,
                         workers::all,
                         parts.probes.tally(),
-                        parts.drivers),
+                        parts.drivers,
+                        own),
                 settings.nodeName(),
                 clock));
         figures.start();

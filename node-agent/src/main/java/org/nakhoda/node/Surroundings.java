@@ -12,6 +12,7 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.nakhoda.api.settings.Settings;
 import org.nakhoda.client.informer.Informers;
+import org.nakhoda.node.activity.Activity;
 import org.nakhoda.node.cri.Cri;
 import org.nakhoda.node.event.PodEvents;
 import org.nakhoda.node.objects.ApiObjects;
@@ -42,6 +43,7 @@ record Surroundings(
         PodFiles files,
         PluginRegistry plugins,
         PodEvents events,
+        Activity activity,
         Supplier<Optional<Node>> node,
         Supplier<List<Pod>> activePods,
         Consumer<String> wake,

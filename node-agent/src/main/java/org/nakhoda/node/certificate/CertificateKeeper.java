@@ -10,6 +10,7 @@ import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 import org.nakhoda.client.certificate.CertificateFiles;
 import org.nakhoda.client.certificate.CertificateOrder;
 import org.nakhoda.client.certificate.NodeCertificate;
@@ -34,7 +35,7 @@ public final class CertificateKeeper implements AutoCloseable {
     private final List<Kept> all;
     private final CertificateOrder.Requests requests;
     private final InstantSource clock;
-    private final Map<NodeCertificate, X509Certificate> inUse = new EnumMap<>(NodeCertificate.class);
+    private final Map<NodeCertificate, X509Certificate> inUse = new ConcurrentHashMap<>();
     private final Thread loop = new Thread(this::run, "certificates");
     private volatile boolean closed;
 
@@ -59,6 +60,14 @@ public final class CertificateKeeper implements AutoCloseable {
         loop.start();
     }
 
+    /** Of those that are in use. */
+    public Map<NodeCertificate, Instant> ends() {
+        Map<NodeCertificate, Instant> ends = new EnumMap<>(NodeCertificate.class);
+        inUse.forEach(
+                (kind, certificate) -> ends.put(kind, certificate.getNotAfter().toInstant()));
+        return ends;
+    }
+
     private void run() {
         Duration retry = FIRST_RETRY;
         try {
@@ -80,6 +89,7 @@ public final class CertificateKeeper implements AutoCloseable {
     boolean attend(Kept kept) throws InterruptedException {
         try {
             Optional<X509Certificate> present = kept.files().current();
+            present.ifPresent(atStart -> inUse.putIfAbsent(kept.kind(), atStart));
             if (present.isPresent() && serves(present.get(), kept)) {
                 take(kept, present.get());
                 return true;

@@ -14,6 +14,7 @@ import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.nakhoda.api.json.Json;
+import org.nakhoda.node.activity.Activity;
 import org.nakhoda.node.cri.containerd.Envelope;
 import org.nakhoda.node.cri.containerd.EventsGrpc;
 import org.nakhoda.node.cri.containerd.SubscribeRequest;
@@ -36,10 +37,16 @@ public final class Cri implements AutoCloseable {
     private final ImageServiceGrpc.ImageServiceBlockingStub images;
 
     /** @param executor runs what answers to calls; it must have a free thread at any time */
-    public Cri(Path socket, ExecutorService executor) {
+    public Cri(Path socket, ExecutorService executor, Activity activity) {
+        CallTally tally = new CallTally(activity);
         channel = new UnixChannel(socket, executor);
-        runtime = RuntimeServiceGrpc.newBlockingStub(channel.channel());
-        images = ImageServiceGrpc.newBlockingStub(channel.channel());
+        runtime = RuntimeServiceGrpc.newBlockingStub(channel.channel()).withInterceptors(tally);
+        images = ImageServiceGrpc.newBlockingStub(channel.channel()).withInterceptors(tally);
+    }
+
+    /** For who does not ask how many calls there have been. */
+    public Cri(Path socket, ExecutorService executor) {
+        this(socket, executor, new Activity());
     }
 
     public VersionResponse version() {

@@ -15,6 +15,9 @@ import org.nakhoda.node.volume.EmptyDirs;
 final class DiskLimits {
     private static final String RESOURCE = "ephemeral-storage";
 
+    /** @param signal as the kubelet counts it */
+    record Breach(String signal, String message) {}
+
     private DiskLimits() {}
 
     static boolean areStated(Pod pod) {
@@ -41,22 +44,28 @@ final class DiskLimits {
     }
 
     /** @return the kubelet's words for the first limit that is exceeded */
-    static Optional<String> breach(PodUse use) {
+    static Optional<Breach> breach(PodUse use) {
         for (Volume volume : use.pod().getSpec().getVolumes()) {
             if (exceeds(use.volumes().getOrDefault(volume.getName(), 0L), ofVolume(volume))) {
-                return Optional.of("Usage of EmptyDir volume \"" + volume.getName() + "\" exceeds the limit \""
-                        + ofVolume(volume) + "\". ");
+                return Optional.of(new Breach(
+                        "emptydirfs.limit",
+                        "Usage of EmptyDir volume \"" + volume.getName() + "\" exceeds the limit \"" + ofVolume(volume)
+                                + "\". "));
             }
         }
         if (exceeds(use.disk(), ofPod(use.pod()))) {
-            return Optional.of("Pod ephemeral local storage usage exceeds the total limit of containers "
-                    + ofPod(use.pod()) + ". ");
+            return Optional.of(new Breach(
+                    "ephemeralpodfs.limit",
+                    "Pod ephemeral local storage usage exceeds the total limit of containers " + ofPod(use.pod())
+                            + ". "));
         }
         for (Container container : PodSpecs.allContainers(use.pod())) {
             Quantity limit = PodNeeds.requirements(container).limits().get(RESOURCE);
             if (exceeds(use.containerDisk().getOrDefault(container.getName(), 0L), limit)) {
-                return Optional.of("Container " + container.getName() + " exceeded its local ephemeral storage limit \""
-                        + limit + "\". ");
+                return Optional.of(new Breach(
+                        "ephemeralcontainerfs.limit",
+                        "Container " + container.getName() + " exceeded its local ephemeral storage limit \"" + limit
+                                + "\". "));
             }
         }
         return Optional.empty();

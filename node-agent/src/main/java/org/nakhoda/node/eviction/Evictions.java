@@ -14,6 +14,7 @@ import java.util.function.BiConsumer;
 import org.nakhoda.api.settings.NodeSettings;
 import org.nakhoda.api.settings.NodeSettings.Signal;
 import org.nakhoda.api.settings.Setting;
+import org.nakhoda.node.activity.Activity;
 import org.nakhoda.node.cri.CriException;
 import org.nakhoda.node.image.ImageCollector;
 import org.nakhoda.node.runtime.PodIdentity;
@@ -41,6 +42,7 @@ public final class Evictions implements AutoCloseable {
     private final Pods pods;
     private final Shortages shortages;
     private final BiConsumer<String, String> warnings;
+    private final Activity activity;
     private final InstantSource clock;
     private final ScheduledExecutorService threads;
 
@@ -63,6 +65,7 @@ public final class Evictions implements AutoCloseable {
             ImageCollector images,
             Pods pods,
             BiConsumer<String, String> warnings,
+            Activity activity,
             InstantSource clock,
             ThreadFactory factory) {
         this.settings = settings;
@@ -72,6 +75,7 @@ public final class Evictions implements AutoCloseable {
         this.pods = pods;
         this.shortages = new Shortages(settings);
         this.warnings = warnings;
+        this.activity = activity;
         this.clock = clock;
         this.threads = Executors.newScheduledThreadPool(2, factory);
     }
@@ -131,7 +135,7 @@ public final class Evictions implements AutoCloseable {
         due.ifPresent(worst -> worst.victim(meter.of(pods.active(), worst.isOfDisk()), imagesApart)
                 .ifPresent(use -> {
                     Duration grace = worst.soft() ? settings.soft().longestPodGrace() : Duration.ZERO;
-                    evict(use, worst.message(use), grace)
+                    evict(use, worst.signal().text(), worst.message(use), grace)
                             .completeOnTimeout(null, grace.plus(LONGEST_END).toSeconds(), TimeUnit.SECONDS)
                             .join();
                 }));
@@ -142,12 +146,13 @@ public final class Evictions implements AutoCloseable {
                 .filter(pod -> !PodSpecs.isCritical(pod) && DiskLimits.areStated(pod))
                 .toList();
         if (!limited.isEmpty()) {
-            meter.of(limited, true)
-                    .forEach(use -> DiskLimits.breach(use).ifPresent(message -> evict(use, message, Duration.ZERO)));
+            meter.of(limited, true).forEach(use -> DiskLimits.breach(use)
+                    .ifPresent(breach -> evict(use, breach.signal(), breach.message(), Duration.ZERO)));
         }
     }
 
-    private CompletableFuture<Void> evict(PodUse use, String message, Duration grace) {
+    private CompletableFuture<Void> evict(PodUse use, String signal, String message, Duration grace) {
+        activity.happened(Activity.Kind.EVICTION, signal);
         LOG.warn("{} is evicted: {}", PodIdentity.of(use.pod()), message);
         return pods.evict(use.pod().getMetadata().getUid(), message, grace);
     }

@@ -52,8 +52,17 @@ public final class Machine {
         return memory("SwapFree:");
     }
 
+    /** Of this process. */
+    public static long ownResidentBytes() {
+        return bytes("/proc/self/status", "VmRSS:");
+    }
+
     private static long memory(String key) {
-        try (Stream<String> lines = Files.lines(Path.of("/proc/meminfo"))) {
+        return bytes("/proc/meminfo", key);
+    }
+
+    private static long bytes(String file, String key) {
+        try (Stream<String> lines = Files.lines(Path.of(file))) {
             return lines.filter(line -> line.startsWith(key))
                     .mapToLong(line ->
                             Long.parseLong(line.substring(key.length()).strip().split(" ")[0]) * KIB)

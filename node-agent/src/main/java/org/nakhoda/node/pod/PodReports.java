@@ -3,6 +3,8 @@ package org.nakhoda.node.pod;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodStatus;
 import java.util.List;
+import java.util.OptionalLong;
+import org.nakhoda.node.activity.Activity;
 import org.nakhoda.node.runtime.PodRuntime;
 import org.nakhoda.node.runtime.RuntimeSandbox;
 import org.nakhoda.node.spec.PodSpecs;
@@ -19,7 +21,12 @@ final class PodReports {
 
     /** Of a pod that is not at its end. */
     void publish(PodState state, Pod pod, PodRuntime runtime) {
-        services.statuses().publish(pod, status(state, pod, runtime, false), false);
+        PodStatus status = status(state, pod, runtime, false);
+        services.statuses().publish(pod, status, false);
+        if (state.pendingSince.isPresent() && "Running".equals(status.getPhase())) {
+            services.activity().ended(Activity.Kind.POD_START, "", state.pendingSince.getAsLong());
+            state.pendingSince = OptionalLong.empty();
+        }
     }
 
     PodStatus status(PodState state, Pod pod, PodRuntime runtime, boolean terminal) {

@@ -1,6 +1,7 @@
 package org.nakhoda.node.pod;
 
 import java.time.InstantSource;
+import org.nakhoda.node.activity.Activity;
 import org.nakhoda.node.cgroup.PodCgroups;
 import org.nakhoda.node.container.Confinement;
 import org.nakhoda.node.container.ContainerStarter;
@@ -35,6 +36,7 @@ public record PodServices(
         RestartBackoff backoff,
         Probes probes,
         PodEvents events,
+        Activity activity,
         NodeAdmission admission,
         Confinement confinement,
         Equipment equipment,

@@ -6,6 +6,7 @@ import java.time.Instant;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import org.nakhoda.node.container.TerminationMessages;
 import org.nakhoda.node.resize.Resize;
@@ -41,6 +42,9 @@ final class PodState {
 
     Optional<Failure> failure = Optional.empty();
     Optional<Instant> stopDeadline = Optional.empty();
+    /** By {@link System#nanoTime}; empty once it has run, and for one that ran before this agent. */
+    OptionalLong pendingSince;
+
     int sandboxFailures;
     Instant sandboxRetryAt = Instant.MIN;
     volatile boolean tornDown;
@@ -60,6 +64,9 @@ final class PodState {
         this.resize = resize;
         this.pod = pod;
         this.identity = PodIdentity.of(pod);
+        boolean running =
+                pod.getStatus() != null && "Running".equals(pod.getStatus().getPhase());
+        this.pendingSince = running ? OptionalLong.empty() : OptionalLong.of(System.nanoTime());
     }
 
     /** The newest that a source has said. */

@@ -17,6 +17,7 @@ import org.nakhoda.client.queue.Backoff;
 import org.nakhoda.client.queue.WorkQueue;
 import org.nakhoda.client.reconcile.ControllerRunner;
 import org.nakhoda.client.reconcile.Result;
+import org.nakhoda.node.activity.Activity;
 import org.nakhoda.node.cri.CriException;
 import org.nakhoda.node.eviction.Evictions;
 import org.nakhoda.node.resize.Resize;
@@ -168,7 +169,10 @@ public final class PodWorkers implements Evictions.Pods, MachineShutdown.Pods, A
         if (state == null) {
             return Result.done();
         }
+        String sort = state.over || state.ending.isDone() ? "kill" : state.admitted ? "sync" : "create";
+        long began = System.nanoTime();
         PodSync.Outcome outcome = sync.sync(state);
+        services.activity().ended(Activity.Kind.POD_TURN, sort, began);
         if (outcome instanceof PodSync.Outcome.Again again) {
             Duration delay = again.delay();
             return Result.after(delay.isNegative() || delay.isZero() ? Duration.ofMillis(1) : delay);

@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
+import org.nakhoda.node.activity.Activity;
 import org.nakhoda.node.cri.Cri;
 import org.nakhoda.node.cri.CriException;
 import org.nakhoda.node.cri.v1.Container;
@@ -26,6 +27,7 @@ public final class RuntimeWatch implements AutoCloseable {
     private static final Duration RECONNECT = Duration.ofSeconds(1);
 
     private final Cri cri;
+    private final Activity activity;
     private final Consumer<String> changed;
     private final Consumer<Map<String, PodIdentity>> listed;
     private final Thread relister = new Thread(this::relist, "runtime-relist");
@@ -42,8 +44,10 @@ public final class RuntimeWatch implements AutoCloseable {
      * @param changed gets the uid of a pod of which something changed
      * @param listed gets, after each comparison, every pod that the runtime has something of, by uid
      */
-    public RuntimeWatch(Cri cri, Consumer<String> changed, Consumer<Map<String, PodIdentity>> listed) {
+    public RuntimeWatch(
+            Cri cri, Activity activity, Consumer<String> changed, Consumer<Map<String, PodIdentity>> listed) {
         this.cri = cri;
+        this.activity = activity;
         this.changed = changed;
         this.listed = listed;
         relister.setDaemon(true);
@@ -58,8 +62,10 @@ public final class RuntimeWatch implements AutoCloseable {
     private void relist() {
         boolean reachable = true;
         while (!closed) {
+            long began = System.nanoTime();
             try {
                 compare();
+                activity.ended(Activity.Kind.RELIST, "", began);
                 if (!reachable) {
                     LOG.info("the container runtime answers again");
                 }
@@ -73,6 +79,7 @@ public final class RuntimeWatch implements AutoCloseable {
                 LOG.error("comparing the runtime's lists failed", e);
             }
             pause(following ? RELIST : RELIST_WITHOUT_EVENTS);
+            activity.ended(Activity.Kind.RELIST_INTERVAL, "", began);
         }
     }
 

@@ -1,6 +1,7 @@
 package org.nakhoda.node.stats;
 
 import java.util.Locale;
+import org.nakhoda.node.activity.Times;
 
 /** Metrics in the text format of Prometheus. A family of which there is nothing to tell is left out. */
 final class MetricText {
@@ -50,6 +51,17 @@ final class MetricText {
             return this;
         }
 
+        /** Of a histogram. */
+        void samples(Labels labels, Times times) {
+            for (int i = 0; i < times.bounds().size(); i++) {
+                String bound = times.bounds().get(i).toString().replaceFirst("\\.0$", "");
+                sample("_bucket", labels.with("le", bound), times.within().get(i));
+            }
+            sample("_bucket", labels.with("le", "+Inf"), times.count())
+                    .sample("_sum", labels, times.seconds())
+                    .sample("_count", labels, times.count());
+        }
+
         private StringBuilder begin(String suffix, Labels labels) {
             if (!begun) {
                 begun = true;
@@ -71,6 +83,10 @@ final class MetricText {
 
     Family counter(String name, String help) {
         return family(name, Type.COUNTER, help);
+    }
+
+    Family histogram(String name, String help) {
+        return family(name, Type.HISTOGRAM, help);
     }
 
     Family gauge(String name, String help) {

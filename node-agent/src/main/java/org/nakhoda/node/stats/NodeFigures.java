@@ -66,18 +66,8 @@ public final class NodeFigures implements AutoCloseable {
             PodFiles files,
             Supplier<Collection<Pod>> pods,
             ProbeTally probes,
-            DriverVolumes drivers) {
-        /** Of a node without storage drivers. */
-        public Sources(
-                Cri cri,
-                GroupReader groups,
-                PodCgroups cgroups,
-                PodFiles files,
-                Supplier<Collection<Pod>> pods,
-                ProbeTally probes) {
-            this(cri, groups, cgroups, files, pods, probes, DriverVolumes.NONE);
-        }
-    }
+            DriverVolumes drivers,
+            AgentMetrics own) {}
 
     public NodeFigures(Sources sources, String nodeName, InstantSource clock) {
         this.sources = sources;
@@ -133,6 +123,7 @@ public final class NodeFigures implements AutoCloseable {
         MetricText more = new MetricText();
         more.gauge("kubelet_node_name", "[ALPHA] The node's name. The count is always 1.")
                 .sample(Labels.NONE.with("node", nodeName), 1);
+        sources.own.write(more, clock.instant());
         ClaimMetrics.write(more, sources.pods.get(), volumes);
         return text.append(more).toString();
     }

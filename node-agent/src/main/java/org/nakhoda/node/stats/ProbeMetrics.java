@@ -6,7 +6,6 @@ import java.util.List;
 import java.util.Map;
 import org.nakhoda.node.probe.ProbeTally.Count;
 import org.nakhoda.node.probe.ProbeTally.Subject;
-import org.nakhoda.node.probe.ProbeTally.Times;
 
 /** {@code /metrics/probes}: what the probes of each container have found, and how long the successful ones took. */
 final class ProbeMetrics {
@@ -20,13 +19,11 @@ final class ProbeMetrics {
         MetricText text = new MetricText();
         text.gauge("process_start_time_seconds", "[ALPHA] Start time of the process since unix epoch in seconds.")
                 .sample(Labels.NONE, started.toEpochMilli() / 1000.0);
-        MetricText.Family durations = text.family(
-                "prober_probe_duration_seconds",
-                MetricText.Type.HISTOGRAM,
-                "[ALPHA] Duration in seconds for a probe response.");
+        MetricText.Family durations =
+                text.histogram("prober_probe_duration_seconds", "[ALPHA] Duration in seconds for a probe response.");
         for (Map.Entry<Subject, Count> entry : sorted) {
             if (entry.getValue().successful() > 0) {
-                histogram(durations, labels(entry.getKey()), entry.getValue());
+                durations.samples(labels(entry.getKey()), entry.getValue().times());
             }
         }
         MetricText.Family results = text.counter(
@@ -53,16 +50,5 @@ final class ProbeMetrics {
         if (count > 0) {
             family.sample(labels.with("result", result), count);
         }
-    }
-
-    private static void histogram(MetricText.Family family, Labels labels, Count count) {
-        Times times = count.times();
-        for (int i = 0; i < Times.BOUNDS.size(); i++) {
-            String bound = Times.BOUNDS.get(i).toString().replaceFirst("\\.0$", "");
-            family.sample("_bucket", labels.with("le", bound), times.within().get(i));
-        }
-        family.sample("_bucket", labels.with("le", "+Inf"), count.successful())
-                .sample("_sum", labels, times.seconds())
-                .sample("_count", labels, count.successful());
     }
 }

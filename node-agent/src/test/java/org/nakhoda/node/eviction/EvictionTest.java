@@ -111,7 +111,7 @@ class EvictionTest {
                 PodUse.Layers.NONE,
                 0);
 
-        assertThat(DiskLimits.breach(use).map(String::strip)).isEqualTo(Optional.ofNullable(breach));
+        assertThat(DiskLimits.breach(use).map(found -> found.message().strip())).isEqualTo(Optional.ofNullable(breach));
     }
 
     @Test

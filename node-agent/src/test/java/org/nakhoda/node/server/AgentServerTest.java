@@ -19,6 +19,7 @@ import java.security.KeyStore;
 import java.time.InstantSource;
 import java.util.Collection;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -29,12 +30,15 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.nakhoda.node.activity.Activity;
 import org.nakhoda.node.cgroup.GroupReader;
 import org.nakhoda.node.cgroup.PodCgroups;
 import org.nakhoda.node.cri.Cri;
 import org.nakhoda.node.probe.ProbeTally;
 import org.nakhoda.node.runtime.RuntimeReader;
+import org.nakhoda.node.stats.AgentMetrics;
 import org.nakhoda.node.stats.NodeFigures;
+import org.nakhoda.node.volume.DriverVolumes;
 import org.nakhoda.node.volume.PodFiles;
 
 /** Asks the agent's real server, which has no pods and no runtime, as a client without a certificate. */
@@ -90,7 +94,9 @@ class AgentServerTest {
                         new PodCgroups(folder, "", false),
                         PodFiles.under(folder),
                         List::of,
-                        new ProbeTally()),
+                        new ProbeTally(),
+                        DriverVolumes.NONE,
+                        new AgentMetrics(new Activity(), Map::of)),
                 "worker-1",
                 clock);
         RuntimeReader reader = new RuntimeReader(cri);

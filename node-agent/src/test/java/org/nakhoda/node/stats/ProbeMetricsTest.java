@@ -2,13 +2,13 @@ package org.nakhoda.node.stats;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.time.Duration;
 import java.time.Instant;
-import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
+import org.nakhoda.node.activity.Times;
 import org.nakhoda.node.probe.ProbeTally;
 import org.nakhoda.node.probe.ProbeTally.Subject;
-import org.nakhoda.node.probe.ProbeTally.Times;
 import org.nakhoda.node.runtime.PodIdentity;
 
 class ProbeMetricsTest {
@@ -16,7 +16,7 @@ class ProbeMetricsTest {
 
     @Test
     void resultsAreToldByPodAndTimesAsAHistogram() {
-        Times times = new Times(List.of(0L, 0L, 1L, 1L, 1L, 1L, 1L, 1L, 2L, 2L, 2L), 2.5);
+        Times times = Times.USUAL.and(Duration.ofMillis(20)).and(Duration.ofMillis(2480));
         Subject subject = new Subject(new PodIdentity("shop", "cart", "u1"), "web", "Liveness");
 
         String text = ProbeMetrics.of(Map.of(subject, new ProbeTally.Count(2, 1, times)), Instant.ofEpochSecond(77));

@@ -8,6 +8,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.MethodOrderer;
@@ -159,6 +161,43 @@ class MachineLifeIT {
         eventually(() -> assertThat(sh("cat " + logs + "/0.log")).endsWith("stdout F on\n"));
         assertThat(kubectl.ok("logs flood --tail=1")).isEqualTo("on\n");
         kubectl.ok("delete pod flood --grace-period=1");
+    }
+
+    @Test
+    @Order(2)
+    void it_tells_of_its_own_work_under_the_names_that_dashboards_ask_a_kubelet_for() {
+        List<String> rising = List.of(
+                "kubelet_pod_start_duration_seconds_count",
+                "kubelet_pod_worker_duration_seconds_count{operation_type=\"create\"}",
+                "kubelet_runtime_operations_total{operation_type=\"run_podsandbox\"}",
+                "kubelet_runtime_operations_duration_seconds_sum{operation_type=\"create_container\"}",
+                "kubelet_runtime_operations_errors_total{operation_type=\"start_container\"}",
+                "kubelet_pleg_relist_duration_seconds_count",
+                "kubelet_pleg_relist_interval_seconds_sum",
+                "process_cpu_seconds_total");
+        Map<String, Double> before = metrics();
+
+        run("counted", IDLE, "");
+        kubectl.ok("run mistyped --image=%s --restart=Never --command -- /nowhere", Manifests.IMAGE);
+
+        eventually(() -> {
+            Map<String, Double> after = metrics();
+            assertThat(rising).allMatch(name -> after.getOrDefault(name, 0.0) > before.getOrDefault(name, 0.0));
+            assertThat(after.get("process_resident_memory_bytes")).isGreaterThan(10 << 20);
+            assertThat(after.get("kubelet_certificate_manager_client_ttl_seconds"))
+                    .isPositive();
+            assertThat(after.get("kubelet_certificate_manager_server_ttl_seconds"))
+                    .isPositive();
+        });
+        kubectl.ok("delete pod counted mistyped --grace-period=1");
+    }
+
+    private Map<String, Double> metrics() {
+        return kubectl.ok("get --raw /api/v1/nodes/node-a/proxy/metrics")
+                .lines()
+                .filter(line -> line.startsWith("kubelet_") || line.startsWith("process_"))
+                .map(line -> line.split(" "))
+                .collect(Collectors.toMap(words -> words[0], words -> Double.valueOf(words[1])));
     }
 
     private String sh(String script) {

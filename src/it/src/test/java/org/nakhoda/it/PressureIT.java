@@ -154,6 +154,8 @@ class PressureIT {
         begin("forking", "for i in $(seq 1200); do sleep 100000 & done");
 
         goesAlone("forking", "pids", "PIDPressure", "NodeHasInsufficientPID");
+        assertThat(kubectl.ok("get --raw /api/v1/nodes/node-a/proxy/metrics"))
+                .contains("kubelet_evictions{eviction_signal=\"pid.available\"} 1");
         assertThat(kubectl.ok("get pod bystander -o jsonpath={.status.phase},{..restartCount}"))
                 .isEqualTo("Running,0");
     }

@@ -4,6 +4,7 @@ package main
 
 import (
 	"context"
+	"errors"
 	"flag"
 	"fmt"
 	"log"
@@ -12,6 +13,7 @@ import (
 	"github.com/container-storage-interface/spec/lib/go/csi"
 	"google.golang.org/grpc"
 	"google.golang.org/grpc/credentials/insecure"
+	"google.golang.org/grpc/status"
 	storage "k8s.io/api/storage/v1"
 	meta "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/client-go/kubernetes"
@@ -60,7 +62,10 @@ func (a attacher) carryOut(ctx context.Context, one *storage.VolumeAttachment) e
 	}
 	answer, err := a.driver.ControllerPublishVolume(ctx, &csi.ControllerPublishVolumeRequest{VolumeId: handle, NodeId: node})
 	if err != nil {
-		return err
+		code := int32(status.Code(err))
+		one.Status.AttachError = &storage.VolumeError{Message: err.Error(), ErrorCode: &code}
+		_, unwritten := attachments.UpdateStatus(ctx, one, meta.UpdateOptions{})
+		return errors.Join(err, unwritten)
 	}
 	one.Status = storage.VolumeAttachmentStatus{Attached: true, AttachmentMetadata: answer.PublishContext}
 	_, err = attachments.UpdateStatus(ctx, one, meta.UpdateOptions{})

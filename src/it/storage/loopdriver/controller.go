@@ -19,6 +19,12 @@ func file(volume string) string {
 	return filepath.Join(*disks, volume)
 }
 
+// full is whether a test has said, by a file of that name, that something else has taken the machine's free slots.
+func full() bool {
+	_, err := os.Stat(file("full"))
+	return err == nil
+}
+
 // device is the loop device of a volume; empty if it is not attached.
 func device(volume string) (string, error) {
 	if _, err := os.Stat(file(volume)); err != nil {
@@ -73,6 +79,9 @@ func (controller) ControllerPublishVolume(_ context.Context, r *csi.ControllerPu
 	}
 	attached, err := device(r.VolumeId)
 	if err == nil && attached == "" {
+		if full() {
+			return nil, status.Error(codes.ResourceExhausted, "all slots are taken")
+		}
 		attached, err = run("losetup", "--find", "--show", file(r.VolumeId))
 	}
 	return &csi.ControllerPublishVolumeResponse{PublishContext: map[string]string{"device": attached}}, err

@@ -31,7 +31,11 @@ func unmount(path string) error {
 }
 
 func (node) NodeGetInfo(context.Context, *csi.NodeGetInfoRequest) (*csi.NodeGetInfoResponse, error) {
-	return &csi.NodeGetInfoResponse{NodeId: nodeID, MaxVolumesPerNode: 6, AccessibleTopology: rack}, nil
+	slots := int64(6)
+	if full() {
+		slots = 1
+	}
+	return &csi.NodeGetInfoResponse{NodeId: nodeID, MaxVolumesPerNode: slots, AccessibleTopology: rack}, nil
 }
 
 func (node) NodeGetCapabilities(context.Context, *csi.NodeGetCapabilitiesRequest) (*csi.NodeGetCapabilitiesResponse, error) {

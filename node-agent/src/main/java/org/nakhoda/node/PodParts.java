@@ -77,7 +77,7 @@ final class PodParts {
                 : Optional.empty();
         List<Equipment> kinds = new ArrayList<>();
         equipment = new AllEquipment(kinds);
-        StorageParts storage = new StorageParts(around);
+        StorageParts storage = new StorageParts(around, this::fail);
         drivers = storage.drivers;
         ContainerParts containers = new ContainerParts(around, cgroups, equipment);
         kinds.addAll(containers.equipment());
@@ -118,6 +118,10 @@ final class PodParts {
 
     private void makeRoom(Pod critical, List<Pod> victims) {
         workers.makeRoom(critical, victims);
+    }
+
+    private void fail(String uid, Equipment.Refusal why) {
+        workers.fail(uid, why);
     }
 
     private static PodLimits ofAllPods(ResourceList reserved) {

@@ -2,6 +2,7 @@ package org.nakhoda.node;
 
 import java.io.IOException;
 import java.util.List;
+import java.util.function.BiConsumer;
 import org.nakhoda.node.csi.CsiVolumes;
 import org.nakhoda.node.equipment.Equipment;
 import org.nakhoda.node.volume.Volumes;
@@ -11,7 +12,7 @@ final class StorageParts {
     final CsiVolumes drivers;
     final Volumes volumes;
 
-    StorageParts(Surroundings around) throws IOException {
+    StorageParts(Surroundings around, BiConsumer<String, Equipment.Refusal> fail) throws IOException {
         drivers = new CsiVolumes(new CsiVolumes.Means(
                 around.settings().nodeName(),
                 around.settings().node().kubeletDir(),
@@ -22,6 +23,7 @@ final class StorageParts {
                 around.node(),
                 around.events(),
                 around.wake(),
+                fail,
                 around.executor(),
                 around.timer(),
                 around.clock()));

@@ -3,7 +3,9 @@ package org.nakhoda.node.csi;
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.fabric8.kubernetes.api.model.Node;
 import io.fabric8.kubernetes.api.model.storage.VolumeAttachment;
+import io.fabric8.kubernetes.api.model.storage.VolumeAttachmentStatus;
 import io.fabric8.kubernetes.client.KubernetesClient;
+import io.grpc.Status;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -53,14 +55,26 @@ final class Attachments {
 
     /** As {@link #await}, for a volume that is mounted already. */
     Optional<Map<String, String>> metadata(CsiVolumeId volume) {
+        return status(volume)
+                .filter(status -> Boolean.TRUE.equals(status.getAttached()))
+                .map(status -> Objects.requireNonNullElse(status.getAttachmentMetadata(), Map.of()));
+    }
+
+    /** What the driver has said, if it was that the node has no slot left for the volume. */
+    Optional<String> lackOfSlots(CsiVolumeId volume) {
+        return status(volume)
+                .map(VolumeAttachmentStatus::getAttachError)
+                .filter(error -> Objects.equals(error.getErrorCode(), Status.Code.RESOURCE_EXHAUSTED.value()))
+                .map(error -> Objects.requireNonNullElse(error.getMessage(), ""));
+    }
+
+    private Optional<VolumeAttachmentStatus> status(CsiVolumeId volume) {
         return node.get()
                 .map(own -> client.resources(VolumeAttachment.class)
                         .withName(volume.attachmentName(own.getMetadata().getName()))
                         .get())
                 .filter(attachment -> !Owners.isTerminating(attachment))
-                .map(VolumeAttachment::getStatus)
-                .filter(status -> Boolean.TRUE.equals(status.getAttached()))
-                .map(status -> Objects.requireNonNullElse(status.getAttachmentMetadata(), Map.of()));
+                .map(VolumeAttachment::getStatus);
     }
 
     /** Writes {@code volumesInUse} if it is not what it should be. */

@@ -24,6 +24,7 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.nakhoda.node.cri.Cri;
@@ -68,6 +69,7 @@ public final class CsiVolumes implements Equipment, DriverVolumes, AutoCloseable
     /**
      * @param node this one; empty while it is not known
      * @param wake gives the pod with this uid a turn
+     * @param fail ends the pod with this uid
      */
     public record Means(
             String nodeName,
@@ -79,6 +81,7 @@ public final class CsiVolumes implements Equipment, DriverVolumes, AutoCloseable
             Supplier<Optional<Node>> node,
             PodEvents events,
             Consumer<String> wake,
+            BiConsumer<String, Refusal> fail,
             ExecutorService executor,
             ScheduledExecutorService timer,
             InstantSource clock) {}

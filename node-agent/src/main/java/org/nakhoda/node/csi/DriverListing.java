@@ -72,7 +72,7 @@ final class DriverListing {
         }
     }
 
-    /** It is written by the next {@link #settle}. */
+    /** If it cannot be written now, the next {@link #settle} does that. */
     void setLimit(String driver, long volumes) {
         synchronized (lock) {
             NodeGetInfoResponse info = drivers.get(driver);
@@ -80,6 +80,7 @@ final class DriverListing {
                 drivers.put(
                         driver, info.toBuilder().setMaxVolumesPerNode(volumes).build());
                 settledFor = "";
+                write(client.nodes().withName(name).require(), drivers, driver::equals);
             }
         }
     }

@@ -105,18 +105,28 @@ final class Drivers implements PluginHandler, AutoCloseable {
     void refreshLimits() {
         Instant now = clock.instant();
         registered.forEach((name, one) -> {
-            try {
-                boolean due = objects.driver(name)
-                        .map(CSIDriverSpec::getNodeAllocatableUpdatePeriodSeconds)
-                        .filter(seconds -> !now.isBefore(one.asked.plusSeconds(seconds)))
-                        .isPresent();
-                if (due && registered.replace(name, one, new Registered(one.driver, now))) {
-                    listing.setLimit(name, one.driver.info().getMaxVolumesPerNode());
-                }
-            } catch (DriverException e) {
-                LOG.warn("driver {} does not tell its limit of volumes: {}", name, e.getMessage());
+            if (limitPeriod(name)
+                    .filter(seconds -> !now.isBefore(one.asked.plusSeconds(seconds)))
+                    .isPresent()) {
+                refreshLimit(name);
             }
         });
+    }
+
+    /** In seconds; empty for a driver whose limit stays as it is. */
+    Optional<Long> limitPeriod(String name) {
+        return objects.driver(name).map(CSIDriverSpec::getNodeAllocatableUpdatePeriodSeconds);
+    }
+
+    void refreshLimit(String name) {
+        Registered one = registered.computeIfPresent(name, (same, old) -> new Registered(old.driver, clock.instant()));
+        try {
+            if (one != null) {
+                listing.setLimit(name, one.driver.info().getMaxVolumesPerNode());
+            }
+        } catch (DriverException e) {
+            LOG.warn("driver {} does not tell its limit of volumes: {}", name, e.getMessage());
+        }
     }
 
     @Override

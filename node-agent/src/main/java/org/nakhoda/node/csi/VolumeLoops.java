@@ -19,6 +19,7 @@ import org.nakhoda.client.volume.CsiVolumeId;
 import org.nakhoda.node.cri.CriException;
 import org.nakhoda.node.cri.v1.ContainerState;
 import org.nakhoda.node.csi.Publication.Phase;
+import org.nakhoda.node.equipment.Equipment.Refusal;
 import org.nakhoda.node.runtime.RuntimeLabels;
 import org.nakhoda.node.volume.VolumeException;
 import org.slf4j.Logger;
@@ -217,6 +218,9 @@ final class VolumeLoops implements AutoCloseable {
     private Result awaitAttachment(Pod pod, Publication publication, Wish wish, Instant now) {
         Instant since = wish.waitingSince.orElse(now);
         if (!now.isBefore(since.plus(LONG_WAIT))) {
+            if (givesUp(publication)) {
+                return Result.done();
+            }
             means.events()
                     .warning(
                             pod,
@@ -230,6 +234,26 @@ final class VolumeLoops implements AutoCloseable {
         }
         wish.waitingSince = Optional.of(since);
         return Result.after(LOOK_AGAIN);
+    }
+
+    /**
+     * A pod for whose volume the node has no slot fails, so that its controller makes another. Only where the driver corrects its limit:
+     * else the scheduler would send that one here, too.
+     */
+    private boolean givesUp(Publication publication) {
+        String driver = publication.id().driver();
+        Optional<String> lack = drivers.limitPeriod(driver).flatMap(any -> attachments.lackOfSlots(publication.id()));
+        lack.ifPresent(words -> {
+            drivers.refreshLimit(driver);
+            means.fail()
+                    .accept(
+                            publication.subject().podUid(),
+                            new Refusal(
+                                    "VolumeAttachmentLimitExceeded",
+                                    "Pod was rejected: Node has reached its volume attachment limit, and volume \""
+                                            + publication.subject().name() + "\" is not attached: " + words));
+        });
+        return lack.isPresent();
     }
 
     /** As often as the pod has a turn, which is once a minute at least. */

@@ -19,6 +19,7 @@ import org.nakhoda.client.reconcile.ControllerRunner;
 import org.nakhoda.client.reconcile.Result;
 import org.nakhoda.node.activity.Activity;
 import org.nakhoda.node.cri.CriException;
+import org.nakhoda.node.equipment.Equipment;
 import org.nakhoda.node.eviction.Evictions;
 import org.nakhoda.node.resize.Resize;
 import org.nakhoda.node.runtime.PodIdentity;
@@ -88,6 +89,11 @@ public final class PodWorkers implements Evictions.Pods, MachineShutdown.Pods, A
     @Override
     public CompletableFuture<Void> terminate(String uid, Duration longestGrace) {
         return dismiss(uid, PodFacts.Failure.SHUTDOWN, longestGrace);
+    }
+
+    /** For a pod that was taken, and of which it turns out later that it cannot have what it needs. */
+    public void fail(String uid, Equipment.Refusal why) {
+        var unused = dismiss(uid, new PodFacts.Failure(why.reason(), why.message()), Duration.ZERO);
     }
 
     /** From the loop of the critical pod, which then waits for them; but not for ever, should one of them hang. */

@@ -2,9 +2,12 @@ package org.nakhoda.it;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.nakhoda.it.cluster.Eventually.eventually;
+import static org.nakhoda.it.cluster.Eventually.within;
 
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.UUID;
@@ -367,6 +370,23 @@ class CsiIT {
 
     @Test
     @Order(12)
+    void a_pod_for_whose_volume_there_is_no_slot_after_all_fails_and_the_nodes_limit_is_corrected() throws IOException {
+        kubectl.ok(
+                "patch csidriver loop.nakhoda.org -p %s", "{\"spec\":{\"nodeAllocatableUpdatePeriodSeconds\":3600}}");
+        Files.createFile(loop.disks().resolve("full"));
+        claim("late", "ReadWriteOnce", "Filesystem");
+
+        mounting("late", claimed("late"), "");
+
+        within(Duration.ofMinutes(6), () -> assertThat(get("pod/late", ".status['phase','reason','message']"))
+                .startsWith("Failed VolumeAttachmentLimitExceeded")
+                .endsWith("all slots are taken"));
+        assertThat(get("csinode/node-a", ".spec.drivers[0].allocatable.count")).isEqualTo("1");
+        hasLeftTheNode(volumeOf("late"));
+    }
+
+    @Test
+    @Order(13)
     void taking_the_node_down_has_the_driver_unmount_and_leaves_the_data() {
         Path disk = loop.disks().resolve(volumeOf("data"));
         in("heir", "echo last words > /v/file").orFail();

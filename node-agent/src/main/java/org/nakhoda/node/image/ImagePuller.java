@@ -60,7 +60,7 @@ public final class ImagePuller {
     /** @param waited from the container's first question on */
     public record Took(Duration pulling, Duration waited) {}
 
-    /** The last pull from one source, under way or over. All but {@code waiting} is read and written under the lock. */
+    /** The last pull from one source, under way or over. All but {@code waiting} and {@code arrived} is read and written under the lock. */
     private final class Pull implements PullQueue.Task {
         private final Source source;
         private final Map<Asker, Waiter> waiting = new ConcurrentHashMap<>();
@@ -68,6 +68,7 @@ public final class ImagePuller {
         private final Set<Asker> toldOfFailure = new HashSet<>();
         private boolean underWay;
         private boolean running;
+        private volatile boolean arrived;
         private int failures;
         private String error = "";
         private Instant retryAt = Instant.MIN;
@@ -140,7 +141,7 @@ public final class ImagePuller {
                                 && records.mayUse(image, present.get(), () -> credentials
                                         .of(pod, image, name -> {})
                                         .proofs())))) {
-            return new Answer.Ready(present.get(), served.or(() -> served(asker)));
+            return served.isPresent() ? new Answer.Ready(present.get(), served) : usable(present.get(), asker);
         }
         if (wish.policy().equals("Never")) {
             // the same whether it is missing or somebody else's
@@ -172,6 +173,15 @@ public final class ImagePuller {
         }
         afterwards.forEach(Runnable::run);
         return new Answer.Pulling();
+    }
+
+    /** Whose own pull has just brought the image is woken when that is wound up, and then hears that it was pulled. */
+    private Answer usable(Image image, Asker asker) {
+        synchronized (lock) {
+            return pulls.values().stream().anyMatch(pull -> pull.arrived && pull.waiting.containsKey(asker))
+                    ? new Answer.Pulling()
+                    : new Answer.Ready(image, served(asker));
+        }
     }
 
     private Optional<Took> served(Asker asker) {
@@ -244,7 +254,8 @@ public final class ImagePuller {
         Optional<String> failure;
         try {
             waiting.forEach((asker, waiter) -> tell(waiter.pod, asker, "Pulling image \"" + image + "\""));
-            failure = registries.pull(waiting.values().iterator().next().pod, image, pull.source.own);
+            failure = registries.pull(
+                    waiting.values().iterator().next().pod, image, pull.source.own, () -> pull.arrived = true);
         } catch (RuntimeException e) {
             LOG.error("pulling {} failed", image, e);
             failure = Optional.of(e.toString());
@@ -259,6 +270,7 @@ public final class ImagePuller {
             Map<Asker, Waiter> waiting = Map.copyOf(pull.waiting);
             pull.underWay = false;
             pull.running = false;
+            pull.arrived = false;
             pull.error = failure.orElse("");
             pull.waiting.clear();
             pull.toldOfFailure.clear();

@@ -15,15 +15,18 @@ import org.slf4j.LoggerFactory;
 record Registries(Cri cri, Credentials credentials, PullRecords records) {
     private static final Logger LOG = LoggerFactory.getLogger(Registries.class);
 
-    /** @return what went wrong; empty if nothing */
-    Optional<String> pull(Pod pod, String image, Credentials.Own own) {
+    /**
+     * @param arrived is run when the runtime has the image, before the records let anybody use it
+     * @return what went wrong; empty if nothing
+     */
+    Optional<String> pull(Pod pod, String image, Credentials.Own own, Runnable arrived) {
         Set<String> faults = new LinkedHashSet<>();
         try {
             Iterable<Login> logins = credentials.all(pod, image, own, faults::add);
             records.begin(image, cri.imageStatus(image));
             try {
                 for (Login login : logins) {
-                    if (pull(image, login, faults)) {
+                    if (pull(image, login, faults, arrived)) {
                         return Optional.empty();
                     }
                 }
@@ -41,7 +44,7 @@ record Registries(Cri cri, Credentials credentials, PullRecords records) {
         return Optional.of(String.join("; ", faults));
     }
 
-    private boolean pull(String image, Login login, Set<String> faults) throws IOException {
+    private boolean pull(String image, Login login, Set<String> faults, Runnable arrived) throws IOException {
         try {
             String reference =
                     cri.pullImage(image, login.equals(Login.ANONYMOUS) ? Optional.empty() : Optional.of(login.auth()));
@@ -51,6 +54,7 @@ record Registries(Cri cri, Credentials credentials, PullRecords records) {
                 faults.add("the runtime has pulled " + reference + ", but does not have it");
                 return false;
             }
+            arrived.run();
             records.succeeded(image, pulled.get(), login.proofs());
             return true;
         } catch (CriException e) {

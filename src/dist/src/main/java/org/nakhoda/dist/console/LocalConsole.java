@@ -13,6 +13,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
 import org.nakhoda.client.host.Failure;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -26,7 +27,6 @@ public final class LocalConsole implements AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(LocalConsole.class);
     private static final Duration LOOK = Duration.ofSeconds(2);
-    private static final int LOOKS_BETWEEN_LEARNING = 30;
 
     /** Each has two threads; a browser opens six, and one for each WebSocket. */
     private static final int CONNECTIONS = 512;
@@ -106,12 +106,23 @@ public final class LocalConsole implements AutoCloseable {
 
     /** Until it is interrupted. */
     public void keepToAReadyMaster() throws InterruptedException {
-        while (true) {
-            learnMasters();
-            for (int i = 0; i < LOOKS_BETWEEN_LEARNING; i++) {
+        // beside the looks, for a master that has fallen silent keeps the question waiting
+        Future<Void> learning = threads.submit(this::keepLearning);
+        try {
+            while (true) {
                 Thread.sleep(LOOK.toMillis());
                 leaveLostMasters();
             }
+        } finally {
+            learning.cancel(true);
+        }
+    }
+
+    /** Often: of a master that has joined since, a lost one cannot tell any more. */
+    private Void keepLearning() throws InterruptedException {
+        while (true) {
+            learnMasters();
+            Thread.sleep(LOOK.toMillis());
         }
     }
 

@@ -91,7 +91,9 @@ final class Conversation implements AutoCloseable {
             try {
                 line = masters.connect();
             } catch (IOException e) {
-                return refuse(Reason.SERVICE_UNAVAILABLE, e.getMessage());
+                // a page that is open says that no master answers if nothing does; any answer is a master's to it
+                boolean ofOpenPage = !request.header("x-nakhoda-console").isEmpty();
+                return !ofOpenPage && refuse(Reason.SERVICE_UNAVAILABLE, e.getMessage());
             }
             threads.execute(this::carryAnswers);
         }

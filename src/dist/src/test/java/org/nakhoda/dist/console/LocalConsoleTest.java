@@ -278,6 +278,16 @@ class LocalConsoleTest {
     }
 
     @Test
+    void without_a_master_an_open_page_gets_no_answer_and_so_says_that_it_is_out_of_date() throws Exception {
+        first.close();
+
+        try (Socket page = browser()) {
+            assertThatThrownBy(() -> ask(page, "GET /api", "X-Nakhoda-Console: 1\r\n\r\n"))
+                    .hasMessage("the connection has ended");
+        }
+    }
+
+    @Test
     void a_port_that_is_taken_and_a_kubeconfig_that_is_none_are_named() throws IOException {
         Path empty = Files.writeString(folder.resolve("empty"), "{}");
 

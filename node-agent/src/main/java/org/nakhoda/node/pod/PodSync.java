@@ -320,7 +320,10 @@ final class PodSync {
             if (outcome instanceof ContainerStarter.Outcome.Started) {
                 latest.filter(RuntimeContainer::exited).ifPresent(ended -> services.backoff()
                         .restarted(uid, ended, services.clock().instant()));
-                reports.publish(state, pod, services.reader().read(uid));
+                PodRuntime withIt = services.reader().read(uid);
+                // first, or one without probes would be told as running and not ready
+                services.probes().track(pod, withIt, reports.addresses(pod, withIt));
+                reports.publish(state, pod, withIt);
             }
             return Optional.empty();
         } catch (StartException e) {

@@ -7,6 +7,7 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
+import org.nakhoda.api.json.Json;
 import org.nakhoda.it.cluster.Kubectl;
 import org.nakhoda.it.cluster.TestCluster;
 
@@ -79,6 +80,29 @@ class RestartsIT {
         assertThat(field("twice", ".status.conditions[?(@.type=='AllContainersRestarting')].status"))
                 .isEqualTo("False");
         assertThat(field("twice", ".status.phase")).isEqualTo("Running");
+    }
+
+    @Test
+    void a_container_without_probes_is_ready_from_the_first_word_that_it_runs() {
+        String made = kubectl.withInput(
+                        Manifests.pod(namespace, "plain", "Always", IDLE, ""),
+                        "create",
+                        "-f",
+                        "-",
+                        "-o",
+                        "jsonpath={.metadata.resourceVersion}")
+                .orFail();
+        String changes =
+                "/api/v1/namespaces/%s/pods?watch=true&timeoutSeconds=1&fieldSelector=metadata.name=plain&resourceVersion=%s"
+                        .formatted(namespace, made);
+
+        eventually(() -> assertThat(kubectl.run("get", "--raw", changes)
+                        .orFail()
+                        .lines()
+                        .map(line -> Json.parse(line).at("/object/status"))
+                        .filter(status -> status.path("phase").asString().equals("Running"))
+                        .map(status -> status.at("/containerStatuses/0/ready").asBoolean()))
+                .containsOnly(true));
     }
 
     @Test

@@ -30,6 +30,12 @@ public final class RemoteRequests implements Route, ResourceRequests, PassedOn {
         this.here = here;
     }
 
+    /** None: discovery lists the aggregated groups together with the local ones. */
+    @Override
+    public List<String> paths() {
+        return List.of();
+    }
+
     @Override
     public boolean matches(ApiRequest request) {
         return route(request).isPresent();

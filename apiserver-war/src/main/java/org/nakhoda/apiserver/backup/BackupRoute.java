@@ -40,6 +40,11 @@ public final class BackupRoute implements Route {
     }
 
     @Override
+    public List<String> paths() {
+        return List.of(PATH);
+    }
+
+    @Override
     public boolean matches(ApiRequest request) {
         return request.method().equals("GET") && request.path().equals(SEGMENTS);
     }

@@ -93,6 +93,12 @@ public final class Console implements ApiHandler, PassedOn, AutoCloseable {
         sweeper.stopTicking();
     }
 
+    /** The paths below {@code /console}; the page and a pod's port stand for all that is below them. */
+    public List<String> paths() {
+        return Stream.concat(Stream.of("/console/", Ports.PATH), endpoints.paths())
+                .toList();
+    }
+
     @Override
     public int segments(String path) {
         return path.startsWith(Ports.PATH) ? Ports.SEGMENTS : passedOn.segments(path);

@@ -2,6 +2,7 @@ package org.nakhoda.apiserver.console;
 
 import java.util.Map;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 import org.nakhoda.api.json.Json;
 import org.nakhoda.api.status.ApiException;
 import org.nakhoda.apiserver.request.ApiHandler;
@@ -38,6 +39,10 @@ final class Endpoints {
                 "ports", Map.of("POST", audited(this::port)),
                 "oidc", Map.of("GET", provider::leave),
                 "oidc/callback", Map.of("GET", audited(provider::comeBack)));
+    }
+
+    Stream<String> paths() {
+        return handlers.keySet().stream().map(name -> "/console/api/" + name);
     }
 
     ApiResponse answer(ApiRequest request, String path) {

@@ -124,6 +124,7 @@ public final class DiscoveryRoutes implements Route {
     }
 
     /** The paths of everything that is discovered now. */
+    @Override
     public List<String> paths() {
         return made().documents().keySet().stream()
                 .filter(path -> AGGREGATED_VERSIONS.stream()

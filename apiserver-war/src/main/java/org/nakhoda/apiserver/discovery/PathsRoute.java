@@ -13,16 +13,19 @@ import tools.jackson.databind.node.ObjectNode;
 
 /** {@code /}: the paths at which somebody who looks around goes on. */
 public final class PathsRoute implements Route {
-    private final List<String> fixed;
-    private final Supplier<Collection<String>> discovery;
+    private final List<Route> routes;
+    private final Supplier<Collection<String>> console;
 
-    /**
-     * @param fixed the paths that are always there
-     * @param discovery the paths of the groups and versions that are served now
-     */
-    public PathsRoute(List<String> fixed, Supplier<Collection<String>> discovery) {
-        this.fixed = List.copyOf(fixed);
-        this.discovery = discovery;
+    /** @param console the console's paths, which are served in front of the routes */
+    public PathsRoute(List<Route> routes, Supplier<Collection<String>> console) {
+        this.routes = List.copyOf(routes);
+        this.console = console;
+    }
+
+    /** None: the list does not name itself. */
+    @Override
+    public List<String> paths() {
+        return List.of();
     }
 
     @Override
@@ -32,8 +35,8 @@ public final class PathsRoute implements Route {
 
     @Override
     public ApiResponse handle(ApiRequest request) {
-        TreeSet<String> paths = new TreeSet<>(fixed);
-        paths.addAll(discovery.get());
+        TreeSet<String> paths = new TreeSet<>(console.get());
+        routes.forEach(route -> paths.addAll(route.paths()));
         ObjectNode answer = Json.object();
         ArrayNode list = answer.putArray("paths");
         paths.forEach(list::add);

@@ -33,6 +33,11 @@ public final class VersionRoute implements Route {
     }
 
     @Override
+    public List<String> paths() {
+        return List.of("/version");
+    }
+
+    @Override
     public boolean matches(ApiRequest request) {
         return request.method().equals("GET") && request.path().equals(PATH);
     }

@@ -17,6 +17,8 @@ import org.nakhoda.apiserver.request.Route;
  * wait, as tables for people.
  */
 final class FlowDumps implements Route {
+    private static final List<String> DUMPS = List.of("dump_priority_levels", "dump_queues", "dump_requests");
+
     private static final String TEXT = "text/plain; charset=utf-8";
 
     private final Seats seats;
@@ -28,14 +30,20 @@ final class FlowDumps implements Route {
     }
 
     @Override
+    public List<String> paths() {
+        return DUMPS.stream()
+                .map(name -> "/debug/api_priority_and_fairness/" + name)
+                .toList();
+    }
+
+    @Override
     public boolean matches(ApiRequest request) {
         List<String> path = request.path();
         return request.method().equals("GET")
                 && path.size() == 3
                 && path.get(0).equals("debug")
                 && path.get(1).equals("api_priority_and_fairness")
-                && List.of("dump_priority_levels", "dump_queues", "dump_requests")
-                        .contains(path.get(2));
+                && DUMPS.contains(path.get(2));
     }
 
     @Override

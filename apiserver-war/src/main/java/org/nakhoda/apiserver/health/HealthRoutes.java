@@ -36,6 +36,7 @@ public final class HealthRoutes implements Route {
     }
 
     /** The paths of all checks, each alone and together. */
+    @Override
     public List<String> paths() {
         List<String> paths = new ArrayList<>();
         endpoints.forEach((endpoint, checks) -> {

@@ -25,6 +25,11 @@ public final class HistoryRoute implements Route {
     }
 
     @Override
+    public List<String> paths() {
+        return List.of("/" + String.join("/", CHANGES), "/" + String.join("/", DIFFERENCE));
+    }
+
+    @Override
     public boolean matches(ApiRequest request) {
         return request.method().equals("GET")
                 && (request.path().equals(CHANGES) || request.path().equals(DIFFERENCE));

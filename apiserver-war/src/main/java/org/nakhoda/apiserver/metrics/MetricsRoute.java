@@ -46,6 +46,11 @@ public final class MetricsRoute implements Route, AutoCloseable {
     }
 
     @Override
+    public List<String> paths() {
+        return List.of("/metrics");
+    }
+
+    @Override
     public boolean matches(ApiRequest request) {
         return request.method().equals("GET") && request.path().equals(PATH);
     }

@@ -115,6 +115,11 @@ public final class OpenApiRoutes implements Route {
     }
 
     @Override
+    public List<String> paths() {
+        return List.of("/openapi/v2", "/openapi/v3");
+    }
+
+    @Override
     public boolean matches(ApiRequest request) {
         List<String> path = request.path();
         return request.method().equals("GET")

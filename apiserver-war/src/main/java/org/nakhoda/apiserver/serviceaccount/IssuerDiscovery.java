@@ -26,6 +26,11 @@ public final class IssuerDiscovery implements Route {
     }
 
     @Override
+    public List<String> paths() {
+        return List.of("/" + String.join("/", CONFIGURATION), "/" + String.join("/", KEYS));
+    }
+
+    @Override
     public boolean matches(ApiRequest request) {
         return request.method().equals("GET")
                 && (request.path().equals(CONFIGURATION) || request.path().equals(KEYS));

@@ -314,23 +314,10 @@ public final class ApiServer implements Api, AutoCloseable {
                 health,
                 metrics,
                 flowControl.dumps(),
-                new BackupRoute(store, version.gitVersion()),
-                new PathsRoute(paths(health), discovery::paths)));
+                new BackupRoute(store, version.gitVersion())));
         routes.addAll(further);
+        routes.add(new PathsRoute(routes, () -> console.paths()));
         return routes;
-    }
-
-    private static List<String> paths(HealthRoutes health) {
-        List<String> paths = new ArrayList<>(health.paths());
-        paths.addAll(List.of(
-                "/.well-known/openid-configuration",
-                "/metrics",
-                BackupRoute.PATH,
-                "/openapi/v2",
-                "/openapi/v3",
-                "/openid/v1/jwks",
-                "/version"));
-        return paths;
     }
 
     /**

@@ -85,6 +85,11 @@ public final class Views implements Route {
     }
 
     @Override
+    public List<String> paths() {
+        return views.keySet().stream().map(name -> "/nakhoda/views/" + name).toList();
+    }
+
+    @Override
     public boolean matches(ApiRequest request) {
         List<String> path = request.path();
         return path.size() == 3

@@ -120,6 +120,9 @@ class AnswersTest {
                         "/apis/apps/v1",
                         "/readyz",
                         "/livez/ping",
+                        "/nakhoda/history/changes",
+                        "/nakhoda/views/rows",
+                        "/console/api/session",
                         "/version");
         nobody.get("/").refused(403, "Forbidden", "forbidden: User \"nobody\" cannot get path \"/\"");
     }

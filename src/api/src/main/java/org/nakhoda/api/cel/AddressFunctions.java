@@ -4,58 +4,79 @@ import static dev.cel.common.types.SimpleType.BOOL;
 import static dev.cel.common.types.SimpleType.INT;
 import static dev.cel.common.types.SimpleType.STRING;
 
-/** IP addresses and networks. */
+import org.nakhoda.api.net.IpAddress;
+import org.nakhoda.api.net.IpPrefix;
+
+/** IP addresses and networks. As in Kubernetes, an IPv4-mapped IPv6 address is an error. */
 final class AddressFunctions {
     private AddressFunctions() {}
 
     static void addTo(FunctionLibrary library) {
-        library.global("ip", OpaqueTypes.IP, a -> IpValue.parse((String) a[0]), STRING)
-                .global("isIP", BOOL, a -> Trial.succeeds(() -> IpValue.parse((String) a[0])), STRING)
+        library.global("ip", OpaqueTypes.IP, a -> ip((String) a[0]), STRING)
+                .global("isIP", BOOL, a -> Trial.succeeds(() -> ip((String) a[0])), STRING)
                 .global(
                         "ip.isCanonical",
                         BOOL,
-                        a -> IpValue.parse((String) a[0]).toString().equals(a[0]),
+                        a -> ip((String) a[0]).toString().equals(a[0]),
                         STRING)
                 .global("string", STRING, a -> a[0].toString(), OpaqueTypes.IP)
-                .member("family", INT, a -> ((IpValue) a[0]).family(), OpaqueTypes.IP)
-                .member("isUnspecified", BOOL, a -> ((IpValue) a[0]).address().isAnyLocalAddress(), OpaqueTypes.IP)
-                .member("isLoopback", BOOL, a -> ((IpValue) a[0]).address().isLoopbackAddress(), OpaqueTypes.IP)
-                .member("isLinkLocalMulticast", BOOL, a -> ((IpValue) a[0]).isLinkLocalMulticast(), OpaqueTypes.IP)
-                .member(
-                        "isLinkLocalUnicast",
-                        BOOL,
-                        a -> ((IpValue) a[0]).address().isLinkLocalAddress(),
-                        OpaqueTypes.IP)
-                .member("isGlobalUnicast", BOOL, a -> ((IpValue) a[0]).isGlobalUnicast(), OpaqueTypes.IP)
-                .global("cidr", OpaqueTypes.CIDR, a -> CidrValue.parse((String) a[0]), STRING)
-                .global("isCIDR", BOOL, a -> Trial.succeeds(() -> CidrValue.parse((String) a[0])), STRING)
+                .member("family", INT, a -> ((IpAddress) a[0]).isIpv4() ? 4L : 6L, OpaqueTypes.IP)
+                .member("isUnspecified", BOOL, a -> ((IpAddress) a[0]).isUnspecified(), OpaqueTypes.IP)
+                .member("isLoopback", BOOL, a -> ((IpAddress) a[0]).isLoopback(), OpaqueTypes.IP)
+                .member("isLinkLocalMulticast", BOOL, a -> ((IpAddress) a[0]).isLinkLocalMulticast(), OpaqueTypes.IP)
+                .member("isLinkLocalUnicast", BOOL, a -> ((IpAddress) a[0]).isLinkLocalUnicast(), OpaqueTypes.IP)
+                .member("isGlobalUnicast", BOOL, a -> ((IpAddress) a[0]).isGlobalUnicast(), OpaqueTypes.IP)
+                .global("cidr", OpaqueTypes.CIDR, a -> cidr((String) a[0]), STRING)
+                .global("isCIDR", BOOL, a -> Trial.succeeds(() -> cidr((String) a[0])), STRING)
                 .global("string", STRING, a -> a[0].toString(), OpaqueTypes.CIDR)
-                .member("ip", OpaqueTypes.IP, a -> ((CidrValue) a[0]).ip(), OpaqueTypes.CIDR)
-                .member("masked", OpaqueTypes.CIDR, a -> ((CidrValue) a[0]).masked(), OpaqueTypes.CIDR)
-                .member("prefixLength", INT, a -> (long) ((CidrValue) a[0]).prefix(), OpaqueTypes.CIDR)
+                .member("ip", OpaqueTypes.IP, a -> ((IpPrefix) a[0]).address(), OpaqueTypes.CIDR)
+                .member("masked", OpaqueTypes.CIDR, a -> ((IpPrefix) a[0]).masked(), OpaqueTypes.CIDR)
+                .member("prefixLength", INT, a -> (long) ((IpPrefix) a[0]).length(), OpaqueTypes.CIDR)
                 .member(
                         "containsIP",
                         BOOL,
-                        a -> ((CidrValue) a[0]).contains((IpValue) a[1]),
+                        a -> ((IpPrefix) a[0]).contains((IpAddress) a[1]),
                         OpaqueTypes.CIDR,
                         OpaqueTypes.IP)
                 .member(
                         "containsIP",
                         BOOL,
-                        a -> ((CidrValue) a[0]).contains(IpValue.parse((String) a[1])),
+                        a -> ((IpPrefix) a[0]).contains(ip((String) a[1])),
                         OpaqueTypes.CIDR,
                         STRING)
                 .member(
                         "containsCIDR",
                         BOOL,
-                        a -> ((CidrValue) a[0]).contains((CidrValue) a[1]),
+                        a -> ((IpPrefix) a[0]).contains((IpPrefix) a[1]),
                         OpaqueTypes.CIDR,
                         OpaqueTypes.CIDR)
                 .member(
                         "containsCIDR",
                         BOOL,
-                        a -> ((CidrValue) a[0]).contains(CidrValue.parse((String) a[1])),
+                        a -> ((IpPrefix) a[0]).contains(cidr((String) a[1])),
                         OpaqueTypes.CIDR,
                         STRING);
+    }
+
+    private static IpAddress ip(String text) {
+        IpAddress address = IpAddress.tryParse(text)
+                .orElseThrow(() -> new IllegalArgumentException("IP Address \"" + text + "\" parse error"));
+        rejectMapped(address, text);
+        return address;
+    }
+
+    private static IpPrefix cidr(String text) {
+        IpPrefix prefix = IpPrefix.tryParse(text)
+                .orElseThrow(() ->
+                        new IllegalArgumentException("network address parse error during conversion from string: \""
+                                + text + "\" is no network in CIDR notation"));
+        rejectMapped(prefix.address(), text);
+        return prefix;
+    }
+
+    private static void rejectMapped(IpAddress address, String text) {
+        if (address.isMapped()) {
+            throw new IllegalArgumentException("IPv4-mapped IPv6 address \"" + text + "\" is not allowed");
+        }
     }
 }

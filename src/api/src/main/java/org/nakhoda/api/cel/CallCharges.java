@@ -4,6 +4,8 @@ import dev.cel.common.values.CelByteString;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import org.nakhoda.api.net.IpAddress;
+import org.nakhoda.api.net.IpPrefix;
 
 /**
  * What a call costs once its arguments are known: the language's own table, and Kubernetes' for its functions. Texts are
@@ -42,7 +44,7 @@ final class CallCharges {
             case "replace", "split", "ip.isCanonical" -> FIRST_TWICE;
             case "join" -> (a, result) -> traversal(2 * size(result));
             case "find", "findAll" -> PATTERN;
-            case "ip" -> (a, result) -> a[0] instanceof CidrValue ? 1 : traversal(size(a[0]));
+            case "ip" -> (a, result) -> a[0] instanceof IpPrefix ? 1 : traversal(size(a[0]));
             case "containsIP" -> (a, result) -> traversal(2 * size(a[0])) + parsed(a[1]);
             case "containsCIDR" -> (a, result) -> traversal(2 * size(a[0])) + traversal(size(a[0])) + 1 + parsed(a[1]);
             case "validate" ->
@@ -116,10 +118,10 @@ final class CallCharges {
         if (value instanceof CelByteString bytes) {
             return bytes.size();
         }
-        if (value instanceof IpValue ip) {
-            return ip.bytes().length;
+        if (value instanceof IpAddress ip) {
+            return ip.bits() / 8;
         }
-        return value instanceof CidrValue cidr ? (cidr.prefix() + 7) / 8 : 1;
+        return value instanceof IpPrefix cidr ? (cidr.length() + 7) / 8 : 1;
     }
 
     private static long walk(Object value) {

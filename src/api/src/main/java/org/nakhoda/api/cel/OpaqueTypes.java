@@ -5,6 +5,8 @@ import dev.cel.common.types.OpaqueType;
 import java.net.URI;
 import java.net.URL;
 import java.util.Map;
+import org.nakhoda.api.net.IpAddress;
+import org.nakhoda.api.net.IpPrefix;
 import org.nakhoda.api.quantity.Quantity;
 
 /** Types that only Kubernetes' functions know, with what stands for their values. */
@@ -19,8 +21,8 @@ final class OpaqueTypes {
     private static final Map<String, Class<?>> CLASSES = Map.of(
             URL.name(), URI.class,
             QUANTITY.name(), Quantity.class,
-            IP.name(), IpValue.class,
-            CIDR.name(), CidrValue.class,
+            IP.name(), IpAddress.class,
+            CIDR.name(), IpPrefix.class,
             FORMAT.name(), NamedFormat.class,
             SEMVER.name(), SemanticVersion.class);
 

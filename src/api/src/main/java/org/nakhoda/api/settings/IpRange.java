@@ -1,9 +1,8 @@
 package org.nakhoda.api.settings;
 
 import java.math.BigInteger;
-import java.net.InetAddress;
-import java.net.UnknownHostException;
-import org.nakhoda.api.validation.Addresses;
+import org.nakhoda.api.net.IpAddress;
+import org.nakhoda.api.net.IpPrefix;
 
 /**
  * A network of either family, such as {@code 10.96.0.0/16} or {@code fd00:96::/108}. Places in it are counted from its first
@@ -45,30 +44,37 @@ public record IpRange(Family family, BigInteger first, int prefixLength) {
         public static Family of(String address) {
             return address.indexOf(':') >= 0 ? IPV6 : IPV4;
         }
+
+        public static Family of(IpAddress address) {
+            return address.isIpv4() ? IPV4 : IPV6;
+        }
     }
 
     /**
      * @throws IllegalArgumentException saying what is wrong
      */
     public static IpRange parse(String text) {
-        if (!Addresses.isCidr(text)) {
+        IpPrefix prefix = IpPrefix.parse(text);
+        if (!prefix.equals(prefix.masked())) {
             throw new IllegalArgumentException(
-                    "\"" + text + "\" is not a network such as 10.96.0.0/16 or fd00:96::/108");
+                    "\"" + text + "\" has bits set after its prefix; " + prefix.masked() + " is the network");
         }
-        String address = text.substring(0, text.indexOf('/'));
-        IpRange network = around(address, Integer.parseInt(text.substring(address.length() + 1)));
-        if (!network.first.equals(number(address))) {
-            throw new IllegalArgumentException(
-                    "\"" + text + "\" has bits set after its prefix; " + network + " is the network");
-        }
-        return network;
+        return of(prefix);
+    }
+
+    /** The network of a prefix. */
+    public static IpRange of(IpPrefix prefix) {
+        return new IpRange(
+                Family.of(prefix.address()), prefix.masked().address().toNumber(), prefix.length());
     }
 
     /** The network that an address is in. */
     public static IpRange around(String address, int prefixLength) {
-        Family family = Family.of(address);
-        int hostBits = family.bits - prefixLength;
-        return new IpRange(family, number(address).shiftRight(hostBits).shiftLeft(hostBits), prefixLength);
+        return of(new IpPrefix(IpAddress.parse(address), prefixLength));
+    }
+
+    public IpPrefix toPrefix() {
+        return new IpPrefix(IpAddress.of(first, family.bits), prefixLength);
     }
 
     /** How many addresses can be counted. */
@@ -82,7 +88,7 @@ public record IpRange(Family family, BigInteger first, int prefixLength) {
         if (index < 0 || index >= size()) {
             throw new IndexOutOfBoundsException(this + " has no address " + index);
         }
-        return text(family, first.add(BigInteger.valueOf(index)));
+        return IpAddress.of(first.add(BigInteger.valueOf(index)), family.bits).toString();
     }
 
     /** The {@code index}th part of this network with a longer prefix. */
@@ -96,11 +102,7 @@ public record IpRange(Family family, BigInteger first, int prefixLength) {
 
     /** Whether an address, in whatever form, is one of this network. */
     public boolean contains(String address) {
-        if (!Addresses.isIp(address) || Family.of(address) != family) {
-            return false;
-        }
-        int hostBits = family.bits - prefixLength;
-        return number(address).shiftRight(hostBits).equals(first.shiftRight(hostBits));
+        return IpAddress.tryParse(address).filter(toPrefix()::contains).isPresent();
     }
 
     /** Whether services can be given an address: a network's own address is nobody's, nor is IPv4's broadcast address. */
@@ -108,45 +110,17 @@ public record IpRange(Family family, BigInteger first, int prefixLength) {
         if (!contains(address)) {
             return false;
         }
-        BigInteger place = number(address).subtract(first);
+        BigInteger place = IpAddress.parse(address).toNumber().subtract(first);
         BigInteger last = BigInteger.ONE.shiftLeft(family.bits - prefixLength).subtract(BigInteger.ONE);
         return place.signum() > 0 && (family == Family.IPV6 || !place.equals(last));
     }
 
     public boolean overlaps(IpRange other) {
-        if (family != other.family) {
-            return false;
-        }
-        int hostBits = family.bits - Math.min(prefixLength, other.prefixLength);
-        return first.shiftRight(hostBits).equals(other.first.shiftRight(hostBits));
-    }
-
-    private static BigInteger number(String address) {
-        try {
-            byte[] bytes = InetAddress.getByName(address).getAddress();
-            BigInteger number = new BigInteger(1, bytes);
-            boolean mapped = bytes.length == 4 && Family.of(address) == Family.IPV6;
-            return mapped ? number.add(BigInteger.valueOf(0xffffL).shiftLeft(32)) : number;
-        } catch (UnknownHostException e) {
-            throw new IllegalArgumentException(address + " is not an IP address", e);
-        }
-    }
-
-    private static String text(Family family, BigInteger number) {
-        if (family == Family.IPV4) {
-            int bits = number.intValue();
-            return (bits >>> 24) + "." + (bits >>> 16 & 255) + "." + (bits >>> 8 & 255) + "." + (bits & 255);
-        }
-        StringBuilder groups = new StringBuilder();
-        for (int shift = 112; shift >= 0; shift -= 16) {
-            groups.append(Integer.toHexString(number.shiftRight(shift).intValue() & 0xffff));
-            groups.append(shift == 0 ? "" : ":");
-        }
-        return Addresses.canonicalIpv6(groups.toString());
+        return toPrefix().overlaps(other.toPrefix());
     }
 
     @Override
     public String toString() {
-        return text(family, first) + "/" + prefixLength;
+        return toPrefix().toString();
     }
 }

@@ -22,7 +22,11 @@ final class Networks {
     List<IpRange> pods(String text) {
         String[] parts = text.split(",", -1);
         try {
-            IpRange first = IpRange.parse(Cidr.parse(parts[0].strip()).toString());
+            IpRange first = IpRange.parse(withoutLeadingZeros(parts[0].strip()));
+            if (first.family() != Family.IPV4 || first.prefixLength() == 0) {
+                throw new IllegalArgumentException(
+                        "\"" + parts[0].strip() + "\" is not an IPv4 network such as 10.244.0.0/16");
+            }
             if (parts.length == 1) {
                 return List.of(first);
             }
@@ -35,6 +39,11 @@ final class Networks {
             faults.add("cluster-cidr: " + e.getMessage());
         }
         return List.of();
+    }
+
+    /** Released versions accept {@code 10.010.0.0/16} in this one setting, and read it as decimal. */
+    private static String withoutLeadingZeros(String network) {
+        return network.replaceAll("\\b0+(?=\\d)", "");
     }
 
     /** See {@link Settings#balancerAddresses}. */

@@ -118,19 +118,18 @@ public record Settings(
     }
 
     /** The IPv4 network of pods; {@link #clusterCidrs} has all. */
-    public Cidr clusterCidr() {
+    public IpRange clusterCidr() {
         return ipv4(clusterCidrs);
     }
 
     /** The IPv4 network of services; {@link #serviceCidrs} has all, the primary family first. */
-    public Cidr serviceCidr() {
+    public IpRange serviceCidr() {
         return ipv4(serviceCidrs);
     }
 
-    private static Cidr ipv4(List<IpRange> ranges) {
+    private static IpRange ipv4(List<IpRange> ranges) {
         return ranges.stream()
                 .filter(range -> range.family() == IpRange.Family.IPV4)
-                .map(range -> Cidr.parse(range.toString()))
                 .findFirst()
                 .orElseThrow();
     }

@@ -1,5 +1,6 @@
 package org.nakhoda.api.validation;
 
+import org.nakhoda.api.net.IpAddress;
 import tools.jackson.databind.JsonNode;
 
 /** Addresses that may stand behind a service or lead to it: no loopback, link-local, multicast or empty address. */
@@ -17,18 +18,16 @@ public final class IpRules {
 
     public static void reachable(JsonNode address, FieldPath path, FieldErrors errors) {
         String text = address.asString("");
-        if (!Addresses.isIp(text)) {
+        IpAddress ip = IpAddress.tryParse(text).orElse(null);
+        if (ip == null) {
             errors.invalid(path, text, "must be a valid IP address");
-            return;
-        }
-        String canonical = Addresses.isIpv4(text) ? text : Addresses.canonicalIpv6(text);
-        if (canonical.equals("0.0.0.0") || canonical.equals("::")) {
+        } else if (ip.isUnspecified()) {
             errors.invalid(path, address, "may not be unspecified (0.0.0.0 or ::)");
-        } else if (canonical.startsWith("127.") || canonical.equals("::1")) {
+        } else if (ip.isLoopback()) {
             errors.invalid(path, address, "may not be in the loopback range (127.0.0.0/8, ::1/128)");
-        } else if (canonical.startsWith("169.254.") || canonical.matches("fe[89ab].:.*")) {
+        } else if (ip.isLinkLocalUnicast()) {
             errors.invalid(path, address, "may not be in the link-local range (169.254.0.0/16, fe80::/10)");
-        } else if (canonical.startsWith("224.0.0.") || canonical.startsWith("ff02:")) {
+        } else if (ip.isLinkLocalMulticast()) {
             errors.invalid(path, address, "may not be in the link-local multicast range (224.0.0.0/24, ff02::/10)");
         }
     }

@@ -11,6 +11,7 @@ import org.nakhoda.api.encryption.EncryptionException;
 import org.nakhoda.api.json.Json;
 import org.nakhoda.api.json.Yaml;
 import org.nakhoda.api.json.YamlException;
+import org.nakhoda.api.net.IpPrefix;
 import org.nakhoda.api.patch.JsonPatch;
 import org.nakhoda.api.patch.MergePatch;
 import org.nakhoda.api.patch.PatchException;
@@ -25,7 +26,6 @@ import org.nakhoda.api.schema.Schema;
 import org.nakhoda.api.selector.FieldSelector;
 import org.nakhoda.api.selector.InvalidSelectorException;
 import org.nakhoda.api.selector.LabelSelector;
-import org.nakhoda.api.settings.Cidr;
 import org.nakhoda.api.status.ApiException;
 import org.nakhoda.node.container.EnvFile;
 import tools.jackson.core.JacksonException;
@@ -136,8 +136,8 @@ public final class ParserTarget {
 
     private static void cidr(byte[] input) {
         try {
-            Cidr value = Cidr.parse(text(input));
-            same(value, Cidr.parse(value.toString()), value);
+            IpPrefix value = IpPrefix.parse(text(input));
+            same(value, IpPrefix.parse(value.toString()), value);
         } catch (IllegalArgumentException e) {
             // no range
         }

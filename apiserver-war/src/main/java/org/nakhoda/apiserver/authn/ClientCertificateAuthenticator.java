@@ -12,13 +12,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import javax.naming.NamingEnumeration;
-import javax.naming.NamingException;
-import javax.naming.directory.Attribute;
-import javax.naming.ldap.LdapName;
-import javax.naming.ldap.Rdn;
 import org.nakhoda.api.status.ApiException;
 import org.nakhoda.api.status.Reason;
+import org.nakhoda.api.x509.Subject;
 
 /**
  * Takes the caller from the client certificate: the subject's common name is the user, its organizations are the groups.
@@ -68,36 +64,12 @@ public final class ClientCertificateAuthenticator implements Authenticator {
                 throw ApiException.of(
                         Reason.UNAUTHORIZED, "the client certificate lacks the extended key usage clientAuth");
             }
-            String name = "";
-            Set<String> groups = new LinkedHashSet<>();
-            for (Rdn rdn : new LdapName(certificate.getSubjectX500Principal().getName()).getRdns()) {
-                for (String commonName : values(rdn, "CN")) {
-                    name = commonName;
-                }
-                groups.addAll(values(rdn, "O"));
-            }
-            if (name.isEmpty()) {
-                throw ApiException.of(
-                        Reason.UNAUTHORIZED,
-                        "the client certificate's subject has no common name to take the user from");
-            }
+            Subject subject = Subject.ofClient(certificate);
+            Set<String> groups = new LinkedHashSet<>(subject.organizations());
             groups.add(UserInfo.GROUP_AUTHENTICATED);
-            return new UserInfo(name, "", Set.copyOf(groups), Map.of());
-        } catch (CertificateParsingException | NamingException e) {
-            throw ApiException.of(Reason.UNAUTHORIZED, "the client certificate cannot be read: " + e.getMessage());
+            return new UserInfo(subject.commonName(), "", Set.copyOf(groups), Map.of());
+        } catch (CertificateParsingException e) {
+            throw ApiException.of(Reason.UNAUTHORIZED, "the client certificate is rejected: " + e.getMessage());
         }
-    }
-
-    private static List<String> values(Rdn rdn, String type) throws NamingException {
-        Attribute attribute = rdn.toAttributes().get(type);
-        if (attribute == null) {
-            return List.of();
-        }
-        List<String> found = new java.util.ArrayList<>();
-        NamingEnumeration<?> all = attribute.getAll();
-        while (all.hasMore()) {
-            found.add(String.valueOf(all.next()));
-        }
-        return found;
     }
 }

@@ -1,19 +1,16 @@
 package org.nakhoda.apiserver.authn;
 
 import java.io.IOException;
-import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
-import java.security.cert.CertificateFactory;
 import java.security.cert.X509Certificate;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
-import javax.naming.InvalidNameException;
-import javax.naming.ldap.LdapName;
-import javax.naming.ldap.Rdn;
+import org.nakhoda.api.x509.Pem;
+import org.nakhoda.api.x509.Subject;
 
 /**
  * Which certificates are masters': those of the masters' own authority. TLS accepts certificates of several authorities and does
@@ -21,7 +18,7 @@ import javax.naming.ldap.Rdn;
  */
 public final class MasterCertificates {
     /** What a master's common name begins with; its node's name follows. */
-    public static final String PREFIX = "nakhoda:master:";
+    public static final String PREFIX = Subject.MASTER_PREFIX;
 
     private static final String CLIENT_AUTH = "1.3.6.1.5.5.7.3.2";
     private static final int CACHE_LIMIT = 256;
@@ -50,9 +47,8 @@ public final class MasterCertificates {
         if (!Files.exists(authority)) {
             return new MasterCertificates(Optional.empty());
         }
-        try (InputStream pem = Files.newInputStream(authority)) {
-            return new MasterCertificates(Optional.of(
-                    (X509Certificate) CertificateFactory.getInstance("X.509").generateCertificate(pem)));
+        try {
+            return new MasterCertificates(Optional.of(Pem.certificate(Files.readString(authority))));
         } catch (GeneralSecurityException e) {
             throw new IOException(authority + " is no certificate: " + e.getMessage(), e);
         }
@@ -89,16 +85,10 @@ public final class MasterCertificates {
             if (usages == null || !usages.contains(CLIENT_AUTH)) {
                 return Optional.empty();
             }
-            for (Rdn rdn : new LdapName(certificate.getSubjectX500Principal().getName()).getRdns()) {
-                String value = String.valueOf(rdn.getValue());
-                if (rdn.getType().equalsIgnoreCase("CN") && value.startsWith(PREFIX)) {
-                    return Optional.of(value.substring(PREFIX.length()));
-                }
-            }
-        } catch (GeneralSecurityException | InvalidNameException e) {
-            // a certificate that cannot be read is no master's
+            return Subject.ofClient(certificate).masterName();
+        } catch (GeneralSecurityException e) {
+            return Optional.empty();
         }
-        return Optional.empty();
     }
 
     private static boolean isSignedBy(X509Certificate authority, X509Certificate certificate) {

@@ -28,12 +28,12 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.nakhoda.api.x509.Pem;
 import org.nakhoda.apiserver.request.ApiRequest;
 import org.nakhoda.apiserver.request.ApiResponse;
 import org.nakhoda.apiserver.request.RequestUri;
 import org.nakhoda.apiserver.request.UriText;
 import org.nakhoda.apiserver.story.Client.Answer;
-import org.nakhoda.client.pki.Pem;
 
 /** What a browser gets at the API's port: the console's files, WebSockets, and other servers' pages. */
 class ConsoleDoorTest {

@@ -12,8 +12,8 @@ import org.junit.jupiter.api.Timeout;
 import org.nakhoda.api.catalogue.BuiltinCatalogue;
 import org.nakhoda.api.catalogue.ResourceType;
 import org.nakhoda.api.json.Json;
+import org.nakhoda.api.x509.Pem;
 import org.nakhoda.client.join.AuthorityHash;
-import org.nakhoda.client.pki.Pem;
 import tools.jackson.databind.JsonNode;
 
 /** What the console is told of an application that is half broken. */

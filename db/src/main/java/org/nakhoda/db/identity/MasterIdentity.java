@@ -5,6 +5,7 @@ import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.KeyStore;
 import java.security.cert.Certificate;
+import java.security.cert.CertificateParsingException;
 import java.security.cert.X509Certificate;
 import java.util.Optional;
 import javax.net.ssl.KeyManager;
@@ -12,13 +13,12 @@ import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLPeerUnverifiedException;
 import javax.net.ssl.SSLSession;
 import javax.net.ssl.TrustManagerFactory;
+import org.nakhoda.api.x509.Subject;
 
 /** By which a master proves to be one, and knows another: certificates of an authority that signs nothing else. */
 public final class MasterIdentity {
     /** The one version of TLS that masters speak with each other. */
     public static final String PROTOCOL = "TLSv1.3";
-
-    private static final String COMMON_NAME = "CN=nakhoda:master:";
 
     private MasterIdentity() {}
 
@@ -61,9 +61,10 @@ public final class MasterIdentity {
 
     /** The name of the member that a certificate of the masters' authority is for; empty if it is for none. */
     public static Optional<String> nameOf(X509Certificate certificate) {
-        String subject = certificate.getSubjectX500Principal().getName();
-        return subject.startsWith(COMMON_NAME)
-                ? Optional.of(subject.substring(COMMON_NAME.length()))
-                : Optional.empty();
+        try {
+            return Subject.ofClient(certificate).masterName();
+        } catch (CertificateParsingException e) {
+            return Optional.empty();
+        }
     }
 }

@@ -15,13 +15,12 @@ import io.netty.handler.codec.http.HttpVersion;
 import io.netty.handler.codec.http.QueryStringDecoder;
 import io.netty.handler.ssl.SslHandler;
 import java.nio.charset.StandardCharsets;
+import java.security.cert.CertificateParsingException;
 import java.security.cert.X509Certificate;
 import java.util.concurrent.Executor;
 import java.util.regex.Pattern;
-import javax.naming.InvalidNameException;
-import javax.naming.ldap.LdapName;
-import javax.naming.ldap.Rdn;
 import javax.net.ssl.SSLPeerUnverifiedException;
+import org.nakhoda.api.x509.Subject;
 import org.nakhoda.node.cri.CriException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -30,7 +29,6 @@ import org.slf4j.LoggerFactory;
 final class RequestHandler extends SimpleChannelInboundHandler<FullHttpRequest> {
     private static final Logger LOG = LoggerFactory.getLogger(RequestHandler.class);
     private static final String API_SERVER = "kube-apiserver-kubelet-client";
-    private static final String ADMINISTRATORS = "system:masters";
     private static final Pattern STREAM = Pattern.compile("/(exec|attach|portForward)/.*");
 
     private final TokenAccess tokens;
@@ -85,18 +83,14 @@ final class RequestHandler extends SimpleChannelInboundHandler<FullHttpRequest> 
                 throw new HttpProblem(HttpResponseStatus.REQUEST_TIMEOUT, "the client has gone before its turn came");
             }
             X509Certificate client = (X509Certificate) tls.engine().getSession().getPeerCertificates()[0];
-            String subject = client.getSubjectX500Principal().getName();
-            for (Rdn part : new LdapName(subject).getRdns()) {
-                boolean apiServer = part.getType().equalsIgnoreCase("CN") && API_SERVER.equals(part.getValue());
-                boolean administrator = part.getType().equalsIgnoreCase("O") && ADMINISTRATORS.equals(part.getValue());
-                if (apiServer || administrator) {
-                    return;
-                }
+            Subject subject = Subject.ofClient(client);
+            if (!subject.commonName().equals(API_SERVER)
+                    && !subject.organizations().contains(Subject.ADMINISTRATORS)) {
+                throw new HttpProblem(HttpResponseStatus.FORBIDDEN, "Forbidden (user=" + subject.commonName() + ")");
             }
-            throw new HttpProblem(HttpResponseStatus.FORBIDDEN, "Forbidden (subject=" + subject + ")");
         } catch (SSLPeerUnverifiedException e) {
             tokens.check(request.headers().get(HttpHeaderNames.AUTHORIZATION), uri.path());
-        } catch (InvalidNameException e) {
+        } catch (CertificateParsingException e) {
             throw new HttpProblem(HttpResponseStatus.UNAUTHORIZED, "Unauthorized");
         }
     }

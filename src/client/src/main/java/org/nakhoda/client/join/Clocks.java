@@ -17,8 +17,8 @@ import java.util.Optional;
 import java.util.TreeMap;
 import javax.net.ssl.SSLContext;
 import org.nakhoda.api.settings.Settings;
+import org.nakhoda.api.x509.Pem;
 import org.nakhoda.client.host.Layout;
-import org.nakhoda.client.pki.Pem;
 
 /** Whether machines of a cluster mean the same by now: certificates, tokens and leases count on it. */
 public final class Clocks {

@@ -16,12 +16,12 @@ import javax.net.ssl.SSLContext;
 import org.nakhoda.api.settings.InvalidSettingsException;
 import org.nakhoda.api.settings.Setting;
 import org.nakhoda.api.settings.Settings;
+import org.nakhoda.api.x509.Pem;
 import org.nakhoda.client.host.CommandLock;
 import org.nakhoda.client.host.Failure;
 import org.nakhoda.client.host.FileTree;
 import org.nakhoda.client.host.Layout;
 import org.nakhoda.client.host.PrivateFiles;
-import org.nakhoda.client.pki.Pem;
 import org.nakhoda.client.settings.SettingsFile;
 import tools.jackson.databind.JsonNode;
 

@@ -29,6 +29,7 @@ import org.bouncycastle.cert.jcajce.JcaX509ExtensionUtils;
 import org.bouncycastle.cert.jcajce.JcaX509v3CertificateBuilder;
 import org.bouncycastle.operator.OperatorCreationException;
 import org.bouncycastle.operator.jcajce.JcaContentSignerBuilder;
+import org.nakhoda.api.x509.Pem;
 
 /** The cluster's certificate authority: P-256 keys, ECDSA with SHA-256. */
 final class CertificateAuthority {

@@ -10,6 +10,7 @@ import java.security.cert.X509Certificate;
 import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManagerFactory;
+import org.nakhoda.api.x509.Pem;
 
 /** TLS for a client whose certificate is among the files of {@link ClusterPki}. */
 public final class ClientTls {

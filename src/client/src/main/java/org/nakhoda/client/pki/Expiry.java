@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Stream;
+import org.nakhoda.api.x509.Pem;
 
 /** Which certificates in a folder of keys will end before anybody renews them. */
 public final class Expiry {

@@ -32,6 +32,7 @@ import javax.security.auth.x500.X500Principal;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.nakhoda.api.settings.Settings;
+import org.nakhoda.api.x509.Pem;
 
 class ClusterPkiTest {
     private static final Instant NOW = Instant.parse("2026-11-01T00:00:00Z");

@@ -29,6 +29,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.nakhoda.api.settings.FreePorts;
 import org.nakhoda.api.settings.Settings;
+import org.nakhoda.api.x509.Pem;
 import org.nakhoda.client.connect.ComponentConnection;
 
 /** A scheduler that runs outside the master, whose certificate is renewed. The API server tells it which one it has shown. */

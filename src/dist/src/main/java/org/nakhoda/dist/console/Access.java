@@ -22,13 +22,13 @@ import javax.net.ssl.TrustManager;
 import javax.net.ssl.TrustManagerFactory;
 import org.nakhoda.api.json.Json;
 import org.nakhoda.api.settings.Settings;
+import org.nakhoda.api.x509.Pem;
 import org.nakhoda.client.connect.Connection;
 import org.nakhoda.client.host.Failure;
 import org.nakhoda.client.host.Layout;
 import org.nakhoda.client.join.ApiCalls;
 import org.nakhoda.client.join.GroupFile;
 import org.nakhoda.client.pki.ClientTls;
-import org.nakhoda.client.pki.Pem;
 import org.nakhoda.dist.cluster.StartedMaster;
 
 /** Somebody's access to a cluster: where its masters are, how they are recognized, and the credential for which they give tickets. */

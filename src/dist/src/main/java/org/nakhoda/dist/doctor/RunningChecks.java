@@ -12,9 +12,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.nakhoda.api.settings.Settings;
+import org.nakhoda.api.x509.Pem;
 import org.nakhoda.client.host.Layout;
 import org.nakhoda.client.join.Clocks;
-import org.nakhoda.client.pki.Pem;
 import org.nakhoda.dist.cluster.Status;
 
 /** How the part of a cluster fares that runs on this machine. */

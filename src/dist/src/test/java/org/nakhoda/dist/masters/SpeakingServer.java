@@ -27,10 +27,10 @@ import javax.net.ssl.SSLPeerUnverifiedException;
 import javax.net.ssl.TrustManagerFactory;
 import org.nakhoda.api.json.Json;
 import org.nakhoda.api.settings.Settings;
+import org.nakhoda.api.x509.Pem;
 import org.nakhoda.client.join.AuthorityHash;
 import org.nakhoda.client.join.ServerVersion;
 import org.nakhoda.client.pki.ClusterPki;
-import org.nakhoda.client.pki.Pem;
 import tools.jackson.databind.node.ObjectNode;
 
 /** An HTTPS server with a real cluster's certificates, which speaks what it is told to and remembers what it was asked. */

@@ -154,6 +154,10 @@ final class PodSync {
         } catch (VolumeException e) {
             services.events().warning(pod, "", "FailedMount", e.getMessage());
             again = RETRY;
+        } catch (IllegalArgumentException e) {
+            // A value of the pod cannot be used in a file, a path or the runtime's configuration.
+            services.events().warning(pod, "", "FailedSync", "Invalid pod: " + e.getMessage());
+            again = REFRESH;
         } catch (IOException e) {
             services.events().warning(pod, "", "FailedSync", e.toString());
             LOG.warn("{}: {}", state.identity, e.toString());
@@ -226,9 +230,13 @@ final class PodSync {
             throws IOException {
         Instant now = services.clock().instant();
         String address = reports.addresses(pod, runtime).stream().findFirst().orElse("127.0.0.1");
-        services.hostNames()
-                .writeHosts(
-                        pod, reports.addresses(pod, runtime), services.files().etcHosts(state.identity.uid()));
+        if (!plan.starts().isEmpty()) {
+            services.hostNames()
+                    .writeHosts(
+                            pod,
+                            reports.addresses(pod, runtime),
+                            services.files().etcHosts(state.identity.uid()));
+        }
         for (PodPlan.Stop stop : plan.stops()) {
             Duration grace = stop.grace().orElse(PodSpecs.grace(pod));
             services.stops().stop(pod, stop.container(), stop.reason(), grace, address);

@@ -3,14 +3,20 @@ package org.nakhoda.node.sandbox;
 import io.fabric8.kubernetes.api.model.HostAlias;
 import io.fabric8.kubernetes.api.model.Pod;
 import java.io.IOException;
+import java.io.RandomAccessFile;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.regex.Pattern;
+import org.nakhoda.api.net.IpAddress;
 import org.nakhoda.node.spec.PodSpecs;
+import org.nakhoda.node.volume.Modes;
 
 /** A pod's own name, and the hosts file by which it knows itself. */
 public final class HostNames {
     private static final int LONGEST = 63;
+    private static final Pattern NAME = Pattern.compile("[A-Za-z0-9._-]+");
 
     private final String nodeName;
     private final String clusterDomain;
@@ -47,8 +53,23 @@ public final class HostNames {
                 : hostname + "." + subdomain + "." + pod.getMetadata().getNamespace() + ".svc." + clusterDomain;
     }
 
-    /** Writes the file that becomes {@code /etc/hosts}. */
+    /**
+     * Writes the file that becomes {@code /etc/hosts}. Containers can write to it, so it is never read.
+     *
+     * @throws IllegalArgumentException if an address or a name is invalid
+     */
     public void writeHosts(Pod pod, List<String> addresses, Path file) throws IOException {
+        byte[] content = hosts(pod, addresses).getBytes(StandardCharsets.UTF_8);
+        Files.createDirectories(file.getParent());
+        // Running containers have this inode mounted and must never see it empty.
+        try (RandomAccessFile out = new RandomAccessFile(file.toFile(), "rw")) {
+            out.write(content);
+            out.setLength(content.length);
+        }
+        Modes.set(file, 0644);
+    }
+
+    private String hosts(Pod pod, List<String> addresses) throws IOException {
         // tools tell by these first lines that the file is written for them
         StringBuilder text = new StringBuilder("# Kubernetes-managed hosts file");
         if (PodSpecs.hostNetwork(pod)) {
@@ -64,24 +85,27 @@ public final class HostNames {
             String hostname = shortName(pod);
             String full = fullName(pod, hostname);
             for (String address : addresses) {
-                text.append(address).append('\t');
-                text.append(full.isEmpty() ? "" : full + "\t").append(hostname).append('\n');
+                text.append(line(address, full.isEmpty() ? List.of(hostname) : List.of(full, hostname)));
             }
         }
         List<HostAlias> aliases = pod.getSpec().getHostAliases();
         if (aliases != null && !aliases.isEmpty()) {
             text.append("\n# Entries added by HostAliases.\n");
             for (HostAlias alias : aliases) {
-                text.append(alias.getIp())
-                        .append('\t')
-                        .append(String.join("\t", alias.getHostnames()))
-                        .append('\n');
+                text.append(line(alias.getIp(), alias.getHostnames()));
             }
         }
-        Files.createDirectories(file.getParent());
-        if (!Files.exists(file) || !Files.readString(file).contentEquals(text)) {
-            // in place: containers have this very file mounted
-            Files.writeString(file, text);
+        return text.toString();
+    }
+
+    private static String line(String address, List<String> names) {
+        for (String name : names) {
+            if (name == null || !NAME.matcher(name).matches()) {
+                throw new IllegalArgumentException(
+                        "\"" + name
+                                + "\" cannot be written to /etc/hosts; correct spec.hostname, spec.subdomain or spec.hostAliases");
+            }
         }
+        return IpAddress.parse(address) + "\t" + String.join("\t", names) + "\n";
     }
 }

@@ -5,6 +5,7 @@ import static org.nakhoda.node.spec.PodFixtures.container;
 
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodBuilder;
+import java.io.RandomAccessFile;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -140,5 +141,21 @@ class HostNamesTest {
                 .build();
 
         assertThat(names.hostname(pod)).isEqualTo("a".repeat(62));
+    }
+
+    @Test
+    void aHostsFileThatAContainerHasEnlargedIsReplacedInPlaceWithoutBeingRead() throws Exception {
+        Path hosts = folder.resolve("etc-hosts");
+        names.writeHosts(pod(), List.of("10.244.0.5"), hosts);
+        String written = Files.readString(hosts);
+        try (RandomAccessFile mounted = new RandomAccessFile(hosts.toFile(), "rw")) {
+            // Sparse, and larger than any Java array.
+            mounted.setLength(3L << 30);
+
+            names.writeHosts(pod(), List.of("10.244.0.5"), hosts);
+
+            assertThat(mounted.length()).isEqualTo(written.length());
+        }
+        assertThat(hosts).hasContent(written);
     }
 }

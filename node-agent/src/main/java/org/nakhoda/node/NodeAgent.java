@@ -29,6 +29,7 @@ import org.nakhoda.client.certificate.NodeCertificate;
 import org.nakhoda.client.connect.ClientIdentity;
 import org.nakhoda.client.connect.Connection;
 import org.nakhoda.client.event.EventRecorder;
+import org.nakhoda.client.host.DataPermissions;
 import org.nakhoda.client.informer.Informer;
 import org.nakhoda.client.informer.Informers;
 import org.nakhoda.client.queue.ObjectName;
@@ -104,6 +105,8 @@ final class NodeAgent implements AutoCloseable {
     }
 
     void start() throws IOException, InterruptedException, GeneralSecurityException {
+        DataPermissions.restrict(settings);
+        PodFiles.of(settings).restrict(settings.node().kubeletDir());
         Path pki = settings.dataDir().resolve("pki");
         CertificateFiles known = new CertificateFiles(pki, "kubelet-client");
         CertificateFiles serving = new CertificateFiles(pki, "kubelet");

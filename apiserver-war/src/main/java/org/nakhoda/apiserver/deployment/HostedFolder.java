@@ -11,6 +11,7 @@ import org.nakhoda.api.settings.Setting;
 import org.nakhoda.api.settings.Settings;
 import org.nakhoda.client.host.CommandLock;
 import org.nakhoda.client.host.DataFolder;
+import org.nakhoda.client.host.DataPermissions;
 import org.nakhoda.client.host.Failure;
 import org.nakhoda.client.host.FileTree;
 import org.nakhoda.client.host.Layout;
@@ -62,6 +63,7 @@ final class HostedFolder implements AutoCloseable {
                     .run(invitation.server(), invitation.token(), invitation.hash(), () -> {});
         }
         try (CommandLock lock = CommandLock.take(layout)) {
+            DataPermissions.restrict(settings);
             PrivateFiles.createDirectory(layout.logs());
             if (settings.embeddedDatabase()) {
                 FileTree.createPassable(layout.postgres());

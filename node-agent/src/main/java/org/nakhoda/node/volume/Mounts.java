@@ -15,12 +15,16 @@ public final class Mounts {
 
     private Mounts() {}
 
-    /** @param sizeBytes 0 for the kernel's default */
+    /**
+     * Mounts a tmpfs that only root can enter, unless one is mounted.
+     *
+     * @param sizeBytes 0 for the kernel's default
+     */
     public static void ensureMemory(Path target, long sizeBytes) throws IOException {
         Files.createDirectories(target);
         synchronized (MOUNTING) {
             if (!Mount.isAt(target.toRealPath())) {
-                String options = sizeBytes > 0 ? "nodev,size=" + sizeBytes : "nodev";
+                String options = "nodev,mode=0700" + (sizeBytes > 0 ? ",size=" + sizeBytes : "");
                 Command.run("mount", "-t", "tmpfs", "-o", options, "tmpfs", target.toString());
             }
         }

@@ -8,6 +8,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.nakhoda.api.settings.Settings;
+import org.nakhoda.client.host.DataPermissions;
 
 /**
  * Where a pod's files are on the node.
@@ -30,6 +31,21 @@ public record PodFiles(Path node, Path memory, Path logs, Path persistent) {
                 .podLogDir()
                 .map(folder -> new PodFiles(usual.node, usual.memory, folder.resolve("pods"), usual.persistent))
                 .orElse(usual);
+    }
+
+    /**
+     * Closes the pods' files to other local users, also where they lie outside the data directory. The runtime mounts volumes as root, so
+     * containers never traverse these directories.
+     *
+     * @param kubeletDir where CSI drivers mount volumes and plugins have their sockets
+     */
+    public void restrict(Path kubeletDir) throws IOException {
+        for (Path directory : List.of(pods(), memory)) {
+            DataPermissions.closeToAllButOwner(Files.createDirectories(directory));
+        }
+        for (Path directory : List.of(kubeletDir, logs)) {
+            DataPermissions.closeToOthers(Files.createDirectories(directory));
+        }
     }
 
     public Path pods() {

@@ -57,8 +57,22 @@ public record Layout(Path data) {
         return containerd().resolve("archived-images");
     }
 
+    public Path cni() {
+        return data.resolve("cni");
+    }
+
     public Path cniConfig() {
-        return data.resolve("cni/net.d");
+        return cni().resolve("net.d");
+    }
+
+    /** CDI files that containerd reads in addition to the machine's. */
+    public Path cdi() {
+        return data.resolve("cdi");
+    }
+
+    /** The data of directory volumes. */
+    public Path volumes() {
+        return data.resolve("volumes");
     }
 
     /** The application server's own domain: its configuration and scratch files. */

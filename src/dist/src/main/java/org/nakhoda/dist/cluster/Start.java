@@ -17,6 +17,7 @@ import java.util.concurrent.ExecutionException;
 import org.nakhoda.api.settings.Settings;
 import org.nakhoda.api.x509.Pem;
 import org.nakhoda.client.host.CommandLock;
+import org.nakhoda.client.host.DataPermissions;
 import org.nakhoda.client.host.Failure;
 import org.nakhoda.client.host.FileTree;
 import org.nakhoda.client.host.Layout;
@@ -83,6 +84,7 @@ public final class Start {
             if (running) {
                 checkSameSettings();
             }
+            DataPermissions.restrict(settings);
             boolean fresh = new Predecessor(layout, distribution, progress).retire() || !running;
             Instant alive = Instant.now().minus(fresh ? Duration.ZERO : LEASE);
             waiting = new Waiting(layout, progress, fresh);

@@ -25,6 +25,7 @@ public final class PayaraDomain {
     /** @param server the unpacked server, see {@link PayaraServer} */
     public static void prepare(Path domain, Path server, Settings settings) throws IOException {
         FileTree.delete(domain);
+        PrivateFiles.createDirectory(domain);
         Path config = domain.resolve("config");
         PrivateFiles.createDirectory(config);
         Path template = server.resolve("config");

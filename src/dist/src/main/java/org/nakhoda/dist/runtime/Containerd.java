@@ -13,6 +13,7 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 import org.nakhoda.api.settings.Settings;
 import org.nakhoda.client.host.Command;
+import org.nakhoda.client.host.DataPermissions;
 import org.nakhoda.client.host.FileTree;
 import org.nakhoda.client.host.Layout;
 import org.nakhoda.client.host.PrivateFiles;
@@ -110,8 +111,11 @@ public final class Containerd {
     /** The root of a pod with its own users is nobody on the machine, and has to get through to its files. 1.x has no such pods. */
     public void admitUserNamespaces() throws IOException, InterruptedException {
         if (ctr("version").output().matches("(?s).*Server:\\s+Version:\\s+v?[2-9].*")) {
-            Files.setPosixFilePermissions(
-                    layout.containerd().resolve("root"), PosixFilePermissions.fromString("rwx------"));
+            DataPermissions.closeToAllButOwner(layout.containerd().resolve("root"));
+            // These hold the pods' /dev/shm, and containerd before 2.2 leaves them open (CVE-2024-25621).
+            for (String plugin : List.of("io.containerd.grpc.v1.cri", "io.containerd.sandbox.controller.v1.shim")) {
+                DataPermissions.closeToAllButOwner(Files.createDirectories(state().resolve(plugin)));
+            }
             Files.setPosixFilePermissions(layout.containerd(), PosixFilePermissions.fromString("rwx--x--x"));
         }
     }
@@ -162,19 +166,32 @@ public final class Containerd {
                   [plugins."io.containerd.grpc.v1.cri".containerd.runtimes.runc.options]
                     SystemdCgroup = %7$s
             """.formatted(
-                                layout.containerd(),
+                                toml(layout.containerd()),
                                 BundledImages.PAUSE,
                                 !Capabilities.appArmor(),
                                 !mayLowerOomScore,
-                                network.plugins(),
-                                network.configuration(),
+                                toml(network.plugins()),
+                                toml(network.configuration()),
                                 systemd,
-                                layout.data().resolve("cdi"))
+                                toml(layout.cdi()))
                 + (settings.node().images().mirrors().isEmpty() ? "" : """
 
             [plugins."io.containerd.grpc.v1.cri".registry]
               config_path = "%s"
-            """.formatted(registries.hosts()));
+            """.formatted(toml(registries.hosts())));
+    }
+
+    /** The content of a TOML basic string, without the quotes. */
+    private static String toml(Path path) {
+        StringBuilder text = new StringBuilder();
+        for (char c : path.toString().toCharArray()) {
+            if (c == '"' || c == '\\' || Character.isISOControl(c)) {
+                text.append("\\u%04x".formatted((int) c));
+            } else {
+                text.append(c);
+            }
+        }
+        return text.toString();
     }
 
     /** The names of the images that are there. */

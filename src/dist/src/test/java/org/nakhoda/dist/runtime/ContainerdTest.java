@@ -8,6 +8,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Random;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.nakhoda.api.settings.Setting;
@@ -103,5 +107,31 @@ class ContainerdTest {
 
     private static Settings settings(String dataDir) {
         return Settings.of(Map.of("data-dir", dataDir, "node-name", "n", "node-address", "127.0.0.1"));
+    }
+
+    @Test
+    void noDataDirectoryCanEndAStringOrALineOfTheConfiguration() {
+        Random random = new Random(1);
+        long lines = new Containerd(new Layout(Path.of("/data")))
+                .render(settings("/data"), false, false)
+                .lines()
+                .count();
+        for (int round = 0; round < 200; round++) {
+            String data = random.ints(10, 0, 12)
+                    .mapToObj(i -> "\"\\\n\r\t'[]=#%a".substring(i, i + 1))
+                    .collect(Collectors.joining("", "/d", "d"));
+
+            String config = new Containerd(new Layout(Path.of(data))).render(settings(data), false, false);
+
+            assertThat(config.lines()).hasSize((int) lines);
+            Matcher root = Pattern.compile("(?m)^root = \"((?:[^\"\\\\]|\\\\u\\p{XDigit}{4})*)\"$")
+                    .matcher(config);
+            assertThat(root.find()).as(config).isTrue();
+            assertThat(Pattern.compile("\\\\u(.{4})")
+                            .matcher(root.group(1))
+                            .replaceAll(code ->
+                                    Matcher.quoteReplacement(Character.toString(Integer.parseInt(code.group(1), 16)))))
+                    .isEqualTo(data + "/containerd/root");
+        }
     }
 }

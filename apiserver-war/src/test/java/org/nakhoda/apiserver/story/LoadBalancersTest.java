@@ -10,8 +10,9 @@ import org.nakhoda.api.settings.IpRange;
 import org.nakhoda.controllers.ClusterFacts;
 import org.nakhoda.controllers.ClusterFacts.Balancers;
 
-/** A pool of two addresses, and more services than that. */
 class LoadBalancersTest {
+    private static final String NODE_ADDRESS = "192.0.2.77";
+
     private final Client api = RunningApi.admin();
     private final String namespace = "balanced-" + System.nanoTime();
     private final String services = "/api/v1/namespaces/" + namespace + "/services";
@@ -38,6 +39,65 @@ class LoadBalancersTest {
                     .equals(free));
             assertThat(address("others")).isEmpty();
         }
+    }
+
+    @Test
+    void at_a_nodes_address_node_ports_and_host_ports_come_first() {
+        api.post("/api/v1/namespaces", "{metadata: {name: " + namespace + "}}").expect(201);
+        String node = "/api/v1/nodes/" + namespace;
+        String pods = "/api/v1/namespaces/" + namespace + "/pods";
+        Balancers atNodes = new Balancers(List.of(), Set.of());
+        try (RunningControllers controllers = new RunningControllers(
+                new ClusterFacts(Optional.empty(), Optional.empty(), Optional.empty(), Optional.of(atNodes)))) {
+            api.post(
+                            "/api/v1/nodes",
+                            "{metadata: {name: " + namespace
+                                    + "}, spec: {unschedulable: true}, status: {addresses: [{type: InternalIP, address: "
+                                    + NODE_ADDRESS + "}], conditions: [{type: Ready, status: 'True'}]}}")
+                    .expect(201);
+            int nodePort = api.post(services, "{metadata: {name: holder}, spec: {type: NodePort, ports: [{port: 80}]}}")
+                    .expect(201)
+                    .at("/spec/ports/0/nodePort")
+                    .asInt();
+            createAtNode("on-node-port", nodePort);
+            createAtNode("on-host-port", 18473);
+            awaitAddress("on-host-port", NODE_ADDRESS);
+            assertThat(address("on-node-port")).isEmpty();
+
+            RunningControllers.eventually(
+                    "the default account",
+                    () -> api.get("/api/v1/namespaces/" + namespace + "/serviceaccounts/default")
+                                    .status()
+                            == 200);
+            api.post(
+                            pods,
+                            "{metadata: {name: holder}, spec: {nodeName: " + namespace
+                                    + ", containers: [{name: c, image: i, ports: [{containerPort: 80, hostPort: 18473}]}]}}")
+                    .expect(201);
+            awaitAddress("on-host-port", "");
+
+            api.delete(pods + "/holder?gracePeriodSeconds=0").expect(200);
+            api.delete(services + "/holder").expect(200);
+            awaitAddress("on-host-port", NODE_ADDRESS);
+            awaitAddress("on-node-port", NODE_ADDRESS);
+        } finally {
+            api.delete(services);
+            api.delete(node);
+        }
+    }
+
+    private void createAtNode(String name, int port) {
+        api.post(
+                        services,
+                        "{metadata: {name: " + name
+                                + "}, spec: {type: LoadBalancer, allocateLoadBalancerNodePorts: false, loadBalancerIP: "
+                                + NODE_ADDRESS + ", ports: [{port: " + port + "}]}}")
+                .expect(201);
+    }
+
+    private void awaitAddress(String name, String expected) {
+        RunningControllers.eventually(
+                name + " at '" + expected + "'", () -> address(name).equals(expected));
     }
 
     private void create(String name, String more) {

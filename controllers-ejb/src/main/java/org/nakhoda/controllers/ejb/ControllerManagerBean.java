@@ -46,6 +46,8 @@ public class ControllerManagerBean {
     private static final Logger LOG = LoggerFactory.getLogger(ControllerManagerBean.class);
     /** A service that took it would lock the administrators out of every node. */
     private static final int SSH_PORT = 22;
+    /** Where every agent serves kube-proxy's health check. */
+    private static final int PROXY_HEALTH_PORT = 10256;
 
     @Inject
     private Instance<Deployment> deployment;
@@ -100,6 +102,7 @@ public class ControllerManagerBean {
                         pool,
                         Set.copyOf(List.of(
                                 SSH_PORT,
+                                PROXY_HEALTH_PORT,
                                 settings.apiPort(),
                                 settings.kubeletPort(),
                                 settings.masterPorts().peer(),

@@ -1,10 +1,10 @@
 package org.nakhoda.controllers.loadbalancer;
 
+import io.fabric8.kubernetes.api.model.DaemonEndpoint;
 import io.fabric8.kubernetes.api.model.LoadBalancerIngress;
 import io.fabric8.kubernetes.api.model.Node;
-import io.fabric8.kubernetes.api.model.NodeAddress;
+import io.fabric8.kubernetes.api.model.NodeDaemonEndpoints;
 import io.fabric8.kubernetes.api.model.Service;
-import io.fabric8.kubernetes.api.model.ServicePort;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
@@ -16,6 +16,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
+import org.nakhoda.api.net.IpAddress;
 import org.nakhoda.api.settings.IpRange;
 import org.nakhoda.api.settings.IpRange.Family;
 import org.nakhoda.controllers.ClusterFacts.Balancers;
@@ -31,6 +32,11 @@ final class AddressPlan {
 
     AddressPlan(Balancers balancers) {
         this.balancers = balancers;
+    }
+
+    /** Whether services share the nodes' addresses with node ports and host ports, instead of getting their own from a pool. */
+    boolean usesNodeAddresses() {
+        return balancers.pool().isEmpty();
     }
 
     /** Whether a service's addresses are ours to give. */
@@ -50,7 +56,7 @@ final class AddressPlan {
 
     /**
      * @param present what the service has now
-     * @param others addresses of the other services, with those services' ports as {@link #ports} names them
+     * @param others the ports that other services and pods have, by address, as {@link #ports} names them
      * @param nodes all of the cluster
      * @param withEndpoints names of nodes with a ready endpoint of the service
      * @return none if there is nothing to give, which may be another thing later
@@ -61,7 +67,7 @@ final class AddressPlan {
             Map<String, Set<String>> others,
             Collection<Node> nodes,
             Set<String> withEndpoints) {
-        return balancers.pool().isEmpty()
+        return usesNodeAddresses()
                 ? ofNodes(service, others, nodes, withEndpoints)
                 : ofPool(service, present, others.keySet());
     }
@@ -76,6 +82,7 @@ final class AddressPlan {
         List<Family> families = families(service);
         return nodes.stream()
                 .filter(AddressPlan::takesTraffic)
+                .filter(node -> agentPort(node).filter(ports::contains).isEmpty())
                 .filter(node ->
                         !local || withEndpoints.contains(node.getMetadata().getName()))
                 .sorted(Comparator.comparing(node -> node.getMetadata().getName()))
@@ -98,15 +105,28 @@ final class AddressPlan {
                                 "Ready".equals(condition.getType()) && "True".equals(condition.getStatus()));
     }
 
-    private static List<String> addresses(Node node) {
+    /** A worker's agent may listen on another port than the masters'. */
+    private static Optional<String> agentPort(Node node) {
+        return Optional.ofNullable(node.getStatus().getDaemonEndpoints())
+                .map(NodeDaemonEndpoints::getKubeletEndpoint)
+                .map(DaemonEndpoint::getPort)
+                .map(number -> port("TCP", number));
+    }
+
+    /** The addresses at which a node accepts a load balancer's traffic. */
+    static List<String> addresses(Node node) {
         List<String> external = addresses(node, "ExternalIP");
         return external.isEmpty() ? addresses(node, "InternalIP") : external;
     }
 
+    /** A node can write any text here, and one invalid address would make the API reject the status of every service. */
     private static List<String> addresses(Node node, String type) {
-        return node.getStatus().getAddresses().stream()
+        return Stream.ofNullable(node.getStatus())
+                .flatMap(status -> status.getAddresses().stream())
                 .filter(address -> type.equals(address.getType()))
-                .map(NodeAddress::getAddress)
+                .flatMap(address -> IpAddress.tryParse(address.getAddress()).stream())
+                .filter(address -> address.isGlobalUnicast() || address.isLoopback())
+                .map(address -> address.unmapped().toString())
                 .toList();
     }
 
@@ -158,10 +178,12 @@ final class AddressPlan {
 
     /** Protocol and number of each port. */
     static Set<String> ports(Service service) {
-        return service.getSpec().getPorts().stream().map(AddressPlan::port).collect(Collectors.toSet());
+        return service.getSpec().getPorts().stream()
+                .map(port -> port(port.getProtocol(), port.getPort()))
+                .collect(Collectors.toSet());
     }
 
-    private static String port(ServicePort port) {
-        return Objects.requireNonNullElse(port.getProtocol(), "TCP") + " " + port.getPort();
+    static String port(String protocol, int number) {
+        return Objects.requireNonNullElse(protocol, "TCP") + " " + number;
     }
 }

@@ -1,6 +1,7 @@
 package org.nakhoda.controllers.loadbalancer;
 
 import io.fabric8.kubernetes.api.model.Node;
+import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.Service;
 import io.fabric8.kubernetes.api.model.discovery.v1.EndpointSlice;
 import io.fabric8.kubernetes.client.KubernetesClient;
@@ -10,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.nakhoda.client.event.EventRecorder;
@@ -32,6 +34,14 @@ import org.nakhoda.controllers.ControllerContext;
 public final class LoadBalancerController implements Reconciler<ObjectName> {
     private static final String SERVICE_NAME = "kubernetes.io/service-name";
     private static final String BALANCED = "balanced";
+    private static final String PORT = "balanced-port";
+
+    /** What a service has been given. A port that it adds later is not its own until it is reconciled again. */
+    private record Assignment(List<String> addresses, Set<String> ports) {
+        static Assignment inStatusOf(Service service) {
+            return new Assignment(AddressPlan.present(service), AddressPlan.ports(service));
+        }
+    }
 
     private final Lister<Service> services;
     private final Lister<Node> nodes;
@@ -39,7 +49,8 @@ public final class LoadBalancerController implements Reconciler<ObjectName> {
     private final KubernetesClient client;
     private final EventRecorder events;
     private final AddressPlan plan;
-    private final Map<ObjectName, List<String>> given = new HashMap<>();
+    private final PortsInUse portsInUse;
+    private final Map<ObjectName, Assignment> given = new HashMap<>();
 
     private LoadBalancerController(
             Lister<Service> services,
@@ -47,13 +58,15 @@ public final class LoadBalancerController implements Reconciler<ObjectName> {
             Lister<EndpointSlice> slices,
             KubernetesClient client,
             EventRecorder events,
-            AddressPlan plan) {
+            AddressPlan plan,
+            PortsInUse portsInUse) {
         this.services = services;
         this.nodes = nodes;
         this.slices = slices;
         this.client = client;
         this.events = events;
         this.plan = plan;
+        this.portsInUse = portsInUse;
     }
 
     public static ControllerRunner<ObjectName> runner(ControllerContext context, Balancers balancers) {
@@ -63,6 +76,9 @@ public final class LoadBalancerController implements Reconciler<ObjectName> {
         services.index(
                 BALANCED,
                 service -> "LoadBalancer".equals(service.getSpec().getType()) ? List.of(BALANCED) : List.of());
+        services.index(
+                PORT, service -> AddressPlan.isOurs(service) ? List.copyOf(AddressPlan.ports(service)) : List.of());
+        Informer<Pod> pods = context.informers().of(Pod.class);
         KubernetesClient client = context.clientFor("service-controller");
         return context.runner(
                         "service-lb",
@@ -72,11 +88,14 @@ public final class LoadBalancerController implements Reconciler<ObjectName> {
                                 slices,
                                 client,
                                 context.events(client, "service-controller"),
-                                new AddressPlan(balancers)))
+                                new AddressPlan(balancers),
+                                new PortsInUse(services, pods)))
                 .workers(1)
                 .fedBy(Feed.of(
                         services,
                         service -> Stream.concat(Stream.of(ObjectName.of(service)), waiting(service, services))))
+                .fedBy(Feed.of(services, service -> wanting(PortsInUse.nodePorts(service), services)))
+                .fedBy(Feed.of(pods, pod -> wanting(PortsInUse.hostPorts(pod), services)))
                 .fedBy(Feed.of(nodes, node -> balanced(services).map(ObjectName::of)))
                 .fedBy(Feed.of(slices, LoadBalancerController::service))
                 .build();
@@ -84,6 +103,12 @@ public final class LoadBalancerController implements Reconciler<ObjectName> {
 
     private static Stream<Service> balanced(Lister<Service> services) {
         return services.indexed(BALANCED, BALANCED).stream();
+    }
+
+    private static Stream<ObjectName> wanting(List<String> ports, Lister<Service> services) {
+        return ports.stream()
+                .flatMap(port -> services.indexed(PORT, port).stream())
+                .map(ObjectName::of);
     }
 
     /** Those who may get what a service lets go. */
@@ -110,10 +135,12 @@ public final class LoadBalancerController implements Reconciler<ObjectName> {
             return Result.done();
         }
         Service service = found.get();
-        List<String> present = given.getOrDefault(key, AddressPlan.present(service));
+        List<String> present = assignment(service).addresses();
         Set<String> withEndpoints = withEndpoints(key);
-        List<String> wanted = plan.addresses(service, present, others(key), nodes.all(), withEndpoints);
-        given.put(key, wanted);
+        List<String> wanted = plan.usesNodeAddresses() && portsInUse.conflictsWithNodePort(service)
+                ? List.of()
+                : plan.addresses(service, present, others(service), nodes.all(), withEndpoints);
+        given.put(key, new Assignment(wanted, AddressPlan.ports(service)));
         if (!wanted.equals(AddressPlan.present(service))) {
             MergePatch.of(service)
                     .ifUnchanged()
@@ -133,21 +160,29 @@ public final class LoadBalancerController implements Reconciler<ObjectName> {
                     "SyncLoadBalancerFailed",
                     nowhere
                             ? "No node has a ready endpoint, which externalTrafficPolicy Local asks for"
-                            : "No address is free for these ports: another service, or the node itself, has them");
+                            : "No address is free for these ports: another load balancer, a NodePort, a pod's host port or the node itself has them. Choose other ports");
         }
         return Result.done();
     }
 
-    private Map<String, Set<String>> others(ObjectName key) {
+    private Assignment assignment(Service service) {
+        Assignment known = given.get(ObjectName.of(service));
+        return known != null ? known : Assignment.inStatusOf(service);
+    }
+
+    /** The ports that other load balancers and pods have, by address. */
+    private Map<String, Set<String>> others(Service service) {
         Map<String, Set<String>> ports = new HashMap<>();
-        for (Service other : services.indexed(BALANCED, BALANCED)) {
-            ObjectName name = ObjectName.of(other);
-            if (!name.equals(key)) {
-                given.getOrDefault(name, AddressPlan.present(other))
-                        .forEach(address -> ports.computeIfAbsent(address, a -> new HashSet<>())
-                                .addAll(AddressPlan.ports(other)));
-            }
-        }
+        Consumer<Assignment> add =
+                taken -> taken.addresses().forEach(address -> ports.computeIfAbsent(address, a -> new HashSet<>())
+                        .addAll(taken.ports()));
+        balanced(services)
+                .filter(other -> !ObjectName.of(other).equals(ObjectName.of(service)))
+                .map(this::assignment)
+                .forEach(add);
+        portsInUse.conflictingHostPorts(service).forEach((node, hostPorts) -> nodes.get(ObjectName.clusterScoped(node))
+                .map(found -> new Assignment(AddressPlan.addresses(found), hostPorts))
+                .ifPresent(add));
         return ports;
     }
 

@@ -61,6 +61,31 @@ class AddressPlanTest {
     }
 
     @Test
+    void the_port_of_a_workers_agent_is_not_taken() {
+        Node worker = new NodeBuilder(NODES.get(0))
+                .editStatus()
+                .withNewDaemonEndpoints()
+                .withNewKubeletEndpoint(11250)
+                .endDaemonEndpoints()
+                .endStatus()
+                .build();
+
+        assertThat(ofNodes.addresses(service(11250), List.of(), Map.of(), List.of(worker, NODES.get(1)), Set.of()))
+                .containsExactly("192.0.2.2");
+    }
+
+    @Test
+    void a_node_with_an_invalid_address_costs_only_itself() {
+        List<Node> nodes = List.of(
+                node("x", "True", "ExternalIP", "192.0.2.9 }"),
+                node("y", "True", "ExternalIP", "0.0.0.0"),
+                NODES.get(0));
+
+        assertThat(ofNodes.addresses(service(80), List.of(), Map.of(), nodes, Set.of()))
+                .containsExactly("192.0.2.1");
+    }
+
+    @Test
     void an_address_of_the_pool_is_one_services_and_stays_with_it() {
         assertThat(plan(ofPool, service(80), Map.of())).containsExactly("198.51.100.8");
         assertThat(plan(ofPool, service(80), Map.of("198.51.100.8", Set.of("TCP 443"))))

@@ -6,14 +6,13 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
-import java.util.regex.Pattern;
+import org.nakhoda.api.text.Printable;
 import org.nakhoda.db.store.StoreEvent;
 import tools.jackson.databind.JsonNode;
 
 /** The answers for a terminal. What they quote was written by others, and can neither break a line nor steer the terminal. */
 final class TextForm {
     private static final List<String> HEADINGS = List.of("TIME", "REVISION", "OBJECT", "WHAT", "BY", "DETAILS");
-    private static final Pattern UNPRINTABLE = Pattern.compile("[\\p{Cc}\\p{Cf}\\p{Zl}\\p{Zp}]");
 
     private TextForm() {}
 
@@ -39,7 +38,7 @@ final class TextForm {
         String namespace =
                 withNamespaces && !text(object, "namespace").isEmpty() ? text(object, "namespace") + "/" : "";
         List<String> fields = new ArrayList<>();
-        item.path("fields").forEach(field -> fields.add(printable(field.asString())));
+        item.path("fields").forEach(field -> fields.add(Printable.line(field.asString())));
         return List.of(
                 seconds(text(item, "time")),
                 text(item, "revision"),
@@ -91,7 +90,7 @@ final class TextForm {
                     .append(' ')
                     .append(text(change, "path"))
                     .append(": ")
-                    .append(printable(change.path(side).toString()))
+                    .append(Printable.line(change.path(side).toString()))
                     .append('\n');
         }
     }
@@ -115,10 +114,6 @@ final class TextForm {
     }
 
     private static String text(JsonNode node, String field) {
-        return printable(node.path(field).asString(""));
-    }
-
-    private static String printable(String text) {
-        return UNPRINTABLE.matcher(text).replaceAll(" ");
+        return Printable.line(node.path(field).asString(""));
     }
 }

@@ -2,6 +2,7 @@ package org.nakhoda.dist;
 
 import java.util.List;
 import org.nakhoda.dist.command.RootCommand;
+import org.nakhoda.dist.output.EscapingPrintStream;
 
 /** The launcher's entry; the script {@code nakhoda} hands over to it. */
 public final class Nakhoda {
@@ -12,6 +13,8 @@ public final class Nakhoda {
         for (String what : List.of("keyPbe", "certPbe", "mac")) {
             System.setProperty("keystore.pkcs12." + what + "IterationCount", "1");
         }
+        System.setOut(new EscapingPrintStream(System.out));
+        System.setErr(new EscapingPrintStream(System.err));
         System.exit(RootCommand.execute(arguments));
     }
 }

@@ -49,7 +49,7 @@ public final class Logs {
                 .lines()
                 .filter(line -> !line.isBlank() && !NOISE.matcher(line).find())
                 .toList();
-        String last = told.isEmpty() ? "" : told.get(told.size() - 1);
+        String last = told.isEmpty() ? "" : told.get(told.size() - 1).strip();
         Matcher message = LOGGED.matcher(last);
         String text = message.find() ? last.substring(message.end()) : last;
         Matcher quoted = FIELD.matcher(text);

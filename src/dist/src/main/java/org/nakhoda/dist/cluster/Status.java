@@ -14,6 +14,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import org.nakhoda.api.json.Json;
 import org.nakhoda.api.settings.Settings;
+import org.nakhoda.api.text.Printable;
 import org.nakhoda.client.host.Layout;
 import org.nakhoda.client.host.PidFile;
 import org.nakhoda.client.host.ProcessRef;
@@ -74,7 +75,7 @@ public record Status(boolean started, List<Component> components, List<String> r
                     c.process().isPresent() ? c.residentMiB() + " MiB" : "-",
                     c.health()));
         }
-        remarks.forEach(remark -> text.append(remark).append('\n'));
+        remarks.forEach(remark -> text.append(Printable.line(remark)).append('\n'));
         return text.toString();
     }
 

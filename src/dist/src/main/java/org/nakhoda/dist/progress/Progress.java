@@ -1,10 +1,14 @@
 package org.nakhoda.dist.progress;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
+import java.io.FileDescriptor;
+import java.io.FileOutputStream;
 import java.io.PrintStream;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Locale;
 import java.util.concurrent.Callable;
+import org.nakhoda.api.text.Printable;
 import org.nakhoda.client.join.Join;
 
 /**
@@ -42,7 +46,12 @@ public final class Progress implements Join.Report, AutoCloseable {
     }
 
     public static Progress onStandardOutput() {
-        return new Progress(System.out, System.console() != null && System.getenv("TERM") != null);
+        if (System.console() == null || System.getenv("TERM") == null) {
+            return new Progress(System.out, false);
+        }
+        // System.out would escape the sequence that erases the live line
+        return new Progress(
+                new PrintStream(new FileOutputStream(FileDescriptor.out), true, StandardCharsets.UTF_8), true);
     }
 
     /** Runs a step; its result's text, if it is not empty, is said beside its name. */
@@ -74,7 +83,7 @@ public final class Progress implements Join.Report, AutoCloseable {
         synchronized (lock) {
             current = null;
             eraseLocked();
-            out.println(stamp() + name + (remark.isEmpty() ? "" : ": " + remark));
+            out.println(Printable.escaped(stamp() + name + (remark.isEmpty() ? "" : ": " + remark)));
             out.flush();
         }
     }
@@ -84,7 +93,7 @@ public final class Progress implements Join.Report, AutoCloseable {
     public void say(String line) {
         synchronized (lock) {
             eraseLocked();
-            out.println(line);
+            out.println(Printable.escaped(line));
             paintLocked();
         }
     }
@@ -111,7 +120,7 @@ public final class Progress implements Join.Report, AutoCloseable {
                 if (terminal) {
                     paintLocked();
                 } else if (due) {
-                    out.println(stamp() + current + " ...");
+                    out.println(stamp() + Printable.line(current) + " ...");
                     out.flush();
                     lastLine = System.nanoTime();
                 }
@@ -122,7 +131,7 @@ public final class Progress implements Join.Report, AutoCloseable {
     @GuardedBy("lock")
     private void paintLocked() {
         if (terminal && current != null && !closed) {
-            String line = stamp() + current + " ...";
+            String line = stamp() + Printable.line(current) + " ...";
             out.print(ERASE_LINE + (line.length() > LIVE ? line.substring(0, LIVE - 3) + "..." : line));
             out.flush();
         }

@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.StringJoiner;
 import org.nakhoda.api.catalogue.Tree;
+import org.nakhoda.api.text.Printable;
 import tools.jackson.databind.JsonNode;
 
 /** The status of a WhatIf in sentences. */
@@ -30,7 +31,7 @@ final class WhatIfText {
         for (JsonNode pod : status.path("pods")) {
             String from = Tree.text(pod, "from");
             String to = Tree.text(pod, "to");
-            String message = Tree.text(pod, "message");
+            String message = Printable.line(Tree.text(pod, "message"));
             text.append(String.format(
                             Locale.ROOT,
                             "  %-8s%s/%s",

@@ -7,6 +7,7 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.nakhoda.api.catalogue.Columns;
 import org.nakhoda.api.catalogue.Tree;
+import org.nakhoda.api.text.Printable;
 import tools.jackson.databind.JsonNode;
 
 /** Why a pod waits or is on its node, in sentences. */
@@ -170,7 +171,7 @@ final class WhyText {
     }
 
     private void line(String pattern, Object... values) {
-        text.append(String.format(Locale.ROOT, pattern, values)).append('\n');
+        text.append(Printable.line(String.format(Locale.ROOT, pattern, values))).append('\n');
     }
 
     @Override

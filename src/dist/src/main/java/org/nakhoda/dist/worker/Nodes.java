@@ -14,6 +14,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import org.nakhoda.api.json.Json;
 import org.nakhoda.api.settings.Settings;
+import org.nakhoda.api.text.Printable;
 import org.nakhoda.client.host.Failure;
 import org.nakhoda.client.host.Layout;
 import org.nakhoda.client.join.ApiCalls;
@@ -67,7 +68,7 @@ public final class Nodes {
     }
 
     private static String line(String name, String role, String state, String pods, String address) {
-        return String.format(Locale.ROOT, "%-24s %-7s %-17s %5s  %s", name, role, state, pods, address)
+        return String.format(Locale.ROOT, "%-24s %-7s %-17s %5s  %s", name, role, state, pods, Printable.line(address))
                         .stripTrailing()
                 + "\n";
     }
@@ -86,7 +87,7 @@ public final class Nodes {
                     Locale.ROOT,
                     "%-60s %s%n",
                     DrainPlan.PodName.of(pod),
-                    pod.at("/status/phase").asString("")));
+                    Printable.line(pod.at("/status/phase").asString(""))));
         }
         return lines.isEmpty() ? "No pods run on " + node + ".\n" : String.join("", lines);
     }

@@ -1,11 +1,12 @@
 package org.nakhoda.apiserver.admission;
 
+import java.security.cert.CertificateParsingException;
 import java.util.List;
 import java.util.Set;
 import org.nakhoda.api.catalogue.Tree;
 import org.nakhoda.api.meta.GroupResource;
 import org.nakhoda.api.status.ApiException;
-import org.nakhoda.apiserver.admission.certificate.RequestedSubject;
+import org.nakhoda.api.x509.CertificateRequest;
 import org.nakhoda.apiserver.authz.NodeIdentity;
 import org.nakhoda.db.store.ClusterStore;
 import tools.jackson.databind.JsonNode;
@@ -171,10 +172,14 @@ public final class NodeRestriction implements AdmissionStep {
             return null;
         }
         String own = request.user().name();
-        return RequestedSubject.of(Tree.text(spec, "request"))
-                .filter(subject -> !subject.commonName().equals(own))
-                .map(subject -> "can only create a node CSR with CN=" + own)
-                .orElse(null);
+        try {
+            String wanted = CertificateRequest.parse(Tree.text(spec, "request"))
+                    .subject()
+                    .commonName();
+            return wanted.equals(own) ? null : "can only create a node CSR with CN=" + own;
+        } catch (CertificateParsingException e) {
+            return "unable to parse csr: " + e.getMessage();
+        }
     }
 
     private static String nameOf(AdmissionRequest request) {

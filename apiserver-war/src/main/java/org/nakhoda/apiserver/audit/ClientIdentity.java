@@ -4,8 +4,8 @@ import io.fabric8.kubernetes.client.internal.SSLUtils;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.security.GeneralSecurityException;
-import java.security.cert.CertificateFactory;
 import javax.net.ssl.KeyManager;
+import org.nakhoda.api.x509.Pem;
 
 /** A certificate and its key, in the forms in which kubeconfigs have them: PKCS#8, or the older ones of RSA and EC. */
 final class ClientIdentity {
@@ -15,10 +15,8 @@ final class ClientIdentity {
 
     /** Both in PEM. */
     static KeyManager of(byte[] certificates, byte[] key) throws GeneralSecurityException, IOException {
-        String algorithm = CertificateFactory.getInstance("X.509")
-                .generateCertificate(new ByteArrayInputStream(certificates))
-                .getPublicKey()
-                .getAlgorithm();
+        String algorithm =
+                Pem.certificate(Pem.text(certificates)).getPublicKey().getAlgorithm();
         KeyManager[] managers = SSLUtils.keyManagers(
                 new ByteArrayInputStream(certificates),
                 new ByteArrayInputStream(key),

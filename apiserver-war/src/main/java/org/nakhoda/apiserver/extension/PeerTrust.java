@@ -1,14 +1,11 @@
 package org.nakhoda.apiserver.extension;
 
-import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.net.Socket;
-import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
 import java.security.KeyStore;
 import java.security.cert.Certificate;
 import java.security.cert.CertificateException;
-import java.security.cert.CertificateFactory;
 import java.security.cert.X509Certificate;
 import java.util.Collection;
 import java.util.List;
@@ -17,6 +14,7 @@ import javax.net.ssl.SSLEngine;
 import javax.net.ssl.TrustManager;
 import javax.net.ssl.TrustManagerFactory;
 import javax.net.ssl.X509ExtendedTrustManager;
+import org.nakhoda.api.x509.Pem;
 import org.nakhoda.apiserver.extension.ExtensionClient.Peer;
 
 /**
@@ -49,13 +47,8 @@ final class PeerTrust extends X509ExtendedTrustManager {
         try {
             KeyStore trusted = KeyStore.getInstance("PKCS12");
             trusted.load(null, null);
-            Collection<? extends Certificate> certificates = CertificateFactory.getInstance("X.509")
-                    .generateCertificates(new ByteArrayInputStream(pem.getBytes(StandardCharsets.UTF_8)));
-            if (certificates.isEmpty()) {
-                throw new CertificateException("there is no certificate in it");
-            }
             int number = 0;
-            for (Certificate certificate : certificates) {
+            for (Certificate certificate : Pem.certificates(pem)) {
                 trusted.setCertificateEntry("ca" + number++, certificate);
             }
             return trusted;

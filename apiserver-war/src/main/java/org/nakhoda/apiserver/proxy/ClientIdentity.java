@@ -1,15 +1,13 @@
 package org.nakhoda.apiserver.proxy;
 
-import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.KeyStore;
 import java.security.cert.Certificate;
-import java.security.cert.CertificateFactory;
-import java.util.List;
 import javax.net.ssl.TrustManager;
 import javax.net.ssl.TrustManagerFactory;
+import org.nakhoda.api.x509.Pem;
 import org.nakhoda.db.identity.RenewedIdentity;
 
 /** Reads certificates and keys from PEM, for connections that this server opens. */
@@ -35,11 +33,8 @@ public final class ClientIdentity {
     public static TrustManager[] trusting(byte[] authoritiesPem) throws IOException, GeneralSecurityException {
         KeyStore trusted = empty();
         int number = 0;
-        for (Certificate authority : certificates(authoritiesPem)) {
+        for (Certificate authority : Pem.certificates(authoritiesPem)) {
             trusted.setCertificateEntry("ca" + number++, authority);
-        }
-        if (number == 0) {
-            throw new GeneralSecurityException("there is no certificate in the list of authorities");
         }
         TrustManagerFactory trust = TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
         trust.init(trusted);
@@ -50,9 +45,5 @@ public final class ClientIdentity {
         KeyStore store = KeyStore.getInstance("PKCS12");
         store.load(null, NO_PASSWORD);
         return store;
-    }
-
-    private static List<Certificate> certificates(byte[] pem) throws GeneralSecurityException {
-        return List.copyOf(CertificateFactory.getInstance("X.509").generateCertificates(new ByteArrayInputStream(pem)));
     }
 }

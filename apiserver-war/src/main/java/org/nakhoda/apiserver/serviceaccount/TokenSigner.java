@@ -8,23 +8,21 @@ import com.nimbusds.jose.crypto.RSASSASigner;
 import com.nimbusds.jwt.JWTClaimsSet;
 import com.nimbusds.jwt.SignedJWT;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.KeyFactory;
 import java.security.interfaces.RSAPrivateCrtKey;
 import java.security.interfaces.RSAPublicKey;
-import java.security.spec.PKCS8EncodedKeySpec;
 import java.security.spec.RSAPublicKeySpec;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.Base64;
 import java.util.Date;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
+import org.nakhoda.api.x509.Pem;
 import org.nakhoda.apiserver.authn.VerificationKeys;
 
 /** Signs service-account tokens with the cluster's key, in the form that Kubernetes gives its bound tokens. */
@@ -44,13 +42,9 @@ public final class TokenSigner {
      * @throws IOException if the file cannot be read or is not such a key
      */
     public static TokenSigner load(String issuer, Path pem) throws IOException {
-        String text =
-                Files.readString(pem, StandardCharsets.US_ASCII).replaceAll("-----(BEGIN|END) PRIVATE KEY-----", "");
         try {
-            byte[] der = Base64.getMimeDecoder().decode(text.strip());
-            return new TokenSigner(issuer, (RSAPrivateCrtKey)
-                    KeyFactory.getInstance("RSA").generatePrivate(new PKCS8EncodedKeySpec(der)));
-        } catch (GeneralSecurityException | IllegalArgumentException | ClassCastException e) {
+            return new TokenSigner(issuer, (RSAPrivateCrtKey) Pem.privateKey(Files.readString(pem)));
+        } catch (GeneralSecurityException | ClassCastException e) {
             throw new IOException(pem + " is not an unencrypted PKCS#8 RSA private key: " + e.getMessage(), e);
         }
     }

@@ -1,14 +1,8 @@
 package org.nakhoda.apiserver.story;
 
-import java.nio.charset.StandardCharsets;
-import java.security.KeyPair;
-import java.security.KeyPairGenerator;
-import java.util.Base64;
 import java.util.Map;
 import java.util.Set;
 import org.bouncycastle.asn1.x500.X500Name;
-import org.bouncycastle.operator.jcajce.JcaContentSignerBuilder;
-import org.bouncycastle.pkcs.jcajce.JcaPKCS10CertificationRequestBuilder;
 import org.junit.jupiter.api.Test;
 import org.nakhoda.apiserver.authn.UserInfo;
 
@@ -20,17 +14,50 @@ class CertificateRestrictionsTest {
     private final Client admin = RunningApi.admin();
 
     private static String request(String name, String signer, String subject) throws Exception {
-        KeyPairGenerator generator = KeyPairGenerator.getInstance("EC");
-        generator.initialize(256);
-        KeyPair pair = generator.generateKeyPair();
-        byte[] request = new JcaPKCS10CertificationRequestBuilder(new X500Name(subject), pair.getPublic())
-                .build(new JcaContentSignerBuilder("SHA256withECDSA").build(pair.getPrivate()))
-                .getEncoded();
-        String pem = "-----BEGIN CERTIFICATE REQUEST-----\n"
-                + Base64.getMimeEncoder().encodeToString(request) + "\n-----END CERTIFICATE REQUEST-----\n";
+        return withPem(name, signer, TestRequests.pem(new X500Name(subject)));
+    }
+
+    private static String withPem(String name, String signer, String pem) {
         return "{metadata: {name: " + name + "}, spec: {signerName: " + signer
-                + ", usages: [digital signature, client auth], request: "
-                + Base64.getEncoder().encodeToString(pem.getBytes(StandardCharsets.US_ASCII)) + "}}";
+                + ", usages: [digital signature, client auth], request: " + TestRequests.field(pem) + "}}";
+    }
+
+    @Test
+    void admission_sees_the_subject_however_it_is_encoded() throws Exception {
+        String name = RunningApi.namespace();
+        Client node = RunningApi.client(new UserInfo(
+                "system:node:" + name, "", Set.of(UserInfo.GROUP_NODES, UserInfo.GROUP_AUTHENTICATED), Map.of()));
+        String masters = TestRequests.pem(new X500Name("O=system:masters,CN=x"));
+        String other = TestRequests.pem(new X500Name("O=system:nodes,CN=system:node:other"));
+
+        admin.post(REQUESTS, withPem(name, CLIENTS, "some text\n" + masters))
+                .refused(403, "Forbidden", "system:masters");
+        admin.post(REQUESTS, request(name, CLIENTS, "O=a+O=system:masters,CN=x"))
+                .refused(403, "Forbidden", "system:masters");
+        node.post(REQUESTS, withPem(name, CLIENTS + "-kubelet", "some text\n" + other))
+                .refused(403, "Forbidden", "can only create a node CSR with CN=system:node:" + name);
+    }
+
+    @Test
+    void a_request_with_two_common_names_is_invalid() throws Exception {
+        admin.post(REQUESTS, request("two", CLIENTS + "-kubelet", "O=system:nodes,CN=system:node:w,CN=somebody-else"))
+                .refused(422, "Invalid", "more than one common name");
+    }
+
+    @Test
+    void the_legacy_signer_takes_no_new_requests() throws Exception {
+        admin.post(REQUESTS, request("legacy", "kubernetes.io/legacy-unknown", "O=system:masters,CN=x"))
+                .refused(422, "Invalid", "the legacy signerName is not allowed");
+    }
+
+    @Test
+    void a_signer_can_only_write_certificates() throws Exception {
+        String name = RunningApi.namespace();
+        admin.post(REQUESTS, request(name, "example.com/signer", "CN=x")).expect(201);
+        String malformed = TestRequests.field("-----BEGIN CERTIFICATE-----\nMAMCAQE=\n-----END CERTIFICATE-----\n");
+
+        admin.merge(REQUESTS + "/" + name + "/status", "{status: {certificate: " + malformed + "}}")
+                .refused(422, "Invalid", "not a valid X.509 certificate");
     }
 
     @Test

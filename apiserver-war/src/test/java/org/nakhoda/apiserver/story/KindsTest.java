@@ -2,28 +2,23 @@ package org.nakhoda.apiserver.story;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.nio.charset.StandardCharsets;
-import java.util.Base64;
 import org.junit.jupiter.api.Test;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /** Kinds whose subresources or versions have rules of their own. */
 class KindsTest {
-    private static final String REQUEST = Base64.getEncoder()
-            .encodeToString("-----BEGIN CERTIFICATE REQUEST-----\nMA0GCSqGSIb3DQEB\n-----END CERTIFICATE REQUEST-----\n"
-                    .getBytes(StandardCharsets.US_ASCII));
     private static final String SIGNING = "/apis/certificates.k8s.io/v1/certificatesigningrequests";
 
     private final Client admin = RunningApi.admin();
 
     @Test
-    void a_request_for_a_certificate_carries_its_caller_and_is_approved_once() {
+    void a_request_for_a_certificate_carries_its_caller_and_is_approved_once() throws Exception {
         // given
         String name = RunningApi.namespace() + "-csr";
         JsonNode made = admin.post(
                         SIGNING,
-                        "{metadata: {name: " + name + "}, spec: {request: " + REQUEST
+                        "{metadata: {name: " + name + "}, spec: {request: " + TestRequests.of("CN=a")
                                 + ", signerName: example.com/s, usages: [client auth], username: somebody-else}}")
                 .expect(201);
         assertThat(made.at("/spec/username").asString()).isNotEqualTo("somebody-else");

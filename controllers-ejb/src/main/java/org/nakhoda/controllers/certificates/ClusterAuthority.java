@@ -1,17 +1,12 @@
 package org.nakhoda.controllers.certificates;
 
-import java.io.ByteArrayInputStream;
 import java.io.IOException;
-import java.io.StringReader;
-import java.io.StringWriter;
 import java.math.BigInteger;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.PrivateKey;
 import java.security.SecureRandom;
-import java.security.cert.CertificateFactory;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.time.Instant;
@@ -20,21 +15,31 @@ import java.util.Date;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import org.bouncycastle.asn1.pkcs.PrivateKeyInfo;
+import org.bouncycastle.asn1.ASN1Encodable;
+import org.bouncycastle.asn1.ASN1ObjectIdentifier;
+import org.bouncycastle.asn1.ASN1PrintableString;
+import org.bouncycastle.asn1.DEROctetString;
+import org.bouncycastle.asn1.DERPrintableString;
+import org.bouncycastle.asn1.DERUTF8String;
 import org.bouncycastle.asn1.x500.X500Name;
+import org.bouncycastle.asn1.x500.X500NameBuilder;
+import org.bouncycastle.asn1.x500.style.BCStyle;
 import org.bouncycastle.asn1.x509.BasicConstraints;
 import org.bouncycastle.asn1.x509.ExtendedKeyUsage;
 import org.bouncycastle.asn1.x509.Extension;
+import org.bouncycastle.asn1.x509.GeneralName;
+import org.bouncycastle.asn1.x509.GeneralNames;
 import org.bouncycastle.asn1.x509.KeyPurposeId;
 import org.bouncycastle.asn1.x509.KeyUsage;
-import org.bouncycastle.cert.X509v3CertificateBuilder;
+import org.bouncycastle.cert.jcajce.JcaX509CertificateConverter;
 import org.bouncycastle.cert.jcajce.JcaX509ExtensionUtils;
-import org.bouncycastle.openssl.PEMParser;
-import org.bouncycastle.openssl.jcajce.JcaPEMKeyConverter;
+import org.bouncycastle.cert.jcajce.JcaX509v3CertificateBuilder;
 import org.bouncycastle.operator.OperatorCreationException;
 import org.bouncycastle.operator.jcajce.JcaContentSignerBuilder;
-import org.bouncycastle.util.io.pem.PemObject;
-import org.bouncycastle.util.io.pem.PemWriter;
+import org.nakhoda.api.x509.AlternativeNames;
+import org.nakhoda.api.x509.CertificateRequest;
+import org.nakhoda.api.x509.Pem;
+import org.nakhoda.api.x509.Subject;
 
 /** The cluster's certificate authority, with its key. Only the API server's process has it. */
 public final class ClusterAuthority {
@@ -61,6 +66,9 @@ public final class ClusterAuthority {
             "s/mime", KeyPurposeId.id_kp_emailProtection,
             "timestamping", KeyPurposeId.id_kp_timeStamping,
             "ocsp signing", KeyPurposeId.id_kp_OCSPSigning);
+    /** What Kubernetes keeps of a subject besides the user and the groups. */
+    private static final List<ASN1ObjectIdentifier> DESCRIPTIVE_ATTRIBUTES = List.of(
+            BCStyle.C, BCStyle.ST, BCStyle.L, BCStyle.STREET, BCStyle.POSTAL_CODE, BCStyle.OU, BCStyle.SERIALNUMBER);
 
     private final X509Certificate certificate;
     private final PrivateKey key;
@@ -76,37 +84,33 @@ public final class ClusterAuthority {
      * @throws GeneralSecurityException if what is in them is of no use
      */
     public static ClusterAuthority load(Path certificate, Path key) throws IOException, GeneralSecurityException {
-        X509Certificate read = (X509Certificate) CertificateFactory.getInstance("X.509")
-                .generateCertificate(new ByteArrayInputStream(Files.readAllBytes(certificate)));
-        try (PEMParser parser = new PEMParser(new StringReader(Files.readString(key, StandardCharsets.US_ASCII)))) {
-            if (!(parser.readObject() instanceof PrivateKeyInfo info)) {
-                throw new GeneralSecurityException(key + " holds no PEM block PRIVATE KEY");
-            }
-            return new ClusterAuthority(
-                    read,
-                    new JcaPEMKeyConverter()
-                            .setProvider(RequestedCertificate.PROVIDER)
-                            .getPrivateKey(info));
-        }
+        return new ClusterAuthority(
+                Pem.certificate(Files.readString(certificate)), Pem.privateKey(Files.readString(key)));
     }
 
     /**
+     * Encodes a certificate from parsed values. No bytes of the request are copied.
+     *
+     * @param wanted gives the key and the alternative names
      * @param usages Kubernetes' names
      * @param lifetime how long it is wanted for; it is never longer than a year, nor than the authority's own
-     * @return the certificate in PEM
      */
-    String sign(RequestedCertificate wanted, Set<String> usages, Duration lifetime, Instant now)
+    X509Certificate sign(Subject subject, CertificateRequest wanted, Set<String> usages, Duration lifetime, Instant now)
             throws GeneralSecurityException {
         Instant end = now.plus(lifetime.compareTo(LONGEST) < 0 ? lifetime : LONGEST);
         Instant own = certificate.getNotAfter().toInstant();
+        if (!now.isBefore(own)) {
+            throw new GeneralSecurityException("the CA certificate expired at " + own);
+        }
+        X500Name name = encode(subject);
         try {
-            var builder = new X509v3CertificateBuilder(
-                    X500Name.getInstance(certificate.getSubjectX500Principal().getEncoded()),
+            var builder = new JcaX509v3CertificateBuilder(
+                    certificate,
                     new BigInteger(127, RANDOM).setBit(126),
                     Date.from(now.minus(SKEW)),
                     Date.from(end.isBefore(own) ? end : own),
-                    wanted.subject(),
-                    wanted.request().getSubjectPublicKeyInfo());
+                    name,
+                    wanted.publicKey());
             builder.addExtension(Extension.basicConstraints, true, new BasicConstraints(false));
             int bits = usages.stream()
                     .mapToInt(usage -> KEY_USAGES.getOrDefault(usage, 0))
@@ -128,25 +132,47 @@ public final class ClusterAuthority {
                     Extension.authorityKeyIdentifier,
                     false,
                     new JcaX509ExtensionUtils().createAuthorityKeyIdentifier(certificate.getPublicKey()));
-            if (wanted.hasAlternativeNames()) {
-                boolean named = wanted.subject().getRDNs().length > 0;
+            if (!wanted.names().isEmpty()) {
                 builder.addExtension(
-                        Extension.subjectAlternativeName,
-                        !named,
-                        wanted.alternativeNames().orElseThrow());
+                        Extension.subjectAlternativeName, name.getRDNs().length == 0, encode(wanted.names()));
             }
             String algorithm = key.getAlgorithm().startsWith("EC") ? "SHA256withECDSA" : "SHA256withRSA";
-            byte[] der = builder.build(new JcaContentSignerBuilder(algorithm)
-                            .setProvider(RequestedCertificate.PROVIDER)
-                            .build(key))
-                    .getEncoded();
-            StringWriter text = new StringWriter();
-            try (PemWriter pem = new PemWriter(text)) {
-                pem.writeObject(new PemObject("CERTIFICATE", der));
-            }
-            return text.toString();
+            return new JcaX509CertificateConverter()
+                    .getCertificate(builder.build(new JcaContentSignerBuilder(algorithm).build(key)));
         } catch (IOException | OperatorCreationException e) {
             throw new GeneralSecurityException(e);
         }
+    }
+
+    /** One attribute per RDN. Values are passed as ASN.1 strings, because the builder would decode text that starts with '#'. */
+    private static X500Name encode(Subject subject) {
+        X500NameBuilder name = new X500NameBuilder(BCStyle.INSTANCE);
+        for (ASN1ObjectIdentifier type : DESCRIPTIVE_ATTRIBUTES) {
+            for (Subject.Attribute attribute : subject.others()) {
+                if (attribute.type().equals(type.getId())) {
+                    name.addRDN(type, encode(attribute.value()));
+                }
+            }
+        }
+        subject.organizations().forEach(group -> name.addRDN(BCStyle.O, encode(group)));
+        if (!subject.commonName().isEmpty()) {
+            name.addRDN(BCStyle.CN, encode(subject.commonName()));
+        }
+        return name.build();
+    }
+
+    private static ASN1Encodable encode(String value) {
+        return ASN1PrintableString.isPrintableString(value) ? new DERPrintableString(value) : new DERUTF8String(value);
+    }
+
+    private static GeneralNames encode(AlternativeNames names) {
+        List<GeneralName> all = new ArrayList<>();
+        names.dns().forEach(name -> all.add(new GeneralName(GeneralName.dNSName, name)));
+        names.emails().forEach(name -> all.add(new GeneralName(GeneralName.rfc822Name, name)));
+        names.addresses()
+                .forEach(address ->
+                        all.add(new GeneralName(GeneralName.iPAddress, new DEROctetString(address.toBytes()))));
+        names.uris().forEach(name -> all.add(new GeneralName(GeneralName.uniformResourceIdentifier, name)));
+        return new GeneralNames(all.toArray(GeneralName[]::new));
     }
 }

@@ -5,10 +5,11 @@ import io.fabric8.kubernetes.api.model.authorization.v1.SubjectAccessReviewBuild
 import io.fabric8.kubernetes.api.model.certificates.v1.CertificateSigningRequest;
 import io.fabric8.kubernetes.api.model.certificates.v1.CertificateSigningRequestSpec;
 import io.fabric8.kubernetes.client.KubernetesClient;
-import java.security.GeneralSecurityException;
+import java.security.cert.CertificateParsingException;
 import java.time.InstantSource;
 import java.util.HashSet;
 import java.util.Optional;
+import org.nakhoda.api.x509.CertificateRequest;
 import org.nakhoda.client.informer.Informer;
 import org.nakhoda.client.informer.Lister;
 import org.nakhoda.client.queue.ObjectName;
@@ -54,16 +55,16 @@ public final class NodeClientApproval implements Reconciler<ObjectName> {
         }
         CertificateSigningRequest request = found.get();
         CertificateSigningRequestSpec spec = request.getSpec();
-        RequestedCertificate wanted;
+        CertificateRequest wanted;
         try {
-            wanted = RequestedCertificate.parse(spec.getRequest());
-        } catch (GeneralSecurityException e) {
+            wanted = CertificateRequest.parse(spec.getRequest());
+        } catch (CertificateParsingException e) {
             return Result.done(); // people see it, and may deny it
         }
         if (Signer.NODE_CLIENT.refusal(wanted, new HashSet<>(spec.getUsages())).isPresent()) {
             return Result.done();
         }
-        if (wanted.commonName().equals(spec.getUsername()) && mayHave(spec, "selfnodeclient")) {
+        if (wanted.subject().commonName().equals(spec.getUsername()) && mayHave(spec, "selfnodeclient")) {
             approve(request, "Approved: a node renews its own client certificate.");
         } else if (mayHave(spec, "nodeclient")) {
             approve(request, "Approved: the sender may have client certificates of nodes.");
@@ -77,8 +78,10 @@ public final class NodeClientApproval implements Reconciler<ObjectName> {
                         .withUser(spec.getUsername())
                         .withUid(spec.getUid())
                         .withGroups(spec.getGroups())
+                        .withExtra(spec.getExtra())
                         .withNewResourceAttributes()
                         .withGroup("certificates.k8s.io")
+                        .withVersion("*")
                         .withResource("certificatesigningrequests")
                         .withSubresource(subresource)
                         .withVerb("create")

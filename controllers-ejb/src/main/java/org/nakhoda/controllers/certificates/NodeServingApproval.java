@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import org.nakhoda.api.x509.CertificateRequest;
 import org.nakhoda.client.informer.Informer;
 import org.nakhoda.client.informer.Lister;
 import org.nakhoda.client.queue.ObjectName;
@@ -71,14 +72,15 @@ public final class NodeServingApproval implements Reconciler<ObjectName> {
         CertificateSigningRequestSpec spec = request.getSpec();
         Set<String> names;
         try {
-            RequestedCertificate wanted = RequestedCertificate.parse(spec.getRequest());
+            CertificateRequest wanted = CertificateRequest.parse(spec.getRequest());
             if (Signer.NODE_SERVING
                             .refusal(wanted, new HashSet<>(spec.getUsages()))
                             .isPresent()
-                    || !wanted.commonName().equals(spec.getUsername())) {
+                    || !wanted.subject().commonName().equals(spec.getUsername())) {
                 return Result.done();
             }
-            names = wanted.dnsAndIpNames();
+            names = new HashSet<>(wanted.names().dns());
+            wanted.names().addresses().forEach(address -> names.add(address.toString()));
         } catch (GeneralSecurityException e) {
             return Result.done(); // people see it, and may deny it
         }

@@ -3,16 +3,12 @@ package org.nakhoda.controllers.certificates;
 import io.fabric8.kubernetes.api.model.certificates.v1.CertificateSigningRequest;
 import io.fabric8.kubernetes.api.model.certificates.v1.CertificateSigningRequestCondition;
 import io.fabric8.kubernetes.client.KubernetesClient;
-import java.io.ByteArrayInputStream;
-import java.security.cert.Certificate;
 import java.security.cert.CertificateException;
-import java.security.cert.CertificateFactory;
-import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
-import java.util.Base64;
 import java.util.Optional;
+import org.nakhoda.api.x509.Pem;
 import org.nakhoda.client.informer.Informer;
 import org.nakhoda.client.informer.Lister;
 import org.nakhoda.client.meta.Timestamps;
@@ -92,11 +88,9 @@ public final class RequestCleanup implements Reconciler<ObjectName> {
             return Optional.empty();
         }
         try {
-            Certificate parsed = CertificateFactory.getInstance("X.509")
-                    .generateCertificate(
-                            new ByteArrayInputStream(Base64.getDecoder().decode(certificate)));
-            return Optional.of(((X509Certificate) parsed).getNotAfter().toInstant());
-        } catch (CertificateException | IllegalArgumentException e) {
+            return Optional.of(
+                    Pem.certificate(Pem.ofField(certificate)).getNotAfter().toInstant());
+        } catch (CertificateException e) {
             return Optional.empty();
         }
     }

@@ -5,25 +5,27 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import org.nakhoda.api.x509.CertificateRequest;
+import org.nakhoda.api.x509.Subject;
 
 /** Kubernetes' own signers, each with what it signs. */
 enum Signer {
     /** Client certificates of whoever an administrator approves. */
     API_CLIENT("kubernetes.io/kube-apiserver-client") {
         @Override
-        Optional<String> refusal(RequestedCertificate wanted, Set<String> usages) {
+        Optional<String> refusal(CertificateRequest wanted, Set<String> usages) {
             if (!CLIENT.containsAll(usages) || !usages.contains("client auth")) {
                 return Optional.of("invalid usages: need \"client auth\", and nothing but it, \"digital signature\" and"
                         + " \"key encipherment\"");
             }
-            return Optional.empty();
+            return noAdministrator(wanted);
         }
     },
     /** Client certificates of nodes. */
     NODE_CLIENT("kubernetes.io/kube-apiserver-client-kubelet") {
         @Override
-        Optional<String> refusal(RequestedCertificate wanted, Set<String> usages) {
-            if (wanted.hasAlternativeNames()) {
+        Optional<String> refusal(CertificateRequest wanted, Set<String> usages) {
+            if (!wanted.names().isEmpty()) {
                 return Optional.of("subject alternative names are not allowed");
             }
             return ofNode(wanted).or(() -> exactly(usages, "client auth"));
@@ -32,27 +34,25 @@ enum Signer {
     /** Serving certificates of nodes' agents. */
     NODE_SERVING("kubernetes.io/kubelet-serving") {
         @Override
-        Optional<String> refusal(RequestedCertificate wanted, Set<String> usages) {
-            if (wanted.hasMailOrUriNames()) {
+        Optional<String> refusal(CertificateRequest wanted, Set<String> usages) {
+            if (!wanted.names().emails().isEmpty() || !wanted.names().uris().isEmpty()) {
                 return Optional.of("email addresses and URIs are not allowed as subject alternative names");
             }
-            if (!wanted.hasDnsOrIpNames()) {
+            if (wanted.names().isEmpty()) {
                 return Optional.of("a DNS name or an IP address is required as subject alternative name");
             }
             return ofNode(wanted).or(() -> exactly(usages, "server auth"));
         }
     },
-    /** Anything: whoever approves such a request answers for it, and nobody but the cluster's old clients makes one. */
+    /** Only for requests that an earlier release stored: validation rejects new ones. */
     LEGACY("kubernetes.io/legacy-unknown") {
         @Override
-        Optional<String> refusal(RequestedCertificate wanted, Set<String> usages) {
-            return Optional.empty();
+        Optional<String> refusal(CertificateRequest wanted, Set<String> usages) {
+            return noAdministrator(wanted);
         }
     };
 
     private static final Set<String> CLIENT = Set.of("client auth", "digital signature", "key encipherment");
-    private static final String NODE_GROUP = "system:nodes";
-    private static final String NODE_USER = "system:node:";
 
     private final String text;
 
@@ -68,14 +68,28 @@ enum Signer {
     }
 
     /** Why such a certificate is not signed, or empty if it is. */
-    abstract Optional<String> refusal(RequestedCertificate wanted, Set<String> usages);
+    abstract Optional<String> refusal(CertificateRequest wanted, Set<String> usages);
 
-    private static Optional<String> ofNode(RequestedCertificate wanted) {
-        if (!wanted.organizations().equals(List.of(NODE_GROUP))) {
-            return Optional.of("subject organization is not " + NODE_GROUP);
+    /** The subject of the certificate for a request that this signer accepts. A node's has nothing but its name and group. */
+    Subject subject(CertificateRequest wanted) {
+        return this == NODE_CLIENT || this == NODE_SERVING
+                ? Subject.ofNode(wanted.subject().nodeName().orElseThrow())
+                : wanted.subject();
+    }
+
+    /** Admission checks this too, but a stored request may be older than that check. */
+    private static Optional<String> noAdministrator(CertificateRequest wanted) {
+        return wanted.subject().organizations().contains(Subject.ADMINISTRATORS)
+                ? Optional.of("the group " + Subject.ADMINISTRATORS + " is not allowed")
+                : Optional.empty();
+    }
+
+    private static Optional<String> ofNode(CertificateRequest wanted) {
+        if (!wanted.subject().organizations().equals(List.of(Subject.NODES))) {
+            return Optional.of("subject organization is not " + Subject.NODES);
         }
-        if (!wanted.commonName().startsWith(NODE_USER)) {
-            return Optional.of("subject common name does not begin with " + NODE_USER);
+        if (wanted.subject().nodeName().isEmpty()) {
+            return Optional.of("subject common name does not begin with " + Subject.NODE_PREFIX);
         }
         return Optional.empty();
     }

@@ -4,12 +4,16 @@ import io.fabric8.kubernetes.api.model.certificates.v1.CertificateSigningRequest
 import io.fabric8.kubernetes.api.model.certificates.v1.CertificateSigningRequestSpec;
 import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
+import java.security.cert.CertificateParsingException;
+import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.Base64;
 import java.util.HashSet;
 import java.util.Optional;
 import java.util.Set;
+import org.nakhoda.api.x509.CertificateRequest;
+import org.nakhoda.api.x509.Pem;
 import org.nakhoda.client.informer.Informer;
 import org.nakhoda.client.informer.Lister;
 import org.nakhoda.client.queue.ObjectName;
@@ -62,12 +66,12 @@ public final class SigningController implements Reconciler<ObjectName> {
             return Result.done();
         }
         Set<String> usages = new HashSet<>(spec.getUsages());
-        RequestedCertificate wanted;
+        CertificateRequest wanted;
         Optional<String> refusal;
         try {
-            wanted = RequestedCertificate.parse(spec.getRequest());
+            wanted = CertificateRequest.parse(spec.getRequest());
             refusal = signer.get().refusal(wanted, usages);
-        } catch (GeneralSecurityException e) {
+        } catch (CertificateParsingException e) {
             wanted = null;
             refusal = Optional.of(String.valueOf(e.getMessage()));
         }
@@ -77,7 +81,9 @@ public final class SigningController implements Reconciler<ObjectName> {
         }
         Integer seconds = spec.getExpirationSeconds();
         Duration lifetime = seconds == null ? Duration.ofDays(365) : Duration.ofSeconds(seconds);
-        String pem = authority.sign(wanted, usages, lifetime, clock.instant());
+        X509Certificate issued =
+                authority.sign(signer.get().subject(wanted), wanted, usages, lifetime, clock.instant());
+        String pem = Pem.encode(Pem.CERTIFICATE, issued.getEncoded());
         statuses.signed(request, Base64.getEncoder().encodeToString(pem.getBytes(StandardCharsets.US_ASCII)));
         return Result.done();
     }

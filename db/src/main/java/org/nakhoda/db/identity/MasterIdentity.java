@@ -1,6 +1,7 @@
 package org.nakhoda.db.identity;
 
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.KeyStore;
@@ -13,6 +14,7 @@ import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLPeerUnverifiedException;
 import javax.net.ssl.SSLSession;
 import javax.net.ssl.TrustManagerFactory;
+import org.nakhoda.api.x509.Pem;
 import org.nakhoda.api.x509.Subject;
 
 /** By which a master proves to be one, and knows another: certificates of an authority that signs nothing else. */
@@ -34,7 +36,7 @@ public final class MasterIdentity {
             KeyManager own = RenewedIdentity.ofPem(pki.resolve("master.crt"), pki.resolve("master.key"));
             KeyStore trusted = KeyStore.getInstance("PKCS12");
             trusted.load(null, null);
-            for (Certificate authority : PemFiles.certificates(pki.resolve("masters-ca.crt"))) {
+            for (Certificate authority : Pem.certificates(Files.readAllBytes(pki.resolve("masters-ca.crt")))) {
                 trusted.setCertificateEntry("masters-" + trusted.size(), authority);
             }
             TrustManagerFactory trust = TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());

@@ -20,6 +20,7 @@ import javax.net.ssl.KeyManager;
 import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLEngine;
 import javax.net.ssl.X509ExtendedKeyManager;
+import org.nakhoda.api.x509.Pem;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -73,10 +74,11 @@ public final class RenewedIdentity extends X509ExtendedKeyManager {
     /** @param key PKCS#8, not encrypted */
     public static RenewedIdentity ofPem(Path certificate, Path key) throws IOException, GeneralSecurityException {
         return new RenewedIdentity(certificate, () -> {
-            Certificate[] chain = PemFiles.certificates(certificate);
+            Certificate[] chain =
+                    Pem.certificates(Files.readAllBytes(certificate)).toArray(Certificate[]::new);
             KeyStore store = KeyStore.getInstance("PKCS12");
             store.load(null, NO_PASSWORD);
-            store.setKeyEntry("own", PemFiles.key(key, chain[0].getPublicKey().getAlgorithm()), NO_PASSWORD, chain);
+            store.setKeyEntry("own", Pem.privateKey(Files.readString(key)), NO_PASSWORD, chain);
             return managerOf(store, NO_PASSWORD);
         });
     }

@@ -17,6 +17,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.nakhoda.api.x509.Pem;
 import org.nakhoda.db.MastersAuthority;
 
 /** A server whose certificate is renewed while it runs. It sends back what it is sent. */
@@ -143,6 +144,6 @@ class RenewedIdentityTest {
     }
 
     private X509Certificate inFile() throws Exception {
-        return (X509Certificate) PemFiles.certificates(pki.resolve("master.crt"))[0];
+        return Pem.certificate(Files.readString(pki.resolve("master.crt")));
     }
 }

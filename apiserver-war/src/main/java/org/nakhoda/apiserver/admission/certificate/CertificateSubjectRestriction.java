@@ -1,6 +1,9 @@
 package org.nakhoda.apiserver.admission.certificate;
 
+import java.security.cert.CertificateParsingException;
 import org.nakhoda.api.status.ApiException;
+import org.nakhoda.api.x509.CertificateRequest;
+import org.nakhoda.api.x509.Subject;
 import org.nakhoda.apiserver.admission.AdmissionStep;
 import org.nakhoda.apiserver.authn.UserInfo;
 import tools.jackson.databind.JsonNode;
@@ -24,11 +27,18 @@ public final class CertificateSubjectRestriction implements AdmissionStep {
     @Override
     public void validate(AdmissionRequest request) {
         JsonNode spec = request.object().path("spec");
-        boolean masters = spec.path("signerName").asString("").equals(API_CLIENTS)
-                && RequestedSubject.of(spec.path("request").asString(""))
-                        .filter(subject -> subject.organizations().contains(UserInfo.GROUP_MASTERS))
-                        .isPresent();
-        if (masters) {
+        if (!spec.path("signerName").asString("").equals(API_CLIENTS)) {
+            return;
+        }
+        Subject subject;
+        try {
+            subject =
+                    CertificateRequest.parse(spec.path("request").asString("")).subject();
+        } catch (CertificateParsingException e) {
+            throw ApiException.forbidden(
+                    SignerPermissions.REQUESTS, request.name(), "failed to parse CSR: " + e.getMessage());
+        }
+        if (subject.organizations().contains(UserInfo.GROUP_MASTERS)) {
             throw ApiException.forbidden(
                     SignerPermissions.REQUESTS,
                     request.name(),

@@ -22,7 +22,7 @@ final class SignerPermissions {
      * @throws ApiException FORBIDDEN
      */
     void require(AdmissionRequest request, String verb) {
-        String signer = request.object().path("spec").path("signerName").asString("");
+        String signer = request.old().path("spec").path("signerName").asString("");
         String domain = signer.substring(0, Math.max(0, signer.indexOf('/')));
         if (!may(request.user(), verb, signer) && !may(request.user(), verb, domain + "/*")) {
             throw ApiException.forbidden(

@@ -1,9 +1,6 @@
 package org.nakhoda.api.apiextensions;
 
-import java.io.ByteArrayInputStream;
 import java.security.cert.CertificateException;
-import java.security.cert.CertificateFactory;
-import java.util.Base64;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -13,6 +10,7 @@ import org.nakhoda.api.validation.FieldErrors;
 import org.nakhoda.api.validation.FieldPath;
 import org.nakhoda.api.validation.Names;
 import org.nakhoda.api.validation.Values;
+import org.nakhoda.api.x509.Pem;
 import tools.jackson.databind.JsonNode;
 
 /** The rules of {@code spec.conversion}. Kubernetes names the fields as they are called inside its server, and so does this. */
@@ -70,13 +68,8 @@ final class ConversionValidation {
     /** A bundle that stood there before stays: it may have been accepted when this was not looked at. */
     private static void bundle(JsonNode bundle, FieldErrors errors) {
         try {
-            byte[] pem = Base64.getMimeDecoder().decode(bundle.asString());
-            if (CertificateFactory.getInstance("X.509")
-                    .generateCertificates(new ByteArrayInputStream(pem))
-                    .isEmpty()) {
-                throw new CertificateException("there is no certificate in it");
-            }
-        } catch (CertificateException | IllegalArgumentException e) {
+            Pem.certificates(Pem.ofField(bundle.asString()));
+        } catch (CertificateException e) {
             errors.invalid(CONFIG.child("caBundle"), bundle, "unable to load root certificates: " + e.getMessage());
         }
     }

@@ -1,9 +1,10 @@
 package org.nakhoda.api.certificates;
 
-import java.nio.charset.StandardCharsets;
+import java.security.cert.CertificateException;
+import java.security.cert.CertificateParsingException;
 import java.time.Instant;
-import java.util.Base64;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Set;
 import org.nakhoda.api.catalogue.ObjectStrategy;
 import org.nakhoda.api.catalogue.Scope;
@@ -13,6 +14,8 @@ import org.nakhoda.api.validation.FieldErrors;
 import org.nakhoda.api.validation.FieldPath;
 import org.nakhoda.api.validation.Names;
 import org.nakhoda.api.validation.Values;
+import org.nakhoda.api.x509.CertificateRequest;
+import org.nakhoda.api.x509.Pem;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
@@ -23,6 +26,7 @@ import tools.jackson.databind.node.ObjectNode;
  */
 public final class CertificateSigningRequestStrategy extends ObjectStrategy {
     private static final FieldPath SPEC = FieldPath.of("spec");
+    private static final String LEGACY_SIGNER = "kubernetes.io/legacy-unknown";
     private static final int LEAST_SECONDS = 600;
     private static final Set<String> USAGES = Set.of(
             "any",
@@ -57,8 +61,10 @@ public final class CertificateSigningRequestStrategy extends ObjectStrategy {
     public void validate(ObjectNode request, FieldErrors errors) {
         super.validate(request, errors);
         JsonNode spec = request.path("spec");
-        if (!pem(Tree.text(spec, "request"), "CERTIFICATE REQUEST")) {
-            errors.invalid(SPEC.child("request"), spec.path("request"), "PEM block type must be CERTIFICATE REQUEST");
+        try {
+            CertificateRequest.parse(Tree.text(spec, "request"));
+        } catch (CertificateParsingException e) {
+            errors.invalid(SPEC.child("request"), spec.path("request"), e.getMessage());
         }
         if (Values.required(spec, "usages", SPEC, errors)) {
             Set<String> seen = new HashSet<>();
@@ -89,7 +95,9 @@ public final class CertificateSigningRequestStrategy extends ObjectStrategy {
         String name = Tree.text(spec, "signerName");
         int slash = name.indexOf('/');
         String fault = null;
-        if (slash < 0) {
+        if (name.equals(LEGACY_SIGNER)) {
+            fault = "the legacy signerName is not allowed via this API version";
+        } else if (slash < 0) {
             fault = "must be a fully qualified domain and path of the form 'example.com/signer-name'";
         } else if (name.indexOf('/', slash + 1) >= 0 || Names.subdomain(name.substring(slash + 1)) != null) {
             fault = "path must be a lowercase RFC 1123 subdomain";
@@ -103,18 +111,18 @@ public final class CertificateSigningRequestStrategy extends ObjectStrategy {
         }
     }
 
-    /** Whether base64 text holds PEM blocks, all of {@code type}. */
-    private static boolean pem(String encoded, String type) {
-        byte[] bytes;
+    private static void certificates(String field, FieldPath path, FieldErrors errors) {
         try {
-            bytes = Base64.getMimeDecoder().decode(encoded);
-        } catch (IllegalArgumentException e) {
-            return false;
+            List<Pem.Block> blocks = Pem.blocks(Pem.ofField(field));
+            if (blocks.isEmpty()) {
+                throw new CertificateParsingException("must contain at least one CERTIFICATE PEM block");
+            }
+            for (Pem.Block block : blocks) {
+                block.certificate();
+            }
+        } catch (CertificateException e) {
+            errors.invalid(path, "<certificate data>", e.getMessage());
         }
-        String text = new String(bytes, StandardCharsets.ISO_8859_1);
-        int blocks = text.split("-----BEGIN ", -1).length - 1;
-        int ofType = text.split("-----BEGIN " + type + "-----", -1).length - 1;
-        return blocks > 0 && blocks == ofType && text.contains("-----END " + type + "-----");
     }
 
     /** Nothing but metadata. */
@@ -154,8 +162,8 @@ public final class CertificateSigningRequestStrategy extends ObjectStrategy {
         String before = Tree.text(old, "status", "certificate");
         if (!before.isEmpty() && !before.equals(certificate.asString(""))) {
             errors.forbidden(path, "updates may not change or remove a certificate");
-        } else if (!certificate.asString("").isEmpty() && !pem(certificate.asString(""), "CERTIFICATE")) {
-            errors.invalid(path, certificate, "PEM block type must be CERTIFICATE");
+        } else if (!before.equals(certificate.asString(""))) {
+            certificates(certificate.asString(""), path, errors);
         }
     }
 

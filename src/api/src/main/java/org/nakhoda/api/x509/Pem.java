@@ -117,6 +117,11 @@ public final class Pem {
         return List.copyOf(certificates);
     }
 
+    /** All certificates, at least one. */
+    public static List<X509Certificate> certificates(byte[] pem) throws CertificateException {
+        return certificates(text(pem));
+    }
+
     /** The first certificate. */
     public static X509Certificate certificate(String pem) throws CertificateException {
         return all(CERTIFICATE, pem).get(0).certificate();

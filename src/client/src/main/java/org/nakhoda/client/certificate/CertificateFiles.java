@@ -1,6 +1,5 @@
 package org.nakhoda.client.certificate;
 
-import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
@@ -11,16 +10,13 @@ import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.security.GeneralSecurityException;
-import java.security.KeyFactory;
 import java.security.PrivateKey;
 import java.security.PublicKey;
 import java.security.Signature;
-import java.security.cert.CertificateFactory;
 import java.security.cert.X509Certificate;
-import java.security.spec.PKCS8EncodedKeySpec;
-import java.util.Base64;
 import java.util.Optional;
 import java.util.Set;
+import org.nakhoda.api.x509.Pem;
 
 /**
  * A key and its certificate, {@code NAME.key} and {@code NAME.crt} in PEM, which only their owner reads. One without the other
@@ -34,8 +30,6 @@ import java.util.Set;
  * {@link #current} ends what a crash has left in between.
  */
 public final class CertificateFiles {
-    private static final Base64.Encoder LINES = Base64.getMimeEncoder(64, new byte[] {'\n'});
-
     private final Path folder;
     private final String name;
 
@@ -65,7 +59,7 @@ public final class CertificateFiles {
             Files.deleteIfExists(nextKey());
             return Optional.empty();
         }
-        X509Certificate certificate = parse(Files.readString(certificate()));
+        X509Certificate certificate = Pem.certificate(Files.readString(certificate()));
         if (Files.exists(nextKey())) {
             if (belongsTo(nextKey(), certificate.getPublicKey())) {
                 Files.move(nextKey(), key(), StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
@@ -78,21 +72,13 @@ public final class CertificateFiles {
 
     public void replace(SignedKey signed) throws IOException {
         Files.createDirectories(folder);
-        String key = "-----BEGIN PRIVATE KEY-----\n"
-                + LINES.encodeToString(signed.key().getEncoded()) + "\n-----END PRIVATE KEY-----\n";
-        write(nextKey(), key);
+        write(nextKey(), Pem.encode(Pem.PRIVATE_KEY, signed.key().getEncoded()));
         write(certificate(), signed.certificate());
         Files.move(nextKey(), key(), StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
     }
 
-    private static X509Certificate parse(String pem) throws GeneralSecurityException {
-        return (X509Certificate) CertificateFactory.getInstance("X.509")
-                .generateCertificate(new ByteArrayInputStream(pem.getBytes(StandardCharsets.US_ASCII)));
-    }
-
     private static boolean belongsTo(Path file, PublicKey certified) throws IOException, GeneralSecurityException {
-        byte[] der = Base64.getMimeDecoder().decode(Files.readString(file).replaceAll("-----[A-Z ]+-----", ""));
-        PrivateKey key = KeyFactory.getInstance("EC").generatePrivate(new PKCS8EncodedKeySpec(der));
+        PrivateKey key = Pem.privateKey(Files.readString(file));
         byte[] something = {1};
         Signature signature = Signature.getInstance("SHA256withECDSA");
         signature.initSign(key);

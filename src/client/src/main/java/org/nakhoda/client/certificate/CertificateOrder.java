@@ -1,7 +1,6 @@
 package org.nakhoda.client.certificate;
 
 import java.io.IOException;
-import java.io.StringWriter;
 import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
 import java.security.KeyPair;
@@ -22,9 +21,8 @@ import org.bouncycastle.asn1.x509.GeneralNames;
 import org.bouncycastle.operator.OperatorCreationException;
 import org.bouncycastle.operator.jcajce.JcaContentSignerBuilder;
 import org.bouncycastle.pkcs.jcajce.JcaPKCS10CertificationRequestBuilder;
-import org.bouncycastle.util.io.pem.PemObject;
-import org.bouncycastle.util.io.pem.PemWriter;
 import org.nakhoda.api.json.Json;
+import org.nakhoda.api.x509.Pem;
 import org.nakhoda.client.certificate.RefusedCertificateException.Reason;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
@@ -72,8 +70,7 @@ public final class CertificateOrder {
                 .addRDN(BCStyle.CN, "system:node:" + node)
                 .build();
         var builder = new JcaPKCS10CertificationRequestBuilder(subject, keys.getPublic());
-        StringWriter text = new StringWriter();
-        try (PemWriter writer = new PemWriter(text)) {
+        try {
             if (!names.isEmpty()) {
                 GeneralName[] stated = names.stream()
                         .map(name -> new GeneralName(
@@ -86,11 +83,10 @@ public final class CertificateOrder {
             }
             byte[] der = builder.build(new JcaContentSignerBuilder("SHA256withECDSA").build(keys.getPrivate()))
                     .getEncoded();
-            writer.writeObject(new PemObject("CERTIFICATE REQUEST", der));
+            return Pem.encode("CERTIFICATE REQUEST", der);
         } catch (IOException | OperatorCreationException e) {
             throw new GeneralSecurityException(e);
         }
-        return text.toString();
     }
 
     /** How the API server is asked: the launcher and the agent have clients of their own. */

@@ -5,9 +5,7 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
-import java.security.KeyFactory;
-import java.security.spec.PKCS8EncodedKeySpec;
-import java.util.Base64;
+import org.nakhoda.api.x509.Pem;
 
 /** Of which kind a private key is: the client library has to be told, and takes every key for RSA's otherwise. */
 public final class KeyAlgorithm {
@@ -26,14 +24,11 @@ public final class KeyAlgorithm {
     }
 
     public static String ofPem(String pem) {
-        if (pem.contains("BEGIN EC PRIVATE KEY")) {
-            return EC;
-        }
         try {
-            byte[] der = Base64.getMimeDecoder().decode(pem.replaceAll("-----[A-Z ]+-----", ""));
-            KeyFactory.getInstance(EC).generatePrivate(new PKCS8EncodedKeySpec(der));
-            return EC;
-        } catch (GeneralSecurityException | IllegalArgumentException e) {
+            boolean sec1 =
+                    Pem.blocks(pem).stream().anyMatch(block -> block.type().equals("EC PRIVATE KEY"));
+            return sec1 ? EC : Pem.privateKey(pem).getAlgorithm();
+        } catch (GeneralSecurityException e) {
             return RSA;
         }
     }

@@ -1,20 +1,14 @@
 package org.nakhoda.dist.runtime;
 
-import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.net.URI;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.cert.CertificateException;
-import java.security.cert.CertificateFactory;
 import java.util.LinkedHashMap;
-import java.util.List;
 import java.util.Map;
-import java.util.regex.MatchResult;
-import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 import org.nakhoda.api.settings.ImageSettings;
+import org.nakhoda.api.x509.Pem;
 
 /**
  * How the cluster's own containerd reaches registries, as files. Authorities and proxy go by its environment, and so hold for mirrors and
@@ -23,8 +17,6 @@ import org.nakhoda.api.settings.ImageSettings;
  * @param folder has nothing but these files
  */
 record RegistryAccess(Path folder) {
-    private static final Pattern CERTIFICATE =
-            Pattern.compile("-----BEGIN CERTIFICATE-----[^-]*-----END CERTIFICATE-----");
 
     /** Lines for a shell; it is there only if it has any. */
     Path environment() {
@@ -72,17 +64,14 @@ record RegistryAccess(Path folder) {
 
     private static String certificates(Path file) throws IOException {
         try {
-            List<String> found = CERTIFICATE
-                    .matcher(Files.readString(file, StandardCharsets.ISO_8859_1))
-                    .results()
-                    .map(MatchResult::group)
-                    .toList();
-            for (String one : found) {
-                CertificateFactory.getInstance("X.509")
-                        .generateCertificate(new ByteArrayInputStream(one.getBytes(StandardCharsets.ISO_8859_1)));
+            StringBuilder found = new StringBuilder();
+            for (Pem.Block block : Pem.blocks(Pem.text(Files.readAllBytes(file)))) {
+                if (block.type().equals(Pem.CERTIFICATE)) {
+                    found.append(Pem.encode(Pem.CERTIFICATE, block.certificate().getEncoded()));
+                }
             }
             if (!found.isEmpty()) {
-                return found.stream().collect(Collectors.joining("\n", "", "\n"));
+                return found.toString();
             }
         } catch (IOException | CertificateException e) {
             throw new IOException("registry-ca-file: " + file + " cannot be read: " + e, e);

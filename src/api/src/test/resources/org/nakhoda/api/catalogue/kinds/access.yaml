@@ -36,11 +36,13 @@
   valid: &csr
     metadata: {name: a}
     spec:
-      request: LS0tLS1CRUdJTiBDRVJUSUZJQ0FURSBSRVFVRVNULS0tLS0KTUEwR0NTcUdTSWIzRFFFQgotLS0tLUVORCBDRVJUSUZJQ0FURSBSRVFVRVNULS0tLS0K
+      request: LS0tLS1CRUdJTiBDRVJUSUZJQ0FURSBSRVFVRVNULS0tLS0KTUlIR01HNENBUUF3RERFS01BZ0dBMVVFQXd3QllUQlpNQk1HQnlxR1NNNDlBZ0VHQ0NxR1NNNDlBd0VIQTBJQQpCSzJVdjhhUTBQYmZzU0MzRXBYekxJaW9CVXRMZW9qOGlwZ2hWSkNKMDlzQ29sbnAzb0l0TStiVVZPdkE0SWY2CjYzVlRMWU1NR09rUHV2ZWN1MFNrMkthZ0FEQUtCZ2dxaGtqT1BRUURBZ05JQURCRkFpQm84dEtrZklDeUxTOFIKb295cFp6Q0ZndWwyMlN2ZUlleGdCSFJuUWdlUGR3SWhBSlkzTmdSK3VLOEdKMkpyNVo4UVFmcE8xeXE1NnhOdQpJYklDazFsUmVRYmsKLS0tLS1FTkQgQ0VSVElGSUNBVEUgUkVRVUVTVC0tLS0tCg==
       signerName: example.com/signer
       usages: [client auth]
   faults:
     spec.request: {spec: {request: YWJj}}
+    "spec.request ": {spec: {request: LS0tLS1CRUdJTiBDRVJUSUZJQ0FURSBSRVFVRVNULS0tLS0KTUEwR0NTcUdTSWIzRFFFQgotLS0tLUVORCBDRVJUSUZJQ0FURSBSRVFVRVNULS0tLS0K}}
+    "spec.signerName  ": {spec: {signerName: kubernetes.io/legacy-unknown}}
     spec.usages: {spec: {usages: []}}
     "spec.usages[0]": {spec: {usages: [odd]}}
     "spec.usages[1]": {spec: {usages: [any, any]}}

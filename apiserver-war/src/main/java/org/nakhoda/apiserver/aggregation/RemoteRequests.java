@@ -2,11 +2,13 @@ package org.nakhoda.apiserver.aggregation;
 
 import java.util.List;
 import java.util.Optional;
+import org.nakhoda.api.status.ApiException;
 import org.nakhoda.apiserver.proxy.Relay;
 import org.nakhoda.apiserver.request.ApiRequest;
 import org.nakhoda.apiserver.request.ApiResponse;
-import org.nakhoda.apiserver.request.PassedOn;
+import org.nakhoda.apiserver.request.PercentEncoding;
 import org.nakhoda.apiserver.request.RequestTarget;
+import org.nakhoda.apiserver.request.ResourcePath;
 import org.nakhoda.apiserver.request.ResourceRequests;
 import org.nakhoda.apiserver.request.Route;
 
@@ -14,9 +16,8 @@ import org.nakhoda.apiserver.request.Route;
  * Requests for the group versions that other servers serve: their resources, the list of those, and their OpenAPI documents.
  * The pipeline has authenticated and authorized the caller; the other server authorizes it again.
  */
-public final class RemoteRequests implements Route, ResourceRequests, PassedOn {
-    private static final String APIS = "/apis/";
-    private static final String NAMESPACES = "/namespaces/";
+public final class RemoteRequests implements Route, ResourceRequests {
+
     private static final List<String> OPEN_API = List.of("openapi", "v3", "apis");
 
     private final ApiServices services;
@@ -64,6 +65,7 @@ public final class RemoteRequests implements Route, ResourceRequests, PassedOn {
         if (service.isEmpty()) {
             return here.handle(request, target);
         }
+        requireBelowTarget(target);
         return Relay.pass(request, servers.passage(service.get(), request, mayLast(request, target)));
     }
 
@@ -77,20 +79,19 @@ public final class RemoteRequests implements Route, ResourceRequests, PassedOn {
         return here.isAtHand(target) && !remote(target);
     }
 
-    /** Group, version, then up to a namespace, resource, name and subresource: what follows is the other server's alone. */
-    @Override
-    public int segments(String path) {
-        if (!path.startsWith(APIS)) {
-            return 0;
+    /** Whether another server answers requests for a path. */
+    public boolean remote(ResourcePath path) {
+        return services.remote(path.group(), path.version()).isPresent();
+    }
+
+    /** A server that resolves dot segments would act on another object than the one that was authorized here. */
+    private static void requireBelowTarget(RequestTarget target) {
+        for (String written : target.rest()) {
+            if (List.of(PercentEncoding.decodedOrAsIs(written).split("/", -1)).contains("..")) {
+                throw ApiException.badRequest(
+                        "the path of a request to an aggregated API must not have a \"..\" segment");
+            }
         }
-        int version = path.indexOf('/', APIS.length());
-        int end = version < 0 ? -1 : path.indexOf('/', version + 1);
-        if (end < 0
-                || services.remote(path.substring(APIS.length(), version), path.substring(version + 1, end))
-                        .isEmpty()) {
-            return 0;
-        }
-        return path.startsWith(NAMESPACES, end) ? 8 : 6;
     }
 
     @Override

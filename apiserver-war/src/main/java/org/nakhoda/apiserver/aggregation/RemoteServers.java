@@ -41,6 +41,7 @@ import org.nakhoda.apiserver.proxy.Dialer;
 import org.nakhoda.apiserver.proxy.Passage;
 import org.nakhoda.apiserver.proxy.UncheckedTrust;
 import org.nakhoda.apiserver.request.ApiRequest;
+import org.nakhoda.apiserver.request.RequestUri;
 import org.nakhoda.client.connect.HttpClients;
 import org.nakhoda.db.identity.RenewedIdentity;
 import org.slf4j.Logger;
@@ -115,11 +116,18 @@ final class RemoteServers {
                 known.dialer(),
                 "https",
                 servers,
-                request.uri(),
+                withEscapedSemicolons(RequestUri.of(request.uri())),
                 FrontProxyHeaders.of(request.caller()),
                 lasting,
                 "",
                 false);
+    }
+
+    /** Go drops a parameter that has a semicolon, such as the field selector by which the request was authorized here. */
+    private static String withEscapedSemicolons(RequestUri uri) {
+        return new RequestUri(
+                        uri.path(), uri.query() == null ? null : uri.query().replace(";", "%3B"))
+                .toString();
     }
 
     /**

@@ -100,8 +100,8 @@ public final class Console implements ApiHandler, PassedOn, AutoCloseable {
     }
 
     @Override
-    public int segments(String path) {
-        return path.startsWith(Ports.PATH) ? Ports.SEGMENTS : passedOn.segments(path);
+    public int segments(List<String> path) {
+        return Ports.isPort(path) ? Ports.SEGMENTS : passedOn.segments(path);
     }
 
     @Override
@@ -173,7 +173,7 @@ public final class Console implements ApiHandler, PassedOn, AutoCloseable {
         if (part.equals("api")) {
             return endpoints.answer(request, String.join("/", below.subList(1, below.size())));
         }
-        if (part.equals("port") && below.size() > 1) {
+        if (Ports.isPort(request.path())) {
             return ports.pass(request);
         }
         if (!reads(request)) {
@@ -190,7 +190,7 @@ public final class Console implements ApiHandler, PassedOn, AutoCloseable {
         // what a GET does at another server is not known here
         Site.requireOwn(
                 request,
-                !reads(request) || !Upgrades.asked(request).isEmpty() || passedOn.segments(request.pathText()) > 0);
+                !reads(request) || !Upgrades.asked(request).isEmpty() || passedOn.segments(request.path()) > 0);
         Optional<Session> session = name.flatMap(sessions::use);
         Credentials credentials = session.map(good ->
                         Credentials.of(good.user(), request.credentials().impersonated()))

@@ -72,6 +72,12 @@ final class Ports {
         this.open = open;
     }
 
+    static boolean isPort(List<String> path) {
+        return path.size() >= SEGMENTS
+                && path.get(0).equals("console")
+                && path.get(1).equals("port");
+    }
+
     /** Tells the address of a port. */
     ApiResponse address(ApiRequest request, Session session) {
         JsonNode wanted = Logins.body(request);

@@ -2,10 +2,12 @@ package org.nakhoda.apiserver.http;
 
 import java.util.List;
 import java.util.Optional;
+import org.nakhoda.api.status.ApiException;
 import org.nakhoda.apiserver.request.ApiResponse;
-import org.nakhoda.apiserver.request.RequestTarget;
 import org.nakhoda.apiserver.request.RequestUri;
+import org.nakhoda.apiserver.request.ResourcePath;
 import org.nakhoda.apiserver.request.Upload;
+import org.nakhoda.apiserver.request.UriText;
 
 /** The JAX-RS application behind Jersey's own handler, as HTTP engines call it. Answers are {@link HttpAnswer}'s; nothing is thrown. */
 public final class HttpApi implements AutoCloseable {
@@ -25,12 +27,23 @@ public final class HttpApi implements AutoCloseable {
 
     /** Whether the body is another server's matter, and is to be given as an {@link Upload}. */
     public boolean isPassedOn(RequestHead head) {
-        return api.segments(head.uri().path()) > 0;
+        return api.segments(path(head)) > 0;
     }
 
     /** Whether it is up to another server how long the answer takes. Nothing is written to the store for such a request. */
     public boolean waitsForOthers(RequestHead head) {
-        return isPassedOn(head) || RequestTarget.isOfPodsStream(head.uri().path());
+        List<String> path = path(head);
+        return api.segments(path) > 0
+                || ResourcePath.parse(path).filter(ResourcePath::isPodStream).isPresent();
+    }
+
+    /** Empty if the path is invalid, which {@link #answer} reports. */
+    private List<String> path(RequestHead head) {
+        try {
+            return UriText.path(head.uri().path(), api);
+        } catch (ApiException invalid) {
+            return List.of();
+        }
     }
 
     /** For a request without a body, on a thread that must not wait. Empty if it has to go to {@link #answer}. */

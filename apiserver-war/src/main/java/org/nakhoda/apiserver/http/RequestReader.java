@@ -43,7 +43,7 @@ final class RequestReader {
         if (!uri.path().startsWith("/")) {
             throw ApiException.badRequest("a request's path has to begin with a slash");
         }
-        int known = passedOn.segments(uri.path());
+
         Map<String, String> headers = new HashMap<>();
         UserInfo impersonated = headers(head, headers);
         headers.compute(
@@ -58,7 +58,7 @@ final class RequestReader {
                 headers.remove(ForwardedCaller.HEADER.toLowerCase(Locale.ROOT)));
         return new ApiRequest(
                 head.method(),
-                UriText.path(uri.path(), known > 0 ? known : Integer.MAX_VALUE),
+                UriText.path(uri.path(), passedOn),
                 UriText.query(uri.query()),
                 headers,
                 READING.contains(head.method()) ? new byte[0] : body,

@@ -38,9 +38,7 @@ public final class PodStreams {
 
     /** @throws ApiException if there is no such pod or container, the request is no upgrade, or the agent cannot be reached */
     public ApiResponse answer(ApiRequest request, RequestTarget target) {
-        StreamKind kind = StreamKind.of(target.subresource())
-                .filter(found -> target.rest().isEmpty())
-                .orElseThrow(Refusals::noSuchPath);
+        StreamKind kind = StreamKind.of(target.subresource()).orElseThrow(Refusals::noSuchPath);
         PodTarget pod = PodTarget.find(store, target.namespace(), target.name());
         requireUpgrade(request);
         pod.requireAssigned();

@@ -66,8 +66,7 @@ enum StreamKind {
     }
 
     private static void flag(ApiRequest request, String name, String agentName, List<String> into) {
-        String value = request.parameter(name).orElse("false");
-        if (value.equals("true") || value.equals("1")) {
+        if (request.flag(name)) {
             into.add(agentName + "=1");
         }
     }

@@ -67,6 +67,7 @@ final class Binding {
     }
 
     private ApiResponse bind(Call call, ObjectNode binding) {
+        ObjectMetadata.requireOwnNamespace(binding, call);
         AdmissionRequest asked =
                 AdmissionChain.request(Operation.CREATE, call, ObjectKind.of(type("Binding")), binding, null);
         admission.mutate(asked);

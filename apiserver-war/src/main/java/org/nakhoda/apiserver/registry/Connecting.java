@@ -12,6 +12,7 @@ import org.nakhoda.apiserver.authz.Authorizer;
 import org.nakhoda.apiserver.authz.Refusal;
 import org.nakhoda.apiserver.request.ApiRequest;
 import org.nakhoda.apiserver.request.RequestTarget;
+import org.nakhoda.apiserver.request.Upgrades;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -27,8 +28,12 @@ public final class Connecting {
 
     /** @throws ApiException if the connection is refused */
     public void admit(ApiRequest request, RequestTarget target, ResourceType type) {
-        if (!target.subresource().equals("proxy") && target.verb().equals("get")) {
-            // a WebSocket begins with a GET, but to run a command is no reading
+        boolean mayRunCommands = !target.subresource().equals("proxy")
+                || (target.resource().equals("nodes")
+                        && !Upgrades.asked(request).isEmpty());
+        if (mayRunCommands && !target.verb().equals("create")) {
+            // a WebSocket begins with a GET, but running a command is not reading; an agent's /exec is behind
+            // nodes/proxy too
             Refusal.unlessAllowed(authorizer, target.withVerb("create").attributes(request.caller(), ""));
         }
         Subresource subresource = Subresource.of(type, target.subresource());

@@ -65,6 +65,7 @@ final class Eviction {
         if (!name.isEmpty() && !name.equals(call.name())) {
             throw ApiException.badRequest("name in URL does not match name in Eviction object");
         }
+        ObjectMetadata.requireOwnNamespace(eviction, call);
         admission.ask(AdmissionChain.request(Operation.CREATE, call, ObjectKind.of(type), eviction, null));
         JsonNode sent = eviction.path("deleteOptions");
         DeleteOptions options = DeleteOptions.read(call, sent.isObject() ? (ObjectNode) sent : Json.object());

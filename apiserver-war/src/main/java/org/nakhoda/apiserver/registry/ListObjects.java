@@ -43,7 +43,7 @@ final class ListObjects {
      * @throws ApiException if the request cannot be read, or the revision that it asks for is not kept
      */
     Selected select(Call call) {
-        Selection selection = Selection.of(call.request(), call.type());
+        Selection selection = Selection.of(call.request(), call.type()).named(call.name());
         ListOptions options = ListOptions.of(call.request());
         Listing listing = listing(call, options);
         return page(listing, start(call, listing.objects(), options.from()), options.limit(), selection);

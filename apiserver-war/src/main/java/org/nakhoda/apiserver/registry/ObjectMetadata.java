@@ -31,8 +31,7 @@ final class ObjectMetadata {
     static void begin(ObjectNode object, Call call, Instant now) {
         ObjectNode metadata = of(object);
         if (!place(metadata, call)) {
-            throw ApiException.badRequest(
-                    "the namespace of the provided object does not match the namespace sent on the request");
+            throw otherNamespace();
         }
         metadata.put("uid", randomUid());
         metadata.put("creationTimestamp", seconds(now));
@@ -119,6 +118,19 @@ final class ObjectMetadata {
             return true;
         }
         return namespace.equals(call.namespace());
+    }
+
+    /** For a body that is not stored, such as a Binding: admission must not be shown another namespace than the one acted on. */
+    static void requireOwnNamespace(ObjectNode object, Call call) {
+        String namespace = text(object, "namespace");
+        if (!namespace.isEmpty() && !namespace.equals(call.namespace())) {
+            throw otherNamespace();
+        }
+    }
+
+    private static ApiException otherNamespace() {
+        return ApiException.badRequest(
+                "the namespace of the provided object does not match the namespace sent on the request");
     }
 
     /** Whole seconds, as Kubernetes writes times in metadata. */

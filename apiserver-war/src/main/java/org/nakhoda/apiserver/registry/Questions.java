@@ -65,6 +65,9 @@ public final class Questions implements SubresourceHandler {
         Call call = Call.of(request, target, type);
         ResourceType kind = body.of(type);
         ObjectNode question = Bodies.object(call, kind);
+        if (type.namespaced()) {
+            ObjectMetadata.requireOwnNamespace(question, call);
+        }
         admission.ask(AdmissionChain.request(Operation.CREATE, call, ObjectKind.of(kind), question, null));
         Representation.refuseUnlessWhole(request);
         return Responses.plain(call, 201, answerer.answer(target, question, request.caller()));

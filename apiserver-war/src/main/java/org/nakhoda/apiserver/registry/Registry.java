@@ -8,6 +8,8 @@ import java.util.function.Function;
 import org.nakhoda.api.catalogue.Catalogue;
 import org.nakhoda.api.catalogue.Exposure;
 import org.nakhoda.api.catalogue.ResourceType;
+import org.nakhoda.api.catalogue.Subresource;
+import org.nakhoda.api.meta.GroupResource;
 import org.nakhoda.api.meta.ResourceKey;
 import org.nakhoda.api.status.ApiException;
 import org.nakhoda.apiserver.admission.AdmissionStep;
@@ -20,6 +22,7 @@ import org.nakhoda.apiserver.request.ApiRequest;
 import org.nakhoda.apiserver.request.ApiResponse;
 import org.nakhoda.apiserver.request.Refusals;
 import org.nakhoda.apiserver.request.RequestTarget;
+import org.nakhoda.apiserver.request.ResourcePath;
 import org.nakhoda.apiserver.request.ResourceRequests;
 import org.nakhoda.apiserver.request.SubresourceHandler;
 import org.nakhoda.apiserver.watch.ReadBarrier;
@@ -28,6 +31,8 @@ import org.nakhoda.db.store.ClusterStore;
 
 /** Finds the kind that a request is about and hands over to the verb. */
 public final class Registry implements ResourceRequests {
+    private static final GroupResource NAMESPACES = GroupResource.core("namespaces");
+
     private final Catalogue catalogue;
     private final Clock clock;
     private final List<SubresourceHandler> handlers;
@@ -93,10 +98,8 @@ public final class Registry implements ResourceRequests {
                 .byResource(target.group(), target.version(), target.resource())
                 .filter(found -> found.exposure() != Exposure.SUBRESOURCE)
                 .orElseThrow(Refusals::noSuchPath);
+        requireRoute(request, target, type);
         if (!type.namespaced() && !target.namespace().isEmpty()) {
-            if (!target.resource().equals("namespaces")) {
-                throw Refusals.noSuchPath();
-            }
             target = target.object("", target.name());
         }
         Optional<SubresourceHandler> handler = handler(type, target.subresource());
@@ -111,6 +114,29 @@ public final class Registry implements ResourceRequests {
             throw Refusals.noSuchPath();
         }
         return main(Call.of(request, target, type, clock.instant(), catalogue));
+    }
+
+    /** Rejects what is not declared before any handler sees it: a handler must do only what the request was authorized for. */
+    private static void requireRoute(ApiRequest request, RequestTarget target, ResourceType type) {
+        String subresource = target.subresource();
+        boolean scoped = type.namespaced()
+                ? subresource.isEmpty() || !target.namespace().isEmpty()
+                : target.namespace().isEmpty() || type.resource().equals(NAMESPACES);
+        if (target.form() == ResourcePath.Form.UNROUTED
+                || !scoped
+                || (!subresource.isEmpty() && !type.subresources().contains(subresource))) {
+            throw Refusals.noSuchPath();
+        }
+        boolean allowed = subresource.isEmpty()
+                ? !(target.verb().equals("create") && !target.name().isEmpty())
+                : subresource.equals("proxy")
+                        || Subresource.of(type, subresource).verbs().contains(target.verb());
+        if (!allowed
+                || (target.watch()
+                        && !request.method().equals("GET")
+                        && !request.method().equals("HEAD"))) {
+            throw Refusals.methodNotAllowed();
+        }
     }
 
     /** Whoever asks for the past must not be given the present, or change it. */
@@ -167,7 +193,6 @@ public final class Registry implements ResourceRequests {
         boolean collectionVerb =
                 verb.equals("create") || verb.equals("list") || verb.equals("watch") || verb.equals("deletecollection");
         if (!call.type().verbs().contains(verb)
-                || verb.equals("create") && !target.name().isEmpty()
                 || !collectionVerb && target.name().isEmpty()) {
             throw Refusals.methodNotAllowed();
         }
@@ -212,9 +237,6 @@ public final class Registry implements ResourceRequests {
 
         @Override
         public ApiResponse handle(ApiRequest request, RequestTarget target, ResourceType type) {
-            if (type.namespaced() && target.namespace().isEmpty()) {
-                throw Refusals.noSuchPath();
-            }
             return verbs.apply(Call.of(request, target, type, clock.instant(), catalogue));
         }
     }

@@ -1,5 +1,7 @@
 package org.nakhoda.apiserver.request;
 
+import java.util.List;
+
 /**
  * Tells which requests somebody else answers, from their paths alone. Of those, the end of the path and the body are that
  * server's matter: neither is read here.
@@ -8,8 +10,8 @@ package org.nakhoda.apiserver.request;
 public interface PassedOn {
 
     /**
-     * @param path as it was written
+     * @param path its segments
      * @return how many of the path's segments have a meaning here; 0 if the request is not passed on
      */
-    int segments(String path);
+    int segments(List<String> path);
 }

@@ -1,8 +1,9 @@
 package org.nakhoda.apiserver.request;
 
 import java.util.List;
-import java.util.Map;
-import java.util.regex.Pattern;
+import java.util.Locale;
+import org.nakhoda.api.selector.FieldSelector;
+import org.nakhoda.api.selector.InvalidSelectorException;
 import org.nakhoda.apiserver.authn.UserInfo;
 import org.nakhoda.apiserver.authz.Authorizer.Attributes;
 
@@ -25,14 +26,20 @@ public record RequestTarget(
         String subresource,
         String namespace,
         String name,
-        List<String> rest) {
+        List<String> rest,
+        ResourcePath.Form form) {
 
-    private static final Pattern PODS_STREAM =
-            Pattern.compile("/api/v1/namespaces/[^/]+/pods/[^/]+/(log|exec|attach|portforward)/?");
-
-    /** Whether a path, as it was written, leads to what a pod's agent answers. */
-    public static boolean isOfPodsStream(String path) {
-        return path.contains("/pods/") && PODS_STREAM.matcher(path).matches();
+    /** The target of a request that the server makes to itself. */
+    public RequestTarget(
+            String verb,
+            String group,
+            String version,
+            String resource,
+            String subresource,
+            String namespace,
+            String name,
+            List<String> rest) {
+        this(verb, group, version, resource, subresource, namespace, name, rest, ResourcePath.Form.PLAIN);
     }
 
     public boolean resourceRequest() {
@@ -82,92 +89,64 @@ public record RequestTarget(
                 name,
                 true,
                 "",
-                collection ? request.parameter("fieldSelector").orElse("") : "");
+                collection && form == ResourcePath.Form.PLAIN
+                        ? request.parameter("fieldSelector").orElse("")
+                        : "");
     }
 
     public RequestTarget withVerb(String other) {
-        return new RequestTarget(other, group, version, resource, subresource, namespace, name, rest);
+        return new RequestTarget(other, group, version, resource, subresource, namespace, name, rest, form);
     }
 
     /** The same request, about one object of the collection. */
     public RequestTarget object(String objectNamespace, String objectName) {
-        return new RequestTarget(verb, group, version, resource, subresource, objectNamespace, objectName, rest);
+        return new RequestTarget(verb, group, version, resource, subresource, objectNamespace, objectName, rest, form);
     }
 
     public static RequestTarget of(ApiRequest request) {
-        List<String> path = request.path();
-        int size = path.size();
-        int at;
-        String group;
-        String version;
-        if (size >= 3 && path.get(0).equals("api")) {
-            group = "";
-            version = path.get(1);
-            at = 2;
-        } else if (size >= 4 && path.get(0).equals("apis")) {
-            group = path.get(1);
-            version = path.get(2);
-            at = 3;
-        } else {
-            return new RequestTarget(
-                    request.method().toLowerCase(java.util.Locale.ROOT), "", "", "", "", "", "", List.of());
-        }
-        boolean legacyWatch = path.get(at).equals("watch") && size > at + 1;
-        if (legacyWatch) {
-            at++;
-        }
-        String namespace = "";
-        if (path.get(at).equals("namespaces") && size > at + 1) {
-            namespace = path.get(at + 1);
-            if (size > at + 2 && !isNamespaceSubresource(path.get(at + 2))) {
-                at += 2;
-            }
-        }
-        String resource = path.get(at);
-        String name = size > at + 1 ? path.get(at + 1) : "";
-        String subresource = size > at + 2 ? path.get(at + 2) : "";
-        List<String> rest = size > at + 3 ? path.subList(at + 3, size) : List.of();
-        String verb = verb(request, name, legacyWatch);
-        if (name.isEmpty() && (verb.equals("list") || verb.equals("watch"))) {
-            name = selectedName(request);
-        }
-        return new RequestTarget(verb, group, version, resource, subresource, namespace, name, rest);
+        return ResourcePath.parse(request.path())
+                .map(path -> of(request, path))
+                .orElseGet(() -> new RequestTarget(
+                        request.method().toLowerCase(Locale.ROOT), "", "", "", "", "", "", List.of()));
     }
 
-    private static boolean isNamespaceSubresource(String segment) {
-        return segment.equals("status") || segment.equals("finalize");
+    private static RequestTarget of(ApiRequest request, ResourcePath path) {
+        String verb = path.watchPrefix() ? "watch" : verb(request, path.name());
+        boolean selects = !path.watchPrefix() && (verb.equals("list") || verb.equals("watch"));
+        return new RequestTarget(
+                verb,
+                path.group(),
+                path.version(),
+                path.resource(),
+                path.subresource(),
+                path.namespace(),
+                selects ? selectedName(request) : path.name(),
+                path.rest(),
+                path.form());
     }
 
-    private static String verb(ApiRequest request, String name, boolean legacyWatch) {
+    /** An unknown method has no verb, so that a method named LIST or IMPERSONATE is not mistaken for one. */
+    private static String verb(ApiRequest request, String name) {
         return switch (request.method()) {
-            case "GET", "HEAD" -> {
-                if (legacyWatch || (name.isEmpty() && request.flag("watch"))) {
-                    yield "watch";
-                }
-                yield name.isEmpty() ? "list" : "get";
-            }
+            case "GET", "HEAD" -> !name.isEmpty() ? "get" : request.flag("watch") ? "watch" : "list";
             case "POST" -> "create";
             case "PUT" -> "update";
             case "PATCH" -> "patch";
             case "DELETE" -> name.isEmpty() ? "deletecollection" : "delete";
-            default -> request.method().toLowerCase(java.util.Locale.ROOT);
+            case "OPTIONS" -> "options";
+            default -> "";
         };
     }
 
     /** A list of the one object of a name is authorized as that object, so that a role can grant it by name. */
     private static String selectedName(ApiRequest request) {
-        Map<String, List<String>> query = request.query();
-        List<String> selectors = query.get("fieldSelector");
-        if (selectors == null || selectors.isEmpty()) {
+        try {
+            return request.parameter("fieldSelector")
+                    .flatMap(text -> FieldSelector.parse(text).required("metadata.name"))
+                    .filter(name -> UriText.isName(name) && name.indexOf('%') < 0)
+                    .orElse("");
+        } catch (InvalidSelectorException rejectedByTheHandler) {
             return "";
         }
-        String prefix = "metadata.name=";
-        for (String term : selectors.get(0).split(",", -1)) {
-            if (term.startsWith(prefix)) {
-                String name = term.substring(prefix.length());
-                return name.startsWith("=") ? name.substring(1) : name;
-            }
-        }
-        return "";
     }
 }

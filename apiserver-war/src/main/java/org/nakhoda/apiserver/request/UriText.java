@@ -19,34 +19,38 @@ public final class UriText {
      * @throws ApiException BAD_REQUEST, also for empty segments and for "." and ".."
      */
     public static List<String> path(String raw) {
-        return path(raw, Integer.MAX_VALUE);
+        return path(raw, segments -> 0);
     }
 
     /**
-     * @param known so many segments are decoded, and may not be empty, "." or ".."; what follows them is kept as it was
-     *     written
+     * @param passedOn is shown all decoded segments. Those that it leaves to another server are kept as they were written
      * @throws ApiException BAD_REQUEST
      */
-    public static List<String> path(String raw, int known) {
+    public static List<String> path(String raw, PassedOn passedOn) {
+        List<String> written = new ArrayList<>(8);
         List<String> segments = new ArrayList<>(8);
         int from = 1;
         while (from < raw.length()) {
             int slash = raw.indexOf('/', from);
-            int to = slash < 0 ? raw.length() : slash;
-            String written = raw.substring(from, to);
-            String segment = decode(written, false);
-            if (segments.size() >= known) {
-                segments.add(written);
-                from = to + 1;
-                continue;
-            }
-            if (segment.isEmpty() || segment.equals(".") || segment.equals("..") || segment.indexOf('/') >= 0) {
+            String segment = raw.substring(from, slash < 0 ? raw.length() : slash);
+            written.add(segment);
+            segments.add(decode(segment, false));
+            from += segment.length() + 1;
+        }
+        int known = passedOn.segments(segments);
+        for (int i = 0; i < segments.size(); i++) {
+            if (known > 0 && i >= known) {
+                segments.set(i, written.get(i));
+            } else if (!isName(segments.get(i))) {
                 throw ApiException.badRequest("the path \"" + raw + "\" has a segment that names nothing");
             }
-            segments.add(segment);
-            from = to + 1;
         }
         return segments;
+    }
+
+    /** Whether a decoded text stays one segment wherever it is put into a path. */
+    public static boolean isName(String segment) {
+        return !segment.isEmpty() && !segment.equals(".") && !segment.equals("..") && segment.indexOf('/') < 0;
     }
 
     /**

@@ -67,7 +67,6 @@ import org.nakhoda.apiserver.openapi.OpenApiRoutes;
 import org.nakhoda.apiserver.proxy.AgentDialer;
 import org.nakhoda.apiserver.proxy.AgentReports;
 import org.nakhoda.apiserver.proxy.ProxiedRequests;
-import org.nakhoda.apiserver.proxy.ProxyPath;
 import org.nakhoda.apiserver.proxy.Relay;
 import org.nakhoda.apiserver.registry.Connecting;
 import org.nakhoda.apiserver.registry.Registry;
@@ -76,6 +75,7 @@ import org.nakhoda.apiserver.representation.Representation;
 import org.nakhoda.apiserver.request.ApiRequest;
 import org.nakhoda.apiserver.request.ApiResponse;
 import org.nakhoda.apiserver.request.Pipeline;
+import org.nakhoda.apiserver.request.ResourcePath;
 import org.nakhoda.apiserver.request.Route;
 import org.nakhoda.apiserver.resourcemetrics.ResourceMetrics;
 import org.nakhoda.apiserver.serviceaccount.IssuerDiscovery;
@@ -341,13 +341,15 @@ public final class ApiServer implements Api, AutoCloseable {
     }
 
     @Override
-    public int segments(String path) {
+    public int segments(List<String> path) {
         return console.segments(path);
     }
 
-    private int passedOn(String path) {
-        int proxied = ProxyPath.segments(path);
-        return proxied > 0 ? proxied : requests.segments(path);
+    private int passedOn(List<String> path) {
+        return ResourcePath.parse(path)
+                .filter(parsed -> parsed.isProxy() || requests.remote(parsed))
+                .map(ResourcePath::length)
+                .orElse(0);
     }
 
     public ClusterStore store() {

@@ -161,7 +161,7 @@ public final class Master implements Api {
     }
 
     @Override
-    public int segments(String path) {
+    public int segments(List<String> path) {
         ApiServer current = server;
         return current == null ? 0 : current.segments(path);
     }

@@ -81,15 +81,15 @@ class AggregatedServersTest {
             String path = "/apis/upgraded.example.com/v1/namespaces/n/echoes/x/tunnel/a//b%2Fc";
             UserInfo carol = new UserInfo("carol", "", Set.of(UserInfo.GROUP_MASTERS), Map.of());
             PassedOn passages = RunningApi.server();
-            assertThat(passages.segments(path)).isEqualTo(8);
-            assertThat(passages.segments("/apis/apps/v1/namespaces/n/deployments/x/tunnel"))
+            assertThat(passages.segments(UriText.path(path, passages))).isEqualTo(8);
+            assertThat(passages.segments(UriText.path("/apis/apps/v1/namespaces/n/deployments/x/tunnel")))
                     .isZero();
 
             // the server speaks nothing but HTTP, and says so with what it was asked
             ApiResponse refused = RunningApi.server()
                     .handle(new ApiRequest(
                             "GET",
-                            UriText.path(path, 8),
+                            UriText.path(path, passages),
                             Map.of(),
                             Map.of("connection", "Upgrade", "upgrade", "SPDY/3.1"),
                             new byte[0],

@@ -260,7 +260,7 @@ class ConsoleDoorTest {
         return RunningApi.server()
                 .handle(new ApiRequest(
                         request.method(),
-                        UriText.path(uri.path(), 5),
+                        UriText.path(uri.path(), RunningApi.server()),
                         request.query(),
                         request.headers(),
                         request.body(),

@@ -10,6 +10,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.nakhoda.api.json.Json;
 import org.nakhoda.api.meta.GroupResource;
@@ -37,10 +39,21 @@ final class Shelf {
     private static final GroupResource SECRETS = GroupResource.core("secrets");
     private static final String KIND = "nakhoda.org/console";
     private static final String USER = "nakhoda.org/user";
+    private static final String ACCOUNT_NAMESPACE = "nakhoda.org/account-namespace";
+    private static final Pattern ACCOUNT = Pattern.compile("system:serviceaccount:([^:]+):.+");
     private static final String SEALED = "sealed";
 
     /** Of one user: anybody who is authenticated may log in, and must not fill the store by it. */
     static final int MOST = 64;
+
+    /** Of all service accounts of one namespace, because a tenant can create any number of accounts. */
+    private static final int MOST_OF_A_NAMESPACE = 2 * MOST;
+
+    /** In characters. An ID token with hundreds of groups fits. */
+    private static final int LONGEST_TOKEN = 32 * 1024;
+
+    /** An ordinary one has about 1,200 characters, but its holder can inflate it with audiences. */
+    private static final int LONGEST_ACCOUNT_TOKEN = 4 * 1024;
 
     /** Between the two writes that make a Secret. */
     private static final Duration MAKING = Duration.ofMinutes(2);
@@ -68,23 +81,37 @@ final class Shelf {
     /** @return what has to be shown to find it again */
     String put(Proof proof, Instant now) {
         String user = proof.user().name();
-        makeRoom(hash(user));
+        Matcher account = ACCOUNT.matcher(user);
+        Optional<String> namespace = account.matches() ? Optional.of(hash(account.group(1))) : Optional.empty();
+        requireFits(proof.token(), namespace.isPresent() ? LONGEST_ACCOUNT_TOKEN : LONGEST_TOKEN);
+        makeRoom(USER, hash(user), MOST);
+        namespace.ifPresent(value -> makeRoom(ACCOUNT_NAMESPACE, value, MOST_OF_A_NAMESPACE));
         String secret = seal.secret();
         String name = nameOf(secret);
         ObjectNode object = Json.object().put("type", KIND + "-" + kind);
         ObjectNode metadata = object.putObject("metadata").put("name", name);
-        metadata.putObject("labels").put(KIND, kind).put(USER, hash(user));
+        ObjectNode labels = metadata.putObject("labels").put(KIND, kind).put(USER, hash(user));
+        namespace.ifPresent(value -> labels.put(ACCOUNT_NAMESPACE, value));
         metadata.putObject("annotations").put(USER, user);
         JsonNode made = send("POST", "", object).orElseThrow(() -> notWritten("its Secret could not be made"));
         Kept kept = new Kept(name, made.at("/metadata/uid").asString(), "", proof, now, now, Instant.EPOCH);
         return replace(kept).map(written -> secret).orElseThrow(() -> notWritten("its Secret was deleted at once"));
     }
 
+    private void requireFits(String token, int longest) {
+        if (token.length() > longest) {
+            throw ApiException.of(
+                    Reason.REQUEST_ENTITY_TOO_LARGE,
+                    "token: has " + token.length() + " characters, and a " + kind + " takes at most " + longest
+                            + "; use a token with fewer audiences or claims");
+        }
+    }
+
     /** Those go that were not written for longest. */
-    private void makeRoom(String user) {
-        all().filter(secret -> user.equals(secret.labels().get(USER)))
+    private void makeRoom(String label, String value, int most) {
+        all().filter(secret -> value.equals(secret.labels().get(label)))
                 .sorted(Comparator.comparing(StoredObject::revision).reversed())
-                .skip(MOST - 1)
+                .skip(most - 1)
                 .forEach(secret -> delete(secret.key().name()));
     }
 

@@ -201,6 +201,43 @@ class SessionsTest {
     }
 
     @Test
+    void the_accounts_of_a_namespace_share_a_limit() {
+        String first = ticket(api, new Credentials(null, token));
+        String ofAnotherNamespace = ticket(api, new Credentials(null, Browser.token(RunningApi.namespace())));
+        for (String name : List.of("a", "b")) {
+            admin.post("/api/v1/namespaces/" + namespace + "/serviceaccounts", "{metadata: {name: " + name + "}}")
+                    .expect(201);
+            Credentials other = new Credentials(null, accountToken(name, "{}"));
+            for (int i = 0; i < 64; i++) {
+                ticket(api, other);
+            }
+        }
+
+        new Browser(api).logIn(first).refused(401, "Unauthorized");
+        new Browser(api).logIn(ofAnotherNamespace).expect(200);
+    }
+
+    @Test
+    void an_inflated_token_is_not_stored() {
+        String inflated = accountToken(
+                "default",
+                "{spec: {audiences: ['https://kubernetes.default.svc.cluster.local', " + "a".repeat(8000) + "]}}");
+
+        new Client(api, new Credentials(null, inflated))
+                .post(TICKETS, "{}")
+                .refused(413, "RequestEntityTooLarge", "fewer audiences");
+        new Browser(api).logIn("{token: '" + inflated + "'}").refused(413, "RequestEntityTooLarge");
+        assertThat(secrets()).isEmpty();
+    }
+
+    private String accountToken(String name, String request) {
+        return admin.post("/api/v1/namespaces/" + namespace + "/serviceaccounts/" + name + "/token", request)
+                .expect(201)
+                .at("/status/token")
+                .asString();
+    }
+
+    @Test
     void a_session_slides_while_it_is_used_but_not_past_its_lifetime() throws Exception {
         try (OwnConsole console = new OwnConsole(Map.of("session-idle", "30m", "session-lifetime", "1h"))) {
             String ticket = ticket(console, new Credentials(jane, null));

@@ -139,7 +139,7 @@ final class Changes {
             for (int steps = 0; steps < MOST_STEPS; steps++) {
                 List<PastWrite> writes = past.writes(filter, after, before, step);
                 Optional<Revision> next = take(writes.stream()
-                        .filter(write -> question.mayConcern(write) && sight.reaches(write.key(), write.revision()))
+                        .filter(write -> question.mayConcern(write) && isVisible(write))
                         .toList());
                 if (next.isPresent() || writes.size() < step) {
                     return next;
@@ -148,6 +148,12 @@ final class Changes {
                 step = STEP;
             }
             return Optional.of(before);
+        }
+
+        private boolean isVisible(PastWrite write) {
+            return write.key().equals(question.subject.key())
+                    ? sight.reaches(write.key(), write.revision())
+                    : sight.discovers(write.key(), write.revision());
         }
 
         /** A time outside of the history is its beginning or its end. */

@@ -19,7 +19,7 @@ import org.nakhoda.db.store.WriteFilter;
  * earlier namespace of that name, which may have been somebody else's. For one request.
  */
 final class Sight {
-    private static final GroupResource NAMESPACES = GroupResource.core("namespaces");
+    static final GroupResource NAMESPACES = GroupResource.core("namespaces");
     private static final GroupResource NEWER_EVENTS = new GroupResource("events.k8s.io", "events");
 
     private final Authorizer authorizer;
@@ -34,18 +34,36 @@ final class Sight {
         this.past = past;
     }
 
+    /** For an object that the caller has named. */
     boolean reaches(ResourceKey key, Revision revision) {
-        return reaches(key.resource(), key, revision)
-                || key.resource().equals(Origins.EVENTS) && reaches(NEWER_EVENTS, key, revision);
+        return reaches(key, revision, this::mayRead);
     }
 
-    private boolean reaches(GroupResource resource, ResourceKey key, Revision revision) {
+    /** For an object that the caller has not named. The right to get all objects does not reveal their names, as in the plain API. */
+    boolean discovers(ResourceKey key, Revision revision) {
+        return reaches(key, revision, this::mayDiscover);
+    }
+
+    private interface Right {
+        boolean holds(GroupResource resource, String namespace, String name);
+    }
+
+    private boolean reaches(ResourceKey key, Revision revision, Right right) {
+        return reaches(key.resource(), key, revision, right)
+                || key.resource().equals(Origins.EVENTS) && reaches(NEWER_EVENTS, key, revision, right);
+    }
+
+    private boolean reaches(GroupResource resource, ResourceKey key, Revision revision, Right right) {
         String namespace = namespace(key);
-        return mayRead(resource, "", key.name())
+        return right.holds(resource, "", key.name())
                 || !namespace.isEmpty()
                         && (resource.equals(NAMESPACES)
                                 ? may("get", resource, namespace, key.name())
-                                : mayRead(resource, namespace, key.name()))
+                                        && (!may("get", resource, "", "")
+                                                || authorizer
+                                                        .namespacesOf(caller)
+                                                        .contains(namespace))
+                                : right.holds(resource, namespace, key.name()))
                         && !ofEarlierNamespace(namespace, revision);
     }
 
@@ -77,11 +95,11 @@ final class Sight {
     }
 
     /** RBAC counts a Namespace as lying in itself. */
-    private static String namespace(ResourceKey key) {
+    static String namespace(ResourceKey key) {
         return key.resource().equals(NAMESPACES) ? key.name() : key.namespace();
     }
 
-    private boolean ofEarlierNamespace(String namespace, Revision revision) {
+    boolean ofEarlierNamespace(String namespace, Revision revision) {
         Revision deleted = lastDeleted.computeIfAbsent(namespace, name -> past
                 .writes(
                         new WriteFilter.Deletions(new ResourceKey(NAMESPACES, "", name)),
@@ -97,6 +115,12 @@ final class Sight {
 
     private boolean mayRead(GroupResource resource, String namespace, String name) {
         return may("list", resource, namespace, "") || !name.isEmpty() && may("get", resource, namespace, name);
+    }
+
+    /** A role that lists an object under {@code resourceNames} has revealed its name. */
+    private boolean mayDiscover(GroupResource resource, String namespace, String name) {
+        return may("list", resource, namespace, "")
+                || !may("get", resource, namespace, "") && may("get", resource, namespace, name);
     }
 
     private boolean may(String verb, GroupResource resource, String namespace, String name) {

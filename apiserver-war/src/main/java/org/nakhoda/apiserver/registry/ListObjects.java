@@ -80,6 +80,7 @@ final class ListObjects {
 
     private Optional<Listing> at(Call call, Revision revision) {
         barrier.awaitRevision(revision);
+        past.guard(call.request(), call.target(), call.type()).requireAccessSince(revision);
         return store.listAt(call.type().storageResource(), call.namespace(), revision);
     }
 

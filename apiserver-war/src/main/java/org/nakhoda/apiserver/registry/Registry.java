@@ -37,6 +37,7 @@ public final class Registry implements ResourceRequests {
     private final Clock clock;
     private final List<SubresourceHandler> handlers;
     private final Watches watches;
+    private final PastStates past;
     private final Get get;
     private final ListObjects list;
     private final Create create;
@@ -59,6 +60,7 @@ public final class Registry implements ResourceRequests {
             List<WriteHook> hooks,
             List<SubresourceHandler> handlers,
             Watches watches,
+            PastStates past,
             Authorizer authorizer,
             Clock clock) {
         this.catalogue = catalogue;
@@ -68,7 +70,7 @@ public final class Registry implements ResourceRequests {
         Commits commits = new Commits(store, catalogue);
         AdmissionChain chain = new AdmissionChain(admission, hooks);
         ReadBarrier barrier = new ReadBarrier(store);
-        PastStates past = new PastStates(store, authorizer, clock);
+        this.past = past;
         this.get = new Get(store, barrier, past);
         this.list = new ListObjects(store, barrier, past);
         this.create = new Create(store, commits, chain, clock);
@@ -99,13 +101,14 @@ public final class Registry implements ResourceRequests {
                 .filter(found -> found.exposure() != Exposure.SUBRESOURCE)
                 .orElseThrow(Refusals::noSuchPath);
         requireRoute(request, target, type);
-        if (!type.namespaced() && !target.namespace().isEmpty()) {
-            target = target.object("", target.name());
-        }
         Optional<SubresourceHandler> handler = handler(type, target.subresource());
         // what is passed on has parameters of its own
         if (PastStates.asked(request) && !target.subresource().equals("proxy")) {
             requirePast(target, handler.isPresent());
+            past.requireAccess(request, target);
+        }
+        if (!type.namespaced() && !target.namespace().isEmpty()) {
+            target = target.object("", target.name());
         }
         if (handler.isPresent()) {
             return handler.get().handle(request, target, type);
@@ -202,7 +205,11 @@ public final class Registry implements ResourceRequests {
         return switch (verb) {
             case "get" -> get.handle(call);
             case "list" -> list.handle(call);
-            case "watch" -> Responses.warned(call, watches.handle(call.request(), target, call.type()));
+            case "watch" ->
+                Responses.warned(
+                        call,
+                        watches.handle(
+                                call.request(), target, call.type(), past.guard(call.request(), target, call.type())));
             case "create" -> call.type().exposure() == Exposure.REQUEST ? request(call) : create.handle(call);
             case "update" -> replace.handle(call, Part.MAIN);
             case "patch" -> patch.handle(call, Part.MAIN);

@@ -54,6 +54,7 @@ import org.nakhoda.apiserver.forwarding.ForwardedWrites;
 import org.nakhoda.apiserver.health.HealthCheck;
 import org.nakhoda.apiserver.health.HealthRoutes;
 import org.nakhoda.apiserver.history.HistoryRoute;
+import org.nakhoda.apiserver.history.PastStates;
 import org.nakhoda.apiserver.http.Api;
 import org.nakhoda.apiserver.masters.MasterEvents;
 import org.nakhoda.apiserver.masters.MasterJoins;
@@ -143,6 +144,8 @@ public final class ApiServer implements Api, AutoCloseable {
         this.rbac = new RbacAuthorizer(store);
         this.nodes = new NodeAuthorizer(store, Bootstrap.nodeRules());
         Authorizer authorizer = new AuthorizerChain(List.of(nodes, rbac));
+        // a node may read what its pods need now, not what was there before they came
+        Authorizer historyAuthorizer = new AuthorizerChain(List.of(rbac));
         AgentDialer dialer = AgentDialer.load(pki, executor);
         ProxiedRequests proxied = new ProxiedRequests(store, dialer, new Relay(executor));
         TokenSigner signer = TokenSigner.load(issuer, pki.resolve("sa.key"));
@@ -178,6 +181,7 @@ public final class ApiServer implements Api, AutoCloseable {
                         .scheduling(store)
                         .all(),
                 new Watches(store, timer),
+                new PastStates(store, historyAuthorizer, clock),
                 authorizer,
                 clock);
         this.flowControl = new PriorityAndFairness(store, REQUESTS_IN_FLIGHT, executor, metrics.registry(), clock);
@@ -207,10 +211,11 @@ public final class ApiServer implements Api, AutoCloseable {
                         requests,
                         List.of(
                                 new IssuerDiscovery(issuer, keys),
-                                new HistoryRoute(store, catalogue, authorizer),
+                                new HistoryRoute(store, catalogue, historyAuthorizer),
                                 new Views(
                                         store,
                                         catalogue,
+                                        callers.authentication(),
                                         authorizer,
                                         this::handle,
                                         clock,

@@ -23,7 +23,7 @@ import tools.jackson.databind.node.ObjectNode;
 
 /**
  * A view that is sent again whenever it has changed, a line each time. It holds no thread while it waits, and does nothing
- * while its client has not taken the last answer.
+ * while its client has not taken the last answer. Like a watch, it ends after a timeout.
  *
  * <pre>
  *   answer waits --poll--> pause --> look again --another answer--> answer waits
@@ -42,6 +42,7 @@ final class LiveView implements FrameSource {
 
     private final Supplier<Look> looks;
     private final Function<Look, ObjectNode> view;
+    private final long deadline;
     private final ScheduledExecutorService timer;
     private final Executor executor;
     private final Runnable onClose;
@@ -72,11 +73,13 @@ final class LiveView implements FrameSource {
     LiveView(
             Supplier<Look> looks,
             Function<Look, ObjectNode> view,
+            Duration timeout,
             ScheduledExecutorService timer,
             Executor executor,
             Runnable onClose) {
         this.looks = looks;
         this.view = view;
+        this.deadline = System.nanoTime() + timeout.toNanos();
         this.timer = timer;
         this.executor = executor;
         this.onClose = onClose;
@@ -103,6 +106,11 @@ final class LiveView implements FrameSource {
     }
 
     private void lookAgain() {
+        if (System.nanoTime() - deadline >= 0) {
+            offer(null, true);
+            return;
+        }
+
         try {
             byte[] answer = System.nanoTime() - lookedAt < STALE.toNanos() && look.isCurrent() ? sent : answer();
             if (!Arrays.equals(answer, sent)) {

@@ -12,6 +12,8 @@ import org.nakhoda.api.catalogue.Catalogue;
 import org.nakhoda.api.settings.Settings;
 import org.nakhoda.api.status.ApiException;
 import org.nakhoda.api.status.Reason;
+import org.nakhoda.apiserver.authn.Authenticator.Credentials;
+import org.nakhoda.apiserver.authn.RequestAuthentication;
 import org.nakhoda.apiserver.authz.Authorizer;
 import org.nakhoda.apiserver.request.ApiHandler;
 import org.nakhoda.apiserver.request.ApiRequest;
@@ -23,6 +25,7 @@ import org.nakhoda.apiserver.request.ResourceRequests;
 import org.nakhoda.apiserver.request.Route;
 import org.nakhoda.apiserver.resourcemetrics.ResourceMetrics;
 import org.nakhoda.apiserver.watch.ReadBarrier;
+import org.nakhoda.apiserver.watch.Watches;
 import org.nakhoda.apiserver.websocket.WebSocketAnswers;
 import org.nakhoda.db.store.ClusterStore;
 
@@ -41,6 +44,7 @@ public final class Views implements Route {
 
     private final ClusterStore store;
     private final Catalogue catalogue;
+    private final RequestAuthentication authentication;
     private final Authorizer authorizer;
     private final Clock clock;
     private final ScheduledExecutorService timer;
@@ -57,6 +61,7 @@ public final class Views implements Route {
     public Views(
             ClusterStore store,
             Catalogue catalogue,
+            RequestAuthentication authentication,
             Authorizer authorizer,
             ApiHandler api,
             Clock clock,
@@ -67,6 +72,7 @@ public final class Views implements Route {
             Settings settings) {
         this.store = store;
         this.catalogue = catalogue;
+        this.authentication = authentication;
         this.authorizer = authorizer;
         this.clock = clock;
         this.timer = timer;
@@ -122,6 +128,15 @@ public final class Views implements Route {
         return new Look(store, catalogue, authorizer, facts, request.caller(), clock.instant());
     }
 
+    /** A live view ends with its token or certificate. The console ends those of its sessions. */
+    private Look lookIfStillAuthenticated(ApiRequest request) {
+        Credentials shown = request.credentials();
+        if (shown.bearerToken() != null || shown.clientCertificate() != null) {
+            authentication.authenticate(shown, request.path());
+        }
+        return look(request);
+    }
+
     /** Live views in the form of watches, of which {@link WebSocketAnswers} knows how to make messages. */
     private final class Lines implements ResourceRequests {
         @Override
@@ -140,8 +155,13 @@ public final class Views implements Route {
                 }
                 View view = view(request);
                 Asked asked = new Asked(request);
-                LiveView source =
-                        new LiveView(() -> look(request), look -> view.of(asked, look), timer, executor, release);
+                LiveView source = new LiveView(
+                        () -> lookIfStillAuthenticated(request),
+                        look -> view.of(asked, look),
+                        Watches.timeout(request),
+                        timer,
+                        executor,
+                        release);
                 return new ApiResponse(200, Map.of(), new ApiResponse.Body.Frames(ApiResponse.JSON, source));
             } catch (RuntimeException e) {
                 release.run();

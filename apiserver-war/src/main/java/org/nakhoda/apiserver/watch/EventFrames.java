@@ -21,8 +21,10 @@ final class EventFrames {
     private final ResourceType type;
     private final EventWriter writer;
     private final Selection selection;
+    private final WatchGuard guard;
 
-    EventFrames(ResourceType type, EventWriter writer, Selection selection) {
+    EventFrames(ResourceType type, EventWriter writer, Selection selection, WatchGuard guard) {
+        this.guard = guard;
         this.type = type;
         this.writer = writer;
         this.selection = selection;
@@ -34,9 +36,9 @@ final class EventFrames {
         }
     }
 
-    /** Whether the kind has been declared anew, or is not declared any more: changes have to be looked at in another way now. */
+    /** Whether the watch must end before its next change: its kind was changed or deleted, or its namespace was recreated. */
     boolean areOutdated() {
-        return type.conversion() != null && type.conversion().isOutdated();
+        return (type.conversion() != null && type.conversion().isOutdated()) || guard.isOutlived();
     }
 
     /** Whether another server is asked for the shape of objects. */

@@ -45,14 +45,14 @@ public final class Watches {
     /**
      * @throws ApiException if the request cannot be read
      */
-    public ApiResponse handle(ApiRequest request, RequestTarget target, ResourceType type) {
+    public ApiResponse handle(ApiRequest request, RequestTarget target, ResourceType type, WatchGuard guard) {
         EventWriter writer = Representation.negotiate(request, type).events(type, request);
         Selection selection = Selection.of(request, type).named(target.name());
         Optional<Revision> asked = ReadRevision.parameter(request);
         boolean bookmarks = request.flag("allowWatchBookmarks");
         InitialEvents initial = initialEvents(request, asked);
-        EventFrames frames = new EventFrames(type, writer, selection);
-        WatchFrames watch = open(target, type, asked, initial, bookmarks, frames, timeout(request));
+        EventFrames frames = new EventFrames(type, writer, selection, guard);
+        WatchFrames watch = open(target, type, asked, initial, bookmarks, frames, guard, timeout(request));
         return new ApiResponse(200, Map.of(), new Body.Frames(writer.contentType(), watch));
     }
 
@@ -72,12 +72,16 @@ public final class Watches {
             InitialEvents initial,
             boolean bookmarks,
             EventFrames frames,
+            WatchGuard guard,
             Duration timeout) {
         GroupResource resource = type.storageResource();
         try {
             barrier.await(asked);
+            if (initial == InitialEvents.NONE) {
+                asked.filter(from -> from.value() != 0).ifPresent(guard::requireAccessSince);
+            }
         } catch (ApiException e) {
-            if (e.reason() == Reason.TIMEOUT) {
+            if (e.reason() == Reason.TIMEOUT || e.reason() == Reason.EXPIRED) {
                 return WatchFrames.failed(frames, e);
             }
             throw e;
@@ -129,7 +133,8 @@ public final class Watches {
         return request.flag("allowWatchBookmarks") ? InitialEvents.OBJECTS_AND_MARK : InitialEvents.OBJECTS;
     }
 
-    private static Duration timeout(ApiRequest request) {
+    /** @throws ApiException BAD_REQUEST if {@code timeoutSeconds} is not a number */
+    public static Duration timeout(ApiRequest request) {
         String text = request.parameter("timeoutSeconds").orElse("");
         if (!text.isEmpty()) {
             try {

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import java.time.Duration;
 import java.time.Instant;
+import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -15,17 +16,20 @@ import org.nakhoda.api.meta.GroupResource;
 import org.nakhoda.api.meta.Revision;
 import org.nakhoda.api.status.ApiException;
 import org.nakhoda.api.status.Reason;
+import org.nakhoda.apiserver.authz.Authorizer;
+import org.nakhoda.apiserver.history.PastStates;
 import org.nakhoda.apiserver.memory.MemoryStore;
 import org.nakhoda.apiserver.registry.ListObjects.Selected;
 import org.nakhoda.apiserver.request.ApiRequest;
 import org.nakhoda.apiserver.request.RequestTarget;
 import org.nakhoda.apiserver.watch.ReadBarrier;
+import org.nakhoda.db.store.ClusterStore;
 import org.nakhoda.db.store.Listing;
 
 /** Over a store that keeps no state but the present one. */
 class ListObjectsTest {
     private final MemoryStore store = new MemoryStore();
-    private final ListObjects list = new ListObjects(store, new ReadBarrier(store), null);
+    private final ListObjects list = new ListObjects(store, new ReadBarrier(store), past(store));
 
     @BeforeEach
     void makeObjects() {
@@ -89,7 +93,7 @@ class ListObjectsTest {
         for (String name : List.of("a", "b", "c")) {
             keeping.put("", "configmaps", "{'metadata': {'namespace': 'n', 'name': '" + name + "'}}");
         }
-        ListObjects lists = new ListObjects(keeping, new ReadBarrier(keeping), null);
+        ListObjects lists = new ListObjects(keeping, new ReadBarrier(keeping), past(keeping));
         Map<String, List<String>> firstPage = Map.of("limit", List.of("1"));
         String next = select(lists, firstPage, Instant.EPOCH).next();
         Map<String, List<String>> secondPage = Map.of("limit", List.of("1"), "continue", List.of(next));
@@ -131,5 +135,9 @@ class ListObjectsTest {
 
         assertThat(expired.reason()).isEqualTo(Reason.EXPIRED);
         assertThat(expired.toStatus().path("metadata").has("continue")).isFalse();
+    }
+
+    private static PastStates past(ClusterStore store) {
+        return new PastStates(store, attributes -> Authorizer.Decision.ALLOWED, InstantSource.system());
     }
 }

@@ -14,6 +14,7 @@ import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.nakhoda.api.json.Json;
+import org.nakhoda.apiserver.authn.Authenticator.Credentials;
 import org.nakhoda.apiserver.request.ApiResponse.FrameSource;
 
 /** Views that are sent again when they have changed. */
@@ -54,6 +55,38 @@ class LiveViewsTest {
 
             assertThat(view.next().path("reason").asString()).isEqualTo("Forbidden");
             assertThat(view.next()).isNull();
+        }
+    }
+
+    @Test
+    void a_view_ends_when_its_token_is_no_longer_valid() throws Exception {
+        shop.make(shop.core("serviceaccounts"), "{metadata: {name: robot}}");
+        shop.make(
+                shop.in("/apis/rbac.authorization.k8s.io/v1", "rolebindings"),
+                "{metadata: {name: robot}, roleRef: {kind: ClusterRole, name: cluster-admin}, subjects: [{kind: ServiceAccount, name: robot, namespace: "
+                        + shop.namespace + "}]}");
+        String token = RunningApi.admin()
+                .post(shop.core("serviceaccounts/robot/token"), "{}")
+                .expect(201)
+                .at("/status/token")
+                .asString();
+        Client robot = new Client(RunningApi.server(), new Credentials(null, token));
+        try (WatchReader view = new WatchReader(robot.watch(shop.view(FAILING)))) {
+            assertThat(view.next().path("matching").asInt()).isEqualTo(1);
+            RunningApi.admin().delete(shop.core("serviceaccounts/robot")).expect(200);
+            shop.crashes("web-2");
+            assertThat(view.next().path("reason").asString("")).isEqualTo("Unauthorized");
+            assertThat(view.next()).isNull();
+        }
+    }
+
+    @Test
+    void a_view_ends_after_its_timeout() throws Exception {
+        try (WatchReader view =
+                new WatchReader(RunningApi.admin().watch(shop.view("access?watch=true&timeoutSeconds=1")))) {
+            while (view.next() != null) {
+                // other tests add namespaces meanwhile
+            }
         }
     }
 

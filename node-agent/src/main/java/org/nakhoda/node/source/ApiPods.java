@@ -1,6 +1,7 @@
 package org.nakhoda.node.source;
 
 import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.api.model.PodBuilder;
 import java.util.Optional;
 import org.nakhoda.client.informer.Change;
 import org.nakhoda.client.informer.Informer;
@@ -33,7 +34,21 @@ public final class ApiPods {
         before.map(pod -> pod.getMetadata().getUid())
                 .filter(old -> !old.equals(uid))
                 .ifPresent(workers::remove);
-        after.ifPresent(workers::update);
+        after.map(ApiPods::fromApi).ifPresent(workers::update);
+    }
+
+    /**
+     * Overwrites a source annotation that the pod's author has set. Static pods are critical: they preempt other pods, are never evicted and
+     * skip the node's admission.
+     */
+    static Pod fromApi(Pod pod) {
+        return PodSpecs.isStatic(pod)
+                ? new PodBuilder(pod)
+                        .editMetadata()
+                        .addToAnnotations(PodSpecs.CONFIG_SOURCE, "api")
+                        .endMetadata()
+                        .build()
+                : pod;
     }
 
     public Optional<Pod> get(String namespace, String name) {

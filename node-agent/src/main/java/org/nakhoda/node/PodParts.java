@@ -113,7 +113,7 @@ final class PodParts {
                 new Resize.Means(allocations, cri, cgroups, containers.resources, events),
                 statuses,
                 clock);
-        workers = new PodWorkers(shared, executor);
+        workers = new PodWorkers(shared, around.settings().node().mostPods(), executor);
     }
 
     private void makeRoom(Pod critical, List<Pod> victims) {

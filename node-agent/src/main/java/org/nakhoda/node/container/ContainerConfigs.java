@@ -5,6 +5,7 @@ import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.Pod;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -123,9 +124,15 @@ public final class ContainerConfigs {
     }
 
     private static List<String> expanded(List<String> words, Map<String, ByteString> variables) {
-        return words == null
-                ? List.of()
-                : words.stream().map(word -> Expansion.text(word, variables)).toList();
+        List<String> expanded = new ArrayList<>();
+        long bytes = 0;
+        for (String word : words == null ? List.<String>of() : words) {
+            ByteString value = Expansion.expand(word, variables);
+            bytes += value.size();
+            Expansion.requireWithinLimit(bytes, "command and args");
+            expanded.add(value.toStringUtf8());
+        }
+        return expanded;
     }
 
     private static Map<String, String> labels(Inputs in) {

@@ -162,6 +162,8 @@ public final class ContainerStarter {
             return configs.of(inputs, volumes);
         } catch (CriException e) {
             throw failed(inputs.pod(), inputs.container(), new StartException("CreateContainerError", e.getMessage()));
+        } catch (IllegalArgumentException e) {
+            throw failed(inputs.pod(), inputs.container(), StartException.config(e.getMessage()));
         } catch (StartException e) {
             throw failed(inputs.pod(), inputs.container(), e);
         }

@@ -41,31 +41,37 @@ final class Environment {
         Container container = in.container();
         String namespace = pod.getMetadata().getNamespace();
         boolean links = !Boolean.FALSE.equals(pod.getSpec().getEnableServiceLinks());
-        Map<String, ByteString> services = new LinkedHashMap<>();
+        Variables all = new Variables();
         ServiceVariables.of(objects.services(), namespace, links)
-                .forEach((name, value) -> services.put(name, ByteString.copyFromUtf8(value)));
-        Map<String, ByteString> own = new LinkedHashMap<>();
+                .forEach((name, value) -> all.values.put(name, ByteString.copyFromUtf8(value)));
         for (EnvFromSource source : container.getEnvFrom()) {
-            addAll(namespace, source, own);
+            addAll(namespace, source, all);
         }
         for (EnvVar variable : container.getEnv()) {
-            Map<String, ByteString> known = new LinkedHashMap<>(services);
-            known.putAll(own);
-            Optional<ByteString> value = value(in, variable, known);
-            value.ifPresent(text -> own.put(variable.getName(), text));
+            value(in, variable, all.values).ifPresent(text -> all.put(variable.getName(), text));
         }
-        Map<String, ByteString> all = new LinkedHashMap<>(services);
-        all.putAll(own);
-        for (Map.Entry<String, ByteString> variable : own.entrySet()) {
+        for (Map.Entry<String, ByteString> variable : all.values.entrySet()) {
             if (variable.getValue().toStringUtf8().indexOf(0) >= 0) {
                 throw StartException.config("variable " + variable.getKey()
                         + " has a zero byte, which no environment can hold; mount it as a file");
             }
         }
-        return all;
+        return all.values;
     }
 
-    private void addAll(String namespace, EnvFromSource source, Map<String, ByteString> into) throws StartException {
+    /** Counts the size of the variables that the pod itself defines. */
+    private static final class Variables {
+        private final Map<String, ByteString> values = new LinkedHashMap<>();
+        private long bytes;
+
+        void put(String name, ByteString value) {
+            ByteString replaced = values.put(name, value);
+            bytes += value.size() + (replaced == null ? name.length() + "=\0".length() : -replaced.size());
+            Expansion.requireWithinLimit(bytes, "env and envFrom");
+        }
+    }
+
+    private void addAll(String namespace, EnvFromSource source, Variables into) throws StartException {
         String prefix = source.getPrefix() == null ? "" : source.getPrefix();
         if (source.getConfigMapRef() != null) {
             String name = source.getConfigMapRef().getName();

@@ -9,7 +9,21 @@ import java.util.Map;
  * {@code $(NAME)} as it is; a name that is not known stays as it was written.
  */
 final class Expansion {
+    /**
+     * The kernel's default limit for the arguments and environment of a process. Variables that refer to each other can double in size at
+     * each step, so a few of them would fill any heap.
+     */
+    static final int MAX_BYTES = 2 << 20;
+
     private Expansion() {}
+
+    /** @throws IllegalArgumentException if the size is above {@link #MAX_BYTES} */
+    static void requireWithinLimit(long bytes, String fields) {
+        if (bytes > MAX_BYTES) {
+            throw new IllegalArgumentException(fields + " must not exceed " + (MAX_BYTES >> 20)
+                    + " MiB after expansion; mount large values as files");
+        }
+    }
 
     /** For where CRI wants text. */
     static String text(String text, Map<String, ByteString> variables) {
@@ -20,6 +34,7 @@ final class Expansion {
         // a character for each byte, so that values which are no text stay as they are
         String text = ByteString.copyFromUtf8(given).toString(StandardCharsets.ISO_8859_1);
         StringBuilder result = new StringBuilder(text.length());
+        int lastClosing = text.lastIndexOf(')');
         int at = 0;
         while (at < text.length()) {
             char c = text.charAt(at);
@@ -34,7 +49,7 @@ final class Expansion {
                 at += 2;
                 continue;
             }
-            int end = next == '(' ? text.indexOf(')', at + 2) : -1;
+            int end = next == '(' && at < lastClosing ? text.indexOf(')', at + 2) : -1;
             if (end < 0) {
                 result.append(c);
                 at++;
@@ -43,6 +58,7 @@ final class Expansion {
             String name = text.substring(at + 2, end);
             ByteString value = variables.get(name);
             result.append(value != null ? value.toString(StandardCharsets.ISO_8859_1) : text.substring(at, end + 1));
+            requireWithinLimit(result.length(), "a value with $(NAME) references");
             at = end + 1;
         }
         return ByteString.copyFrom(result.toString(), StandardCharsets.ISO_8859_1);

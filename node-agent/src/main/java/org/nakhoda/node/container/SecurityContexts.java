@@ -148,12 +148,21 @@ public final class SecurityContexts {
         }
         if ("Localhost".equals(type)) {
             return result.setProfileType(SecurityProfile.ProfileType.Localhost)
-                    .setLocalhostRef(seccompProfiles
-                            .resolve(profile.getLocalhostProfile())
-                            .toString())
+                    .setLocalhostRef(localProfile(profile.getLocalhostProfile()).toString())
                     .build();
         }
         return result.setProfileType(SecurityProfile.ProfileType.RuntimeDefault).build();
+    }
+
+    /** @throws IllegalArgumentException unless the name leads to a file below the directory of profiles */
+    private Path localProfile(String name) {
+        Path root = seccompProfiles.normalize();
+        Path file = root.resolve(name == null ? "" : name).normalize();
+        if (!file.startsWith(root) || file.equals(root)) {
+            throw new IllegalArgumentException(
+                    "seccompProfile.localhostProfile must be the relative path of a file in " + root);
+        }
+        return file;
     }
 
     static boolean hasStrictGroups(Pod pod) {

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.regex.Pattern;
 import org.nakhoda.node.spec.PodSpecs;
 
 /**
@@ -15,6 +16,9 @@ import org.nakhoda.node.spec.PodSpecs;
  * @param unsafe names, or their beginnings with a {@code *}
  */
 public record Sysctls(List<String> unsafe) {
+    /** The runtime turns a name into a path below /proc/sys, so no part of it may be empty. */
+    private static final Pattern NAME = Pattern.compile("[\\w-]++(?:[./][\\w-]++)*+");
+
     private static final Set<String> SAFE = Set.of(
             "kernel.shm_rmid_forced",
             "net.ipv4.ip_local_port_range",
@@ -48,6 +52,9 @@ public record Sysctls(List<String> unsafe) {
     Optional<String> fault(Pod pod) {
         for (String name : of(pod).keySet()) {
             String forbidden = "forbidden sysctl: \"" + name + "\" ";
+            if (!NAME.matcher(name).matches()) {
+                return Optional.of(forbidden + "is not a valid name");
+            }
             if (!SAFE.contains(name) && unsafe.stream().map(Sysctls::dotted).noneMatch(one -> covers(one, name))) {
                 return Optional.of(forbidden + "not allowlisted; see the node's setting allowed-unsafe-sysctls");
             }

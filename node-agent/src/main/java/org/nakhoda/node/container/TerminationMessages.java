@@ -5,8 +5,6 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
-import java.util.Arrays;
-import java.util.List;
 import org.nakhoda.node.log.LogFile;
 import org.nakhoda.node.runtime.RuntimeContainer;
 import org.nakhoda.node.runtime.RuntimeLabels;
@@ -50,12 +48,7 @@ public final class TerminationMessages {
 
     private static String fromLog(Path log) {
         try {
-            List<byte[]> lines = LogFile.lastLines(log, LINES_FROM_LOG);
-            StringBuilder text = new StringBuilder();
-            lines.forEach(line -> text.append(new String(line, StandardCharsets.UTF_8)));
-            byte[] bytes = text.toString().getBytes(StandardCharsets.UTF_8);
-            int from = Math.max(0, bytes.length - LONGEST_FROM_LOG);
-            return new String(Arrays.copyOfRange(bytes, from, bytes.length), StandardCharsets.UTF_8);
+            return new String(LogFile.tail(log, LINES_FROM_LOG, LONGEST_FROM_LOG), StandardCharsets.UTF_8);
         } catch (IOException e) {
             return "";
         }

@@ -32,6 +32,7 @@ public final class Cri implements AutoCloseable {
     private static final Duration SANDBOX = Duration.ofMinutes(4);
     private static final Duration PULL = Duration.ofHours(1);
 
+    private final ExecSyncCalls execSyncs = new ExecSyncCalls();
     private final UnixChannel channel;
     private final RuntimeServiceGrpc.RuntimeServiceBlockingStub runtime;
     private final ImageServiceGrpc.ImageServiceBlockingStub images;
@@ -218,7 +219,8 @@ public final class Cri implements AutoCloseable {
                 .addAllCmd(command)
                 .setTimeout(timeout.toSeconds())
                 .build();
-        return call(() -> (timeout.isZero() ? runtime : within(timeout.plusSeconds(5))).execSync(request));
+        var stub = timeout.isZero() ? runtime : within(timeout.plusSeconds(5));
+        return call(() -> execSyncs.call(stub.getChannel(), stub.getCallOptions(), request));
     }
 
     /** @return the URL of the runtime's own streaming server, good for one connection */

@@ -18,8 +18,8 @@ import java.util.concurrent.TimeUnit;
  * a call while there is nobody fails as unavailable.
  */
 public final class UnixChannel implements AutoCloseable {
-    /** Answers about many containers, and the output of ExecSync, are large. */
-    private static final int MAX_MESSAGE = 32 * 1024 * 1024;
+    /** Lists of many containers are large, and ExecSync returns up to 16 MiB for each of two streams. */
+    private static final int MAX_MESSAGE = 33 * 1024 * 1024;
 
     private final EventLoopGroup loop =
             new MultiThreadIoEventLoopGroup(1, new DefaultThreadFactory("grpc", true), EpollIoHandler.newFactory());

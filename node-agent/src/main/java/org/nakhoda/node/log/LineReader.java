@@ -4,8 +4,13 @@ import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 
-/** Reads a growing file line by line: a line that has not ended yet is not given out until it has. */
+/**
+ * Reads a growing file line by line: a line that has not ended yet is not given out until it has. Runtimes split long lines into entries
+ * of 16 KiB; if one is configured not to, a line is truncated at {@link #MAX_LINE} bytes.
+ */
 final class LineReader {
+    static final int MAX_LINE = 4 << 20;
+
     private final RandomAccessFile file;
     private final byte[] buffer = new byte[32 * 1024];
     private final ByteArrayOutputStream pending = new ByteArrayOutputStream();
@@ -26,14 +31,14 @@ final class LineReader {
         while (true) {
             for (int i = from; i < to; i++) {
                 if (buffer[i] == '\n') {
-                    pending.write(buffer, from, i - from);
+                    keep(i);
                     from = i + 1;
                     byte[] line = pending.toByteArray();
                     pending.reset();
                     return line;
                 }
             }
-            pending.write(buffer, from, to - from);
+            keep(to);
             from = 0;
             to = 0;
             int count = file.read(buffer);
@@ -42,5 +47,9 @@ final class LineReader {
             }
             to = count;
         }
+    }
+
+    private void keep(int end) {
+        pending.write(buffer, from, Math.min(end - from, MAX_LINE - pending.size()));
     }
 }

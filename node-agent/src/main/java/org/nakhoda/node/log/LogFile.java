@@ -3,12 +3,12 @@ package org.nakhoda.node.log;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.nio.file.Path;
-import java.util.ArrayList;
-import java.util.List;
+import java.util.Arrays;
 
 /** Reads entries of a log file forwards, and finds the place where the last so many begin. */
 public final class LogFile {
     private static final int BLOCK = 8192;
+    private static final int TAIL_WINDOW = 256 * 1024;
 
     private LogFile() {}
 
@@ -64,16 +64,31 @@ public final class LogFile {
         return 0;
     }
 
-    /** The contents of the last lines, with their ends. */
-    public static List<byte[]> lastLines(Path path, long lines) throws IOException {
-        List<byte[]> result = new ArrayList<>();
+    /** The content of the last lines, with their line feeds, cut to the last {@code maxBytes}. Reads only the end of the file. */
+    public static byte[] tail(Path path, int lines, int maxBytes) throws IOException {
+        byte[] text = new byte[0];
         try (RandomAccessFile file = new RandomAccessFile(path.toFile(), "r")) {
-            file.seek(startOfLast(file, lines));
+            long start = Math.max(0, file.length() - TAIL_WINDOW);
+            file.seek(start);
             LineReader reader = new LineReader(file);
+            if (start > 0) {
+                reader.next(); // the rest of an entry that starts before the window
+            }
             for (byte[] line = reader.next(); line != null; line = reader.next()) {
-                LogLine.parse(line).ifPresent(entry -> result.add(LogFormat.render(entry, false)));
+                byte[] more = LogLine.parse(line)
+                        .map(entry -> LogFormat.render(entry, false))
+                        .orElse(new byte[0]);
+                byte[] joined = Arrays.copyOf(text, text.length + more.length);
+                System.arraycopy(more, 0, joined, text.length, more.length);
+                text = Arrays.copyOfRange(joined, Math.max(0, joined.length - maxBytes), joined.length);
             }
         }
-        return result;
+        int left = lines;
+        for (int i = text.length - 2; i >= 0; i--) {
+            if (text[i] == '\n' && --left == 0) {
+                return Arrays.copyOfRange(text, i + 1, text.length);
+            }
+        }
+        return text;
     }
 }

@@ -1,9 +1,11 @@
 package org.nakhoda.node.pod;
 
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import org.nakhoda.node.cri.CriException;
 import org.nakhoda.node.log.OldLogs;
@@ -22,7 +24,7 @@ final class DeadContainers {
 
     private DeadContainers() {}
 
-    static void remove(PodServices services, PodRuntime runtime) {
+    static void remove(PodServices services, String uid, PodRuntime runtime) {
         Set<String> names = new HashSet<>();
         runtime.containers().forEach(container -> names.add(container.name()));
         Set<String> usedSandboxes = new HashSet<>();
@@ -30,7 +32,7 @@ final class DeadContainers {
             List<RuntimeContainer> ended = runtime.named(name).stream()
                     .filter(RuntimeContainer::exited)
                     .toList();
-            ended.stream().skip(1).forEach(container -> remove(services, container));
+            ended.stream().skip(1).forEach(container -> remove(services, uid, container));
             ended.stream().limit(1).forEach(container -> usedSandboxes.add(container.sandboxId()));
         }
         for (RuntimeSandbox sandbox : runtime.sandboxes().stream().skip(1).toList()) {
@@ -44,11 +46,18 @@ final class DeadContainers {
         }
     }
 
-    private static void remove(PodServices services, RuntimeContainer container) {
+    private static void remove(PodServices services, String uid, RuntimeContainer container) {
         try {
             services.cri().removeContainer(container.id());
             if (!container.logPath().isEmpty()) {
                 new OldLogs(Path.of(container.logPath())).deleteWithTheLog();
+            }
+            // Where a volume is mounted at the message's path, the file belongs to that volume.
+            Optional<Path> message = container
+                    .messageFile()
+                    .filter(file -> file.startsWith(services.files().terminationMessages(uid)));
+            if (message.isPresent()) {
+                Files.deleteIfExists(message.get());
             }
         } catch (CriException | IOException e) {
             LOG.debug("container {} not removed: {}", container.id(), e.getMessage());

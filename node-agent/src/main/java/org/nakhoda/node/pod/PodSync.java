@@ -165,7 +165,7 @@ final class PodSync {
         }
         runtime = services.reader().read(state.identity.uid());
         services.probes().track(pod, runtime, reports.addresses(pod, runtime));
-        DeadContainers.remove(services, runtime);
+        DeadContainers.remove(services, state.identity.uid(), runtime);
         reports.publish(state, pod, runtime);
         return new Outcome.Again(sooner(again, pod, state));
     }
@@ -229,7 +229,7 @@ final class PodSync {
     private Duration carryOut(PodState state, Pod pod, PodRuntime runtime, PodPlan plan, Map<String, Path> volumes)
             throws IOException {
         Instant now = services.clock().instant();
-        String address = reports.addresses(pod, runtime).stream().findFirst().orElse("127.0.0.1");
+        String address = reports.addresses(pod, runtime).stream().findFirst().orElse("");
         if (!plan.starts().isEmpty()) {
             services.hostNames()
                     .writeHosts(

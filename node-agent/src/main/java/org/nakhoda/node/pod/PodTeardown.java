@@ -83,7 +83,7 @@ final class PodTeardown {
         Duration grace = left.compareTo(LEAST) < 0
                 ? (PodSpecs.grace(pod).compareTo(LEAST) < 0 ? PodSpecs.grace(pod) : LEAST)
                 : left;
-        String address = reports.addresses(pod, runtime).stream().findFirst().orElse("127.0.0.1");
+        String address = reports.addresses(pod, runtime).stream().findFirst().orElse("");
         List<RuntimeContainer> next = nextToStop(pod, runtime.alive(), left.isNegative());
         for (RuntimeContainer container : runtime.alive()) {
             if (next.contains(container)) {

@@ -37,7 +37,9 @@ import org.slf4j.LoggerFactory;
 public final class PodWorkers implements Evictions.Pods, MachineShutdown.Pods, AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(PodWorkers.class);
     private static final Backoff BACKOFF = new Backoff(Duration.ofMillis(200), Duration.ofSeconds(20));
-    private static final int WORKERS = 64;
+    /** In addition to one for each pod, for pods that are being rejected or removed. */
+    private static final int SPARE_WORKERS = 16;
+
     private static final Duration LONGEST_CLEARING = Duration.ofSeconds(30);
 
     private final Map<String, PodState> pods = new ConcurrentHashMap<>();
@@ -49,13 +51,14 @@ public final class PodWorkers implements Evictions.Pods, MachineShutdown.Pods, A
     private final ControllerRunner<String> runner;
     private volatile boolean sourcesKnown;
 
-    public PodWorkers(PodServices services, Executor executor) {
+    /** @param maxPods of the node; each may block its loop, for example in a postStart hook that never returns */
+    public PodWorkers(PodServices services, int maxPods, Executor executor) {
         this.services = services;
         this.sync = new PodSync(services);
         this.teardown = new PodTeardown(services);
         this.executor = executor;
         this.runner = ControllerRunner.<String>named("pods", this::turn, executor)
-                .workers(WORKERS)
+                .workers(maxPods + SPARE_WORKERS)
                 .queue(() -> new WorkQueue<>(BACKOFF))
                 .build();
     }

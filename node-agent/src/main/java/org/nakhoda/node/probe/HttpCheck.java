@@ -3,10 +3,12 @@ package org.nakhoda.node.probe;
 import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.HTTPGetAction;
 import java.io.BufferedInputStream;
+import java.io.FilterInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.InetSocketAddress;
 import java.net.Socket;
+import java.net.SocketTimeoutException;
 import java.net.URI;
 import java.net.URISyntaxException;
 import java.nio.charset.StandardCharsets;
@@ -19,6 +21,8 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.TimeUnit;
+import java.util.regex.Pattern;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLException;
 import javax.net.ssl.SSLSocket;
@@ -35,9 +39,28 @@ public final class HttpCheck {
     private static final int MOST_HEADERS = 200;
     private static final int MOST_REQUESTS = 10;
     private static final Set<Integer> REDIRECTS = Set.of(301, 302, 303, 307, 308);
+    private static final Pattern HOST = Pattern.compile("[-\\w.:%\\[\\]]+");
+    private static final Pattern HEADER_NAME = Pattern.compile("[-\\w!#$%&'*+.^`|~]+");
     private static final SSLSocketFactory TRUSTING = trusting();
 
     private HttpCheck() {}
+
+    /**
+     * Where a probe or hook connects to.
+     *
+     * @param named the action's host; null or empty for the pod's address
+     * @param podAddress empty if the pod has none
+     * @throws IllegalArgumentException if there is neither, because an empty host would be the node's loopback address
+     */
+    static String host(String named, String podAddress) {
+        if (named != null && !named.isEmpty()) {
+            return named;
+        }
+        if (podAddress.isEmpty()) {
+            throw new IllegalArgumentException("the pod has no IP address");
+        }
+        return podAddress;
+    }
 
     /**
      * What is asked, and where.
@@ -47,6 +70,20 @@ public final class HttpCheck {
      * @param headers a Host header among them replaces the address
      */
     public record Target(boolean tls, String host, int port, String path, List<Map.Entry<String, String>> headers) {
+        /** @throws IllegalArgumentException if the host or a header could end its line of the request */
+        public Target {
+            if (!HOST.matcher(host).matches()) {
+                throw new IllegalArgumentException("host must be a host name or an IP address");
+            }
+            for (Map.Entry<String, String> header : headers) {
+                if (!HEADER_NAME.matcher(header.getKey()).matches()
+                        || header.getValue().chars().anyMatch(c -> c != '\t' && (c < ' ' || c == 0x7f))) {
+                    throw new IllegalArgumentException(
+                            "httpHeaders: invalid name or control character in \"" + header.getKey() + "\"");
+                }
+            }
+        }
+
         /**
          * @param container whose ports the action may name
          * @param address of the pod, where the action names no host
@@ -60,7 +97,7 @@ public final class HttpCheck {
                             .toList();
             return new Target(
                     "HTTPS".equals(action.getScheme()),
-                    action.getHost() == null || action.getHost().isEmpty() ? address : action.getHost(),
+                    HttpCheck.host(action.getHost(), address),
                     Ports.number(action.getPort(), container),
                     action.getPath() == null || action.getPath().isEmpty() ? "/" : action.getPath(),
                     headers);
@@ -116,8 +153,8 @@ public final class HttpCheck {
         URI to;
         try {
             URI base = new URI(from.tls ? "https" : "http", null, from.host, from.port, "/", null, null);
-            String path = from.path.replaceFirst("\\?.*", "").replace(" ", "%20");
-            to = base.resolve(path.startsWith("/") ? path : "/" + path).resolve(location.replace(" ", "%20"));
+            String path = encoded(from.path).replaceFirst("\\?.*", "");
+            to = base.resolve(path).resolve(location.replace(" ", "%20"));
             if (!base.getHost().equalsIgnoreCase(to.getHost())) {
                 return Optional.empty();
             }
@@ -132,9 +169,9 @@ public final class HttpCheck {
 
     private static Answer ask(Target target, Duration timeout) throws IOException {
         int millis = (int) Math.max(1, timeout.toMillis());
-        try (Socket plain = new Socket()) {
+        try (Socket plain = new DeadlineSocket(System.nanoTime() + timeout.toNanos())) {
             plain.connect(new InetSocketAddress(target.host, target.port), millis);
-            plain.setSoTimeout(millis);
+
             Socket socket = plain;
             if (target.tls) {
                 SSLSocket secured = (SSLSocket) TRUSTING.createSocket(plain, target.host, target.port, true);
@@ -154,7 +191,16 @@ public final class HttpCheck {
         }
     }
 
-    private static String request(Target target) {
+    /** A path as the request line has it: with a leading slash, and everything but visible ASCII percent-encoded. */
+    private static String encoded(String path) {
+        StringBuilder text = new StringBuilder(path.startsWith("/") ? "" : "/");
+        for (byte b : path.getBytes(StandardCharsets.UTF_8)) {
+            text.append(b > ' ' && b < 0x7f ? Character.toString(b) : "%%%02X".formatted(b));
+        }
+        return text.toString();
+    }
+
+    static String request(Target target) {
         Map<String, String> byName = new java.util.LinkedHashMap<>();
         String literal = target.host.contains(":") ? "[" + target.host + "]" : target.host;
         byName.put("host", "Host: " + literal + ":" + target.port);
@@ -167,8 +213,8 @@ public final class HttpCheck {
                 more.add(line);
             }
         }
-        String path = target.path.startsWith("/") ? target.path : "/" + target.path;
-        StringBuilder request = new StringBuilder("GET " + path + " HTTP/1.1\r\n");
+
+        StringBuilder request = new StringBuilder("GET " + encoded(target.path) + " HTTP/1.1\r\n");
         byName.values().forEach(line -> request.append(line).append("\r\n"));
         more.forEach(line -> request.append(line).append("\r\n"));
         return request.append("Connection: close\r\n\r\n").toString();
@@ -213,6 +259,40 @@ public final class HttpCheck {
             return context.getSocketFactory();
         } catch (GeneralSecurityException e) {
             throw new IllegalStateException("this Java runtime has no TLS", e);
+        }
+    }
+
+    /** Limits all reads together, including those of TLS. With a timeout for each read, a server could respond byte by byte for weeks. */
+    private static final class DeadlineSocket extends Socket {
+        private final long deadlineNanos;
+
+        DeadlineSocket(long deadlineNanos) {
+            this.deadlineNanos = deadlineNanos;
+        }
+
+        @Override
+        public InputStream getInputStream() throws IOException {
+            return new FilterInputStream(super.getInputStream()) {
+                @Override
+                public int read() throws IOException {
+                    limitNextRead();
+                    return in.read();
+                }
+
+                @Override
+                public int read(byte[] bytes, int offset, int length) throws IOException {
+                    limitNextRead();
+                    return in.read(bytes, offset, length);
+                }
+            };
+        }
+
+        private void limitNextRead() throws IOException {
+            long millis = TimeUnit.NANOSECONDS.toMillis(deadlineNanos - System.nanoTime());
+            if (millis <= 0) {
+                throw new SocketTimeoutException("Read timed out");
+            }
+            setSoTimeout((int) Math.min(millis, Integer.MAX_VALUE));
         }
     }
 

@@ -107,7 +107,7 @@ final class ProbeAction {
 
     private static Result tcp(TCPSocketAction action, Container container, String address, Duration timeout) {
         int port = Ports.number(action.getPort(), container);
-        String host = action.getHost() == null || action.getHost().isEmpty() ? address : action.getHost();
+        String host = HttpCheck.host(action.getHost(), address);
         try (Socket socket = new Socket()) {
             socket.connect(new InetSocketAddress(host, port), (int) timeout.toMillis());
             return new Result(true, "");
@@ -117,8 +117,9 @@ final class ProbeAction {
     }
 
     private static Result grpc(GRPCAction action, String address, Duration timeout) {
-        ManagedChannel channel = NettyChannelBuilder.forAddress(address, action.getPort())
+        ManagedChannel channel = NettyChannelBuilder.forAddress(HttpCheck.host(null, address), action.getPort())
                 .usePlaintext()
+                .maxInboundMessageSize(LONGEST_OUTPUT)
                 .build();
         try {
             HealthCheckResponse answer = HealthGrpc.newBlockingStub(channel)

@@ -63,7 +63,7 @@ public final class Probes implements ProbeVerdicts {
                         pod,
                         container,
                         latest.get(),
-                        addresses.isEmpty() ? "127.0.0.1" : addresses.get(0),
+                        addresses.isEmpty() ? "" : addresses.get(0),
                         reported(pod, latest.get()),
                         () -> changed.accept(uid));
                 byContainer.put(latest.get().id(), probes);

@@ -12,6 +12,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import org.nakhoda.api.net.IpAddress;
 import org.nakhoda.node.cri.v1.DNSConfig;
 import org.nakhoda.node.spec.PodSpecs;
 
@@ -43,6 +44,7 @@ public final class NameResolution {
         this.hostFile = hostFile;
     }
 
+    /** @throws IllegalArgumentException if a value of the pod would not stay in its line of the file */
     public DNSConfig of(Pod pod) {
         String policy = pod.getSpec().getDnsPolicy() == null
                 ? "ClusterFirst"
@@ -71,7 +73,10 @@ public final class NameResolution {
         }
         PodDNSConfig extra = pod.getSpec().getDnsConfig();
         if (extra != null) {
-            servers.addAll(extra.getNameservers());
+            extra.getNameservers()
+                    .forEach(server -> servers.add(IpAddress.parse(server).toString()));
+            extra.getSearches().forEach(search -> requireOneLine(search, "searches"));
+            extra.getOptions().forEach(option -> requireOneLine(option.getName() + option.getValue(), "options"));
             searches.addAll(extra.getSearches());
             options = merge(options, extra.getOptions());
         }
@@ -80,6 +85,12 @@ public final class NameResolution {
                 .addAllSearches(searches.stream().limit(MOST_SEARCHES).toList())
                 .addAllOptions(options)
                 .build();
+    }
+
+    private static void requireOneLine(String value, String field) {
+        if (value == null || value.chars().anyMatch(Character::isISOControl)) {
+            throw new IllegalArgumentException("spec.dnsConfig." + field + " must not contain control characters");
+        }
     }
 
     /** An option of the pod goes before one of the same name. */

@@ -14,11 +14,13 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Optional;
 import java.util.regex.Pattern;
 import org.nakhoda.api.core.PodDefaults;
 import org.nakhoda.api.json.Json;
 import org.nakhoda.api.json.Yaml;
 import org.nakhoda.node.spec.PodSpecs;
+import org.nakhoda.node.volume.PodFiles;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -85,6 +87,7 @@ record Manifests(String nodeName, KubernetesSerialization serialization) {
         if (meta == null || meta.getName() == null || meta.getName().isEmpty()) {
             throw new IllegalArgumentException("metadata.name is missing");
         }
+        requireSafeNames(pod);
         return new PodBuilder(pod)
                 .editMetadata()
                 .withName(meta.getName() + "-" + nodeName)
@@ -102,6 +105,16 @@ record Manifests(String nodeName, KubernetesSerialization serialization) {
                 .endToleration()
                 .endSpec()
                 .build();
+    }
+
+    /** The API has not validated a static pod, and these names become directories. */
+    private static void requireSafeNames(Pod pod) {
+        PodFiles.segment(pod.getMetadata().getName());
+        Optional.ofNullable(pod.getMetadata().getNamespace())
+                .filter(name -> !name.isEmpty())
+                .ifPresent(PodFiles::segment);
+        PodSpecs.allContainers(pod).forEach(container -> PodFiles.segment(container.getName()));
+        pod.getSpec().getVolumes().forEach(volume -> PodFiles.segment(volume.getName()));
     }
 
     private String hash(byte[] content, String origin) {

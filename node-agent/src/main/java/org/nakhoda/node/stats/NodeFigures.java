@@ -134,8 +134,11 @@ public final class NodeFigures implements AutoCloseable {
 
     private static String labels(ContainerStats stats) {
         Map<String, String> labels = stats.getAttributes().getLabelsMap();
-        return "{container=\"" + labels.get(RuntimeLabels.CONTAINER_NAME) + "\",namespace=\""
-                + labels.get(RuntimeLabels.POD_NAMESPACE) + "\",pod=\"" + labels.get(RuntimeLabels.POD_NAME) + "\"} ";
+        Labels own = Labels.NONE
+                .with("container", labels.getOrDefault(RuntimeLabels.CONTAINER_NAME, ""))
+                .with("namespace", labels.getOrDefault(RuntimeLabels.POD_NAMESPACE, ""))
+                .with("pod", labels.getOrDefault(RuntimeLabels.POD_NAME, ""));
+        return "{" + own.text() + "} ";
     }
 
     /** {@code /metrics/resource}. */

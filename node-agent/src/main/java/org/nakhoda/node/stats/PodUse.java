@@ -11,6 +11,7 @@ import java.util.stream.Stream;
  * @param containerMemory by the container's name
  * @param containerDisk its own files and its logs, by the container's name
  * @param volumes those that are the pod's own and on a disk, by name
+ * @param podFiles its hosts file and termination messages
  * @param layers a part of {@code containerDisk} and of {@code inodes}
  */
 public record PodUse(
@@ -19,6 +20,7 @@ public record PodUse(
         Map<String, Long> containerMemory,
         Map<String, Long> containerDisk,
         Map<String, Long> volumes,
+        long podFiles,
         long inodes,
         Layers layers,
         long processes) {
@@ -29,8 +31,9 @@ public record PodUse(
     }
 
     public long disk() {
-        return Stream.concat(containerDisk.values().stream(), volumes.values().stream())
-                .mapToLong(Long::longValue)
-                .sum();
+        return podFiles
+                + Stream.concat(containerDisk.values().stream(), volumes.values().stream())
+                        .mapToLong(Long::longValue)
+                        .sum();
     }
 }

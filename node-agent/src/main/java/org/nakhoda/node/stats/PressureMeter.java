@@ -2,7 +2,6 @@ package org.nakhoda.node.stats;
 
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.Volume;
-import java.io.IOException;
 import java.nio.file.Path;
 import java.time.InstantSource;
 import java.util.EnumMap;
@@ -12,7 +11,6 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import org.nakhoda.api.settings.NodeSettings.Signal;
-import org.nakhoda.client.host.Command;
 import org.nakhoda.client.pod.PodNeeds;
 import org.nakhoda.node.cgroup.GroupReader;
 import org.nakhoda.node.cgroup.GroupUsage;
@@ -25,12 +23,9 @@ import org.nakhoda.node.runtime.PodIdentity;
 import org.nakhoda.node.runtime.RuntimeLabels;
 import org.nakhoda.node.volume.EmptyDirs;
 import org.nakhoda.node.volume.PodFiles;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** What evictions are decided by. Unlike the pages of figures it takes nothing from an earlier count. */
 public final class PressureMeter {
-    private static final Logger LOG = LoggerFactory.getLogger(PressureMeter.class);
 
     private final Cri cri;
     private final GroupReader groups;
@@ -99,12 +94,17 @@ public final class PressureMeter {
         Map<String, List<ContainerStats>> byPod = cri.containerStats().stream()
                 .collect(Collectors.groupingBy(
                         stats -> stats.getAttributes().getLabelsOrDefault(RuntimeLabels.POD_UID, "")));
+        Map<String, FileUse> podFiles = withVolumes ? FileUse.ofPodFiles(files, pods) : Map.of();
         return pods.stream()
-                .map(pod -> of(pod, byPod.getOrDefault(pod.getMetadata().getUid(), List.of()), withVolumes))
+                .map(pod -> of(
+                        pod,
+                        byPod.getOrDefault(pod.getMetadata().getUid(), List.of()),
+                        podFiles.getOrDefault(pod.getMetadata().getUid(), FileUse.NONE),
+                        withVolumes))
                 .toList();
     }
 
-    private PodUse of(Pod pod, List<ContainerStats> containers, boolean withVolumes) {
+    private PodUse of(Pod pod, List<ContainerStats> containers, FileUse podFiles, boolean withVolumes) {
         PodIdentity identity = PodIdentity.of(pod);
         Path logs = files.logs(identity.namespace(), identity.name(), identity.uid());
         Map<String, Long> memory = new TreeMap<>();
@@ -128,9 +128,8 @@ public final class PressureMeter {
         Map<String, Long> volumes = new TreeMap<>();
         for (Volume volume : withVolumes ? pod.getSpec().getVolumes() : List.<Volume>of()) {
             if (volume.getEmptyDir() != null && EmptyDirs.isOnDisk(volume.getEmptyDir())) {
-                Path folder = files.volume(identity.uid(), volume.getName());
-                FileUse use = FileUse.under(folder);
-                volumes.put(volume.getName(), blocks(folder).orElse(0L));
+                FileUse use = FileUse.allocated(files.volume(identity.uid(), volume.getName()));
+                volumes.put(volume.getName(), use.bytes());
                 inodes += use.inodes();
             }
         }
@@ -142,22 +141,9 @@ public final class PressureMeter {
                 memory,
                 disk,
                 volumes,
-                inodes,
+                podFiles.bytes(),
+                inodes + podFiles.inodes(),
                 own,
                 whole.map(usage -> usage.tasks().threads()).orElse(0L));
-    }
-
-    /** What the disk has given, which Java cannot tell: the holes of sparse files are nobody's fault. */
-    private static Optional<Long> blocks(Path folder) {
-        try {
-            // files that vanish meanwhile make du fail, but not lie
-            String counted = Command.run("sh", "-c", "du -skx \"$1\" 2>/dev/null || true", "sh", folder.toString());
-            return Optional.of(counted.split("\\s")[0])
-                    .filter(text -> text.matches("\\d+"))
-                    .map(kib -> Long.parseLong(kib) * 1024);
-        } catch (IOException e) {
-            LOG.warn("{} is not measured: {}", folder, e.getMessage());
-            return Optional.empty();
-        }
     }
 }

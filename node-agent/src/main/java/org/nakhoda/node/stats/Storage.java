@@ -12,12 +12,14 @@ import java.util.Optional;
  * @param layers what containers have written beside their volumes, by container
  * @param logs by container
  * @param volumes by pod
+ * @param podFiles the hosts file and termination messages, by pod
  */
 record Storage(
         Optional<Disks.Disk> node,
         Optional<Images> images,
         Map<String, FileUse> layers,
         Map<String, FileUse> logs,
-        Map<String, List<VolumeUse>> volumes) {
+        Map<String, List<VolumeUse>> volumes,
+        Map<String, FileUse> podFiles) {
     record Images(Disks.Disk disk, FileUse use) {}
 }

@@ -44,7 +44,7 @@ final class StorageMeter {
             }
             volumesByPod.put(pod.uid(), volumes.of(pod.uid()));
         }
-        return new Storage(disks.holding(files.node()), images(), layers, logs, volumesByPod);
+        return new Storage(disks.holding(files.node()), images(), layers, logs, volumesByPod, this.volumes.podFiles());
     }
 
     private Optional<Storage.Images> images() {

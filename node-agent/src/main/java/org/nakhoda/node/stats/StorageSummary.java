@@ -43,7 +43,7 @@ final class StorageSummary {
             ArrayNode list = entry.putArray("volume");
             volumes.forEach(volume -> volume(list.addObject(), pod, volume));
         }
-        FileUse own = FileUse.NONE;
+        FileUse own = storage.podFiles().getOrDefault(pod.pod().pod().uid(), FileUse.NONE);
         for (MeasuredGroup container : pod.containers()) {
             String id = container.owner().name();
             own = own.and(storage.layers().getOrDefault(id, FileUse.NONE))

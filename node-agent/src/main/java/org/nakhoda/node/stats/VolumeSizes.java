@@ -25,6 +25,7 @@ final class VolumeSizes {
     private final DriverVolumes drivers;
     private final Supplier<Collection<Pod>> pods;
     private volatile Map<String, List<VolumeUse>> byPod = Map.of();
+    private volatile Map<String, FileUse> podFiles = Map.of();
 
     VolumeSizes(PodFiles files, Disks disks, DriverVolumes drivers, Supplier<Collection<Pod>> pods) {
         this.drivers = drivers;
@@ -38,6 +39,11 @@ final class VolumeSizes {
         return byPod.getOrDefault(podUid, List.of());
     }
 
+    /** The hosts file and termination messages, by the pod's uid. */
+    Map<String, FileUse> podFiles() {
+        return podFiles;
+    }
+
     void count() {
         Map<String, List<VolumeUse>> fresh = new HashMap<>();
         for (Pod pod : pods.get()) {
@@ -48,6 +54,7 @@ final class VolumeSizes {
                             .toList());
         }
         byPod = fresh;
+        podFiles = FileUse.ofPodFiles(files, pods.get());
     }
 
     private Optional<VolumeUse> measure(Pod pod, Volume volume) {
@@ -61,7 +68,14 @@ final class VolumeSizes {
                     .map(disk -> new VolumeUse(name, claim, disk, new FileUse(disk.used(), disk.usedInodes()), false));
         }
         if (volume.getEmptyDir() != null) {
-            return counted(name, files.volume(uid, name), EmptyDirs.isOnDisk(volume.getEmptyDir()));
+            Path directory = files.volume(uid, name);
+            return disks.holding(directory)
+                    .map(disk -> new VolumeUse(
+                            name,
+                            Optional.empty(),
+                            disk,
+                            FileUse.allocated(directory),
+                            EmptyDirs.isOnDisk(volume.getEmptyDir())));
         }
         if (volume.getConfigMap() != null) {
             return counted(name, files.volume(uid, name), true);

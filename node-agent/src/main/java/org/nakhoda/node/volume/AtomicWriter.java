@@ -49,10 +49,16 @@ final class AtomicWriter {
             return false;
         }
         Path next = Files.createTempDirectory(volume, "..");
-        Modes.set(next, 0755);
-        own(next, null);
-        for (Map.Entry<String, Payload.Content> file : wanted.entrySet()) {
-            write(next, file.getKey(), file.getValue());
+        try {
+            Modes.set(next, 0755);
+            own(next, null);
+            for (Map.Entry<String, Payload.Content> file : wanted.entrySet()) {
+                write(next, file.getKey(), file.getValue());
+            }
+        } catch (IOException e) {
+            // A pod whose paths conflict is retried forever, and each attempt would leave a copy in the node's memory.
+            Trees.delete(next);
+            throw e;
         }
         Path link = volume.resolve(NEXT);
         Files.deleteIfExists(link);
@@ -117,6 +123,7 @@ final class AtomicWriter {
         for (Map.Entry<String, Payload.Content> file : wanted.entrySet()) {
             Path path = folder.resolve(file.getKey());
             if (Modes.get(path) != file.getValue().mode()
+                    || Files.size(path) != file.getValue().bytes().length
                     || !Arrays.equals(Files.readAllBytes(path), file.getValue().bytes())) {
                 return false;
             }

@@ -1,11 +1,15 @@
 package org.nakhoda.node.volume;
 
 import java.io.IOException;
+import java.nio.channels.FileChannel;
+import java.nio.file.DirectoryIteratorException;
+import java.nio.file.DirectoryStream;
 import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.BasicFileAttributes;
 
 /** A pod's {@code fsGroup}. Another pod may be at work in the volume, and nothing that it does leads a change out of it. */
@@ -15,6 +19,7 @@ public final class GroupOwnership {
 
     private static final int OF_FOLDERS = Modes.SET_GID | 0070;
     private static final int OF_FILES = 0060;
+    private static final int EXECUTABLE = 0111;
 
     private GroupOwnership() {}
 
@@ -34,12 +39,16 @@ public final class GroupOwnership {
         if (depth > DEEPEST) {
             throw new IOException("fsGroup is not applied to folders that lie more than " + DEEPEST + " deep");
         }
-        for (Path name : folder.names()) {
-            try {
-                giveEntry(folder, name, group, depth);
-            } catch (NoSuchFileException gone) {
-                // what comes in its place is the other pod's business
+        try (DirectoryStream<Path> entries = folder.entries()) {
+            for (Path entry : entries) {
+                try {
+                    giveEntry(folder, entry.getFileName(), group, depth);
+                } catch (NoSuchFileException gone) {
+                    // what comes in its place is the other pod's business
+                }
             }
+        } catch (DirectoryIteratorException e) {
+            throw e.getCause();
         }
         Files.setAttribute(folder.path(), "unix:gid", group);
         Modes.set(folder.path(), Modes.get(folder.path()) | OF_FOLDERS);
@@ -66,8 +75,20 @@ public final class GroupOwnership {
     private static void giveFile(Path file, int group) throws IOException {
         Files.setAttribute(file, "unix:gid", group, LinkOption.NOFOLLOW_LINKS);
         int mode = (Integer) Files.getAttribute(file, "unix:mode", LinkOption.NOFOLLOW_LINKS);
-        if ((mode & OF_FILES) != OF_FILES) {
-            Files.setAttribute(file, "unix:mode", (mode & 0777) | OF_FILES, LinkOption.NOFOLLOW_LINKS);
+        if ((mode & OF_FILES) == OF_FILES) {
+            return;
+        }
+        // Opened for writing too, because opening a named pipe that has replaced the file would otherwise block.
+        try (FileChannel channel =
+                FileChannel.open(file, StandardOpenOption.READ, StandardOpenOption.WRITE, LinkOption.NOFOLLOW_LINKS)) {
+            Modes.set(HeldFolder.descriptor(channel), (mode & 0777) | OF_FILES);
+        } catch (IOException e) {
+            // A program that another pod is running cannot be opened for writing. It keeps its mode.
+            if ((mode & EXECUTABLE) == 0) {
+                throw e instanceof FileSystemException known
+                        ? known
+                        : new FileSystemException(file.toString(), null, e.getMessage());
+            }
         }
     }
 }

@@ -1,8 +1,10 @@
 package org.nakhoda.node.volume;
 
+import com.google.errorprone.annotations.MustBeClosed;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
+import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.NoSuchFileException;
@@ -43,15 +45,21 @@ final class HeldFolder implements Closeable {
         // by the dot only a folder is opened: a named pipe would wait for its writer
         FileChannel channel = FileChannel.open(folder.resolve("."), StandardOpenOption.READ);
         try {
-            return new HeldFolder(channel, DESCRIPTORS.resolve(number(channel)));
+            return new HeldFolder(channel, descriptor(channel));
         } catch (IOException | RuntimeException e) {
             channel.close();
             throw e;
         }
     }
 
-    private static String number(FileChannel channel) throws IOException {
-        int mark = ThreadLocalRandom.current().nextInt(1 << 20, Integer.MAX_VALUE);
+    /**
+     * A path that leads to the open file or directory until the channel is closed. Moves the channel's position.
+     *
+     * @throws IOException if the channel has no position, as with a named pipe
+     */
+    static Path descriptor(FileChannel channel) throws IOException {
+        // Odd, so that it differs from the block boundaries at which other readers stop.
+        int mark = ThreadLocalRandom.current().nextInt(1 << 30, Integer.MAX_VALUE) | 1;
         channel.position(mark);
         int last = lastNumber;
         Optional<String> found = IntStream.rangeClosed(last - NEAR, last + NEAR)
@@ -64,15 +72,14 @@ final class HeldFolder implements Closeable {
                     .filter(number -> isAt(number, mark))
                     .findFirst();
         }
-        String number = found.orElseThrow(() -> new IOException("an open folder is not found in " + DESCRIPTORS));
+        String number = found.orElseThrow(() -> new IOException("an open file is not found in " + DESCRIPTORS));
         lastNumber = Integer.parseInt(number);
-        return number;
+        return DESCRIPTORS.resolve(number);
     }
 
     private static boolean isAt(String number, int mark) {
         try {
-            return Files.readString(POSITIONS.resolve(number)).startsWith("pos:\t" + mark + "\n")
-                    && Files.isDirectory(DESCRIPTORS.resolve(number));
+            return Files.readString(POSITIONS.resolve(number)).startsWith("pos:\t" + mark + "\n");
         } catch (IOException closedMeanwhile) {
             return false;
         }
@@ -89,8 +96,10 @@ final class HeldFolder implements Closeable {
         return path;
     }
 
-    List<Path> names() throws IOException {
-        return names(path);
+    /** Streamed, because a directory can have more names than fit into the heap. */
+    @MustBeClosed
+    DirectoryStream<Path> entries() throws IOException {
+        return Files.newDirectoryStream(path);
     }
 
     /** Of the entry itself, if it is a link. */

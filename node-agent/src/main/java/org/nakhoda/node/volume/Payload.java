@@ -6,7 +6,13 @@ import java.util.TreeMap;
 
 /** The files of a volume whose content comes from the cluster, by path below the volume. */
 public final class Payload {
+    /** A volume is held in the heap while it is written, and a pod can project one large object any number of times. */
+    private static final int MAX_MIB = 32;
+    /** What an empty file costs in the heap. */
+    private static final int FILE_OVERHEAD = 256;
+
     private final Map<String, Content> files = new TreeMap<>();
+    private long size;
 
     /**
      * @param mode permission bits
@@ -27,17 +33,21 @@ public final class Payload {
         }
     }
 
-    /** @throws VolumeException if the path would leave the volume */
+    /** @throws VolumeException if the path would leave the volume, or the volume becomes too large */
     public void add(String path, Content content) throws VolumeException {
         for (String part : path.split("/", -1)) {
-            if (part.isEmpty() || part.equals("..") || part.equals(".")) {
+            if (part.isEmpty() || part.indexOf(0) >= 0 || part.equals("..") || part.equals(".")) {
                 throw new VolumeException("path \"" + path + "\" must stay inside the volume");
             }
         }
         if (path.startsWith("..")) {
             throw new VolumeException("path \"" + path + "\" must not begin with '..'");
         }
-        files.put(path, content);
+        Content replaced = files.put(path, content);
+        size += content.bytes.length + (replaced == null ? FILE_OVERHEAD + path.length() : -replaced.bytes.length);
+        if (size > MAX_MIB << 20) {
+            throw new VolumeException("its files have more than " + MAX_MIB + " MiB; split it into several volumes");
+        }
     }
 
     public Map<String, Content> files() {

@@ -53,21 +53,21 @@ public record PodFiles(Path node, Path memory, Path logs, Path persistent) {
     }
 
     public Path pod(String uid) {
-        return pods().resolve(uid);
+        return pods().resolve(segment(uid));
     }
 
     public Path volume(String uid, String name) {
-        return pod(uid).resolve("volumes").resolve(name);
+        return pod(uid).resolve("volumes").resolve(segment(name));
     }
 
     /** The directory of the volume that was made for the claim with this uid. */
     public Path persistent(String claimUid) {
-        return persistent.resolve(claimUid);
+        return persistent.resolve(segment(claimUid));
     }
 
     /** A link to the directory of this node that the pod has by a claim. */
     public Path claimed(String uid, String volume) {
-        return pod(uid).resolve("claimed").resolve(volume);
+        return pod(uid).resolve("claimed").resolve(segment(volume));
     }
 
     /** What is written down about the volumes of CSI drivers. It outlasts their pods' folders. */
@@ -76,29 +76,33 @@ public record PodFiles(Path node, Path memory, Path logs, Path persistent) {
     }
 
     public Path memoryOf(String uid) {
-        return memory.resolve(uid);
+        return memory.resolve(segment(uid));
     }
 
     public Path memoryVolume(String uid, String name) {
-        return memoryOf(uid).resolve(name);
+        return memoryOf(uid).resolve(segment(name));
     }
 
     /** See {@link SubPaths#pin}. */
     public Path pins(String uid, String container) {
-        return pod(uid).resolve("subpaths").resolve(container);
+        return pod(uid).resolve("subpaths").resolve(segment(container));
     }
 
     public Path etcHosts(String uid) {
         return pod(uid).resolve("etc-hosts");
     }
 
+    public Path terminationMessages(String uid) {
+        return pod(uid).resolve("containers");
+    }
+
     public Path terminationMessages(String uid, String container) {
-        return pod(uid).resolve("containers").resolve(container);
+        return terminationMessages(uid).resolve(segment(container));
     }
 
     /** {@code NAMESPACE_NAME_UID}, the layout that log collectors know. */
     public Path logs(String namespace, String name, String uid) {
-        return logs.resolve(namespace + "_" + name + "_" + uid);
+        return logs.resolve(segment(namespace + "_" + name + "_" + uid));
     }
 
     /** The links by which log collectors find the logs of containers. */
@@ -123,6 +127,19 @@ public record PodFiles(Path node, Path memory, Path logs, Path persistent) {
         return entries(logs).stream()
                 .filter(folder -> folder.getFileName().toString().matches("[^_]+_[^_]+_[^_]+"))
                 .toList();
+    }
+
+    /** @throws IllegalArgumentException unless the name is exactly one level of a path */
+    public static String segment(String name) {
+        if (name == null
+                || name.isEmpty()
+                || name.equals(".")
+                || name.equals("..")
+                || name.contains("/")
+                || name.indexOf(0) >= 0) {
+            throw new IllegalArgumentException("\"" + name + "\" cannot be the name of a directory");
+        }
+        return name;
     }
 
     private static String uidOf(Path folder) {

@@ -8,6 +8,9 @@ import org.nakhoda.client.host.Command;
 
 /** Parts of a volume that are mounted instead of the whole. */
 public final class SubPaths {
+    /** Each level is reached from the volume's root, so the cost grows with the square of the depth. */
+    private static final int MAX_DEPTH = 255;
+
     private SubPaths() {}
 
     /**
@@ -16,7 +19,13 @@ public final class SubPaths {
      * @throws VolumeException if it lies outside the volume, by name or by links
      */
     public static Path resolve(Path volume, String subPath) throws VolumeException {
+        if (subPath.indexOf(0) >= 0) {
+            throw new VolumeException("subPath must not contain a zero byte");
+        }
         Path relative = Path.of(subPath).normalize();
+        if (relative.getNameCount() > MAX_DEPTH) {
+            throw new VolumeException("subPath must not have more than " + MAX_DEPTH + " levels");
+        }
         if (relative.isAbsolute() || relative.startsWith("..")) {
             throw new VolumeException("subPath \"" + subPath + "\" must be relative and without '..'");
         }

@@ -1,6 +1,7 @@
 package org.nakhoda.node.container;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.protobuf.ByteString;
 import java.util.Map;
@@ -36,5 +37,16 @@ class ExpansionTest {
     void aValueThatIsNoTextKeepsItsBytes() {
         assertThat(Expansion.expand("é$(KEY)", Map.of("KEY", ByteString.fromHex("ff80"))))
                 .isEqualTo(ByteString.fromHex("c3a9ff80"));
+    }
+
+    @Test
+    void variablesThatDoubleEachOtherStopAtTheKernelsLimit() {
+        assertThatThrownBy(() -> {
+                    ByteString value = ByteString.copyFromUtf8("x");
+                    for (int i = 0; i < 23; i++) {
+                        value = Expansion.expand("$(A)$(A)", Map.of("A", value));
+                    }
+                })
+                .hasMessageContaining("must not exceed 2 MiB");
     }
 }

@@ -47,7 +47,7 @@ class EvictionTest {
     private static PodUse using(long mebibytes, String name, String request, int priority) {
         Pod pod = pod(name, "requests: {memory: " + request + "}", "priority: " + priority);
         return new PodUse(
-                pod, mebibytes * MIB, Map.of("c", mebibytes * MIB), Map.of(), Map.of(), 0, PodUse.Layers.NONE, 0);
+                pod, mebibytes * MIB, Map.of("c", mebibytes * MIB), Map.of(), Map.of(), 0, 0, PodUse.Layers.NONE, 0);
     }
 
     @Test
@@ -107,6 +107,7 @@ class EvictionTest {
                 Map.of(),
                 Map.of("c", first * MIB, "side", second * MIB),
                 Map.of("v", volume * MIB),
+                0,
                 0,
                 PodUse.Layers.NONE,
                 0);
@@ -194,6 +195,7 @@ class EvictionTest {
                 Map.of(),
                 Map.of("c", layer),
                 Map.of("v", volume),
+                0,
                 volume + layer,
                 new PodUse.Layers(layer, layer),
                 0);

@@ -3,6 +3,7 @@ package org.nakhoda.node.sandbox;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.nakhoda.node.spec.PodFixtures.container;
 
+import io.fabric8.kubernetes.api.model.HostAlias;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodBuilder;
 import java.io.RandomAccessFile;
@@ -13,6 +14,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.nakhoda.node.cri.v1.DNSConfig;
 import org.nakhoda.node.spec.PodFixtures;
+import org.nakhoda.node.spec.RandomText;
 
 class HostNamesTest {
     @TempDir
@@ -157,5 +159,42 @@ class HostNamesTest {
             assertThat(mounted.length()).isEqualTo(written.length());
         }
         assertThat(hosts).hasContent(written);
+    }
+
+    @Test
+    void everyAliasIsOneLineWithExactlyItsNames() throws Exception {
+        Path hosts = folder.resolve("etc-hosts");
+        RandomText.forAll(IllegalArgumentException.class, text -> {
+            String name = text.next();
+            Pod pod = pod();
+            pod.getSpec().setHostAliases(List.of(new HostAlias(List.of(name), "192.0.2.5")));
+
+            names.writeHosts(pod, List.of(), hosts);
+
+            List<String> lines = Files.readAllLines(hosts);
+            assertThat(lines).hasSize(10);
+            assertThat(lines.get(9).split("[\\s#\\x00]", -1)).containsExactly("192.0.2.5", name);
+        });
+    }
+
+    @Test
+    void noResolverSettingLeavesItsLine() throws Exception {
+        NameResolution resolution =
+                new NameResolution("10.96.0.10", "cluster.local", Files.createFile(folder.resolve("empty")));
+        RandomText.forAll(IllegalArgumentException.class, text -> {
+            Pod pod = new PodBuilder(pod())
+                    .editSpec()
+                    .withNewDnsConfig()
+                    .withSearches(text.next())
+                    .addNewOption(text.next(), text.next())
+                    .endDnsConfig()
+                    .endSpec()
+                    .build();
+
+            DNSConfig config = resolution.of(pod);
+
+            assertThat(config.getSearchesList().toString() + config.getOptionsList())
+                    .doesNotContain("\n", "\r", "\0");
+        });
     }
 }

@@ -109,4 +109,15 @@ class StaticPodsTest {
             assertThat(running).isEmpty();
         }
     }
+
+    @ParameterizedTest
+    @CsvSource({"../web, shop, a, v", "web, ../shop, a, v", "web, shop, .., v", "web, shop, a, ../v"})
+    void aNameThatWouldLeaveItsDirectoryIsRejected(String name, String namespace, String container, String volume) {
+        String manifest =
+                "{kind: Pod, metadata: {name: %s, namespace: %s}, spec: {containers: [{name: %s, image: i}], volumes: [{name: %s}]}}"
+                        .formatted(name, namespace, container, volume);
+
+        assertThatThrownBy(() -> read(manifest.getBytes(StandardCharsets.UTF_8)))
+                .hasMessageContaining("cannot be the name of a directory");
+    }
 }

@@ -24,7 +24,8 @@ class SummaryTest {
                     "7",
                     List.of(
                             new VolumeUse("cache", Optional.empty(), DISK, new FileUse(500, 5), true),
-                            new VolumeUse("data", Optional.of("web-data"), DISK, new FileUse(6000, 40), false))));
+                            new VolumeUse("data", Optional.of("web-data"), DISK, new FileUse(6000, 40), false))),
+            Map.of("7", new FileUse(7, 2)));
 
     @TempDir
     private Path folder;
@@ -93,7 +94,7 @@ class SummaryTest {
     void aPodsShareOfTheDiskIsAllButItsClaims() {
         JsonNode pod = summary(Optional.of(STORAGE)).path("pods").path(0);
 
-        assertThat(pod.path("ephemeral-storage").path("usedBytes").asLong()).isEqualTo(630);
+        assertThat(pod.path("ephemeral-storage").path("usedBytes").asLong()).isEqualTo(637);
         assertThat(pod.path("volume").path(1).path("pvcRef"))
                 .isEqualTo(Json.parse("{\"name\": \"web-data\", \"namespace\": \"shop\"}"));
     }

@@ -3,6 +3,7 @@ package org.nakhoda.node.volume;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -84,5 +85,37 @@ class AtomicWriterTest {
         assertThat(inside).isDirectory().isEqualTo(volume.toRealPath().resolve("x/y"));
         assertThatThrownBy(() -> SubPaths.resolve(volume, "out/cron.d")).hasMessageContaining("leads out");
         assertThatThrownBy(() -> SubPaths.resolve(volume, "../sibling")).isInstanceOf(VolumeException.class);
+    }
+
+    @Test
+    void aFailedWriteLeavesNoCopyBehind() {
+        assertThatThrownBy(() -> write(payload("a", "1", "a/b", "2"))).isInstanceOf(IOException.class);
+
+        assertThat(volume).isEmptyDirectory();
+    }
+
+    @Test
+    void oneObjectCannotBeProjectedWithoutLimit() {
+        Payload payload = new Payload();
+        Payload.Content mebibyte = new Payload.Content(new byte[1 << 20], 0644, null);
+
+        assertThatThrownBy(() -> {
+                    for (int i = 0; i < 1000; i++) {
+                        payload.add("copy-" + i, mebibyte);
+                    }
+                })
+                .hasMessageContaining("more than 32 MiB");
+    }
+
+    @Test
+    void aLinkInTheVolumeIsNotFollowedWhenOldFilesAreDeleted(@TempDir Path outside) throws Exception {
+        Path file = Files.writeString(outside.resolve("file"), "kept");
+        write(payload("a", "1"));
+        Files.createSymbolicLink(volume.resolve("..data/link"), outside);
+        Files.createSymbolicLink(volume.resolve("link"), outside);
+
+        write(payload("a", "2"));
+
+        assertThat(file).hasContent("kept");
     }
 }

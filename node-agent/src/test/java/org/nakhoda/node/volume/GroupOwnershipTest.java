@@ -15,6 +15,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.nakhoda.client.host.Command;
 
@@ -124,5 +125,45 @@ class GroupOwnershipTest {
         Modes.set(volume, 0777);
 
         assertThat(Modes.get(SubPaths.resolve(volume, "one/two"))).isEqualTo(0777);
+    }
+
+    @Test
+    @Timeout(value = 120, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+    void a_named_pipe_that_replaces_a_file_does_not_block() throws IOException {
+        Path file = Files.createFile(volume.resolve("file"));
+        Path pipe = volume.resolveSibling("pipe");
+        Command.run("mkfifo", "-m", "600", pipe.toString());
+        AtomicBoolean over = new AtomicBoolean();
+        CompletableFuture<Void> otherPod = CompletableFuture.runAsync(() -> {
+            while (!over.get()) {
+                exchange(file, pipe);
+            }
+        });
+        try {
+            for (int i = 0; i < 2000; i++) {
+                try {
+                    GroupOwnership.give(volume, GROUP);
+                } catch (FileSystemException metThePipe) {
+                    // The pod's loop retries too.
+                }
+            }
+        } finally {
+            over.set(true);
+            otherPod.join();
+        }
+    }
+
+    @Test
+    void a_program_that_another_pod_runs_does_not_fail_the_volume() throws IOException {
+        Path program = Files.copy(Path.of("/bin/cat"), volume.resolve("cat"));
+        Modes.set(program, 0755);
+        Process running = new ProcessBuilder(program.toString()).start();
+        try {
+            GroupOwnership.give(volume, GROUP);
+        } finally {
+            running.destroy();
+        }
+
+        assertThat(Files.getAttribute(program, "unix:gid")).isEqualTo(GROUP);
     }
 }

@@ -1,14 +1,18 @@
 package org.nakhoda.node.volume;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
+import java.util.function.BiFunction;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.nakhoda.client.host.Command;
+import org.nakhoda.node.spec.RandomText;
 
 class PodFilesTest {
     @TempDir
@@ -41,5 +45,52 @@ class PodFilesTest {
         } finally {
             Mounts.removeAll(files.memory());
         }
+    }
+
+    @Test
+    void everyNameIsExactlyOneLevelOfItsPath() throws Exception {
+        PodFiles files = PodFiles.under(data);
+        List<BiFunction<String, String, Path>> paths = List.of(
+                files::volume,
+                files::claimed,
+                files::memoryVolume,
+                files::pins,
+                files::terminationMessages,
+                (uid, name) -> files.logs(name, name, uid),
+                (uid, name) -> files.persistent(uid));
+        for (BiFunction<String, String, Path> path : paths) {
+            RandomText.forAll(IllegalArgumentException.class, text -> {
+                Path built = path.apply(text.next(), text.next());
+
+                assertThat(built.normalize().startsWith(data)).isTrue();
+                assertThat(built.normalize().getNameCount())
+                        .isEqualTo(path.apply("u", "n").getNameCount());
+            });
+        }
+    }
+
+    @Test
+    void projectedFilesStayInsideTheirVolume() throws Exception {
+        RandomText.forAll(VolumeException.class, text -> {
+            String path = text.next().replace("\u00e9", "e");
+
+            new Payload().add(path, new Payload.Content(new byte[0], 0644, null));
+
+            assertThat(data.resolve(path).normalize().toString()).isEqualTo(data + "/" + path);
+        });
+    }
+
+    @Test
+    void subPathsStayInsideTheirVolume() throws Exception {
+        Path volume = Files.createDirectory(data.resolve("volume")).toRealPath();
+        Files.createSymbolicLink(volume.resolve("a"), data);
+        RandomText.forAll(VolumeException.class, text -> assertThat(
+                        SubPaths.resolve(volume, text.next().replace("\u00e9", "e"))
+                                .toRealPath()
+                                .startsWith(volume))
+                .isTrue());
+
+        assertThat(data.toFile().list()).containsExactly("volume");
+        assertThatThrownBy(() -> SubPaths.resolve(volume, "d/".repeat(2000))).hasMessageContaining("255 levels");
     }
 }

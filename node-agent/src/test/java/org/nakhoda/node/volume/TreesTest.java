@@ -33,4 +33,25 @@ class TreesTest {
         assertThat(pod).doesNotExist();
         assertThat(data).hasContent("precious");
     }
+
+    @Test
+    void a_tree_deeper_than_the_longest_path_is_deleted_and_its_links_and_pipes_are_not_opened(@TempDir Path directory)
+            throws IOException {
+        Path outside = Files.writeString(
+                Files.createDirectory(directory.resolve("outside")).resolve("file"), "kept");
+        Path volume = Files.createDirectory(directory.resolve("volume"));
+        Files.createSymbolicLink(volume.resolve("link"), outside.getParent());
+        Command.run(
+                "sh",
+                "-c",
+                "cd \"$1\" && mkfifo pipe && mkdir -p \"$2\"",
+                "sh",
+                volume.toString(),
+                ("d".repeat(99) + "/").repeat(100));
+
+        Trees.delete(volume);
+
+        assertThat(volume).doesNotExist();
+        assertThat(outside).hasContent("kept");
+    }
 }

@@ -3,6 +3,7 @@ package org.nakhoda.it;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.nakhoda.it.cluster.Eventually.eventually;
 
+import java.util.List;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -15,12 +16,13 @@ import org.nakhoda.it.cluster.TestCluster;
 class IsolationIT {
     private static final String IDLE = "trap exit TERM; sleep 100000 & wait";
 
+    private TestCluster cluster;
     private Kubectl kubectl;
     private String namespace;
 
     @BeforeAll
     void pods() {
-        TestCluster cluster = TestCluster.shared();
+        cluster = TestCluster.shared();
         kubectl = cluster.kubectl();
         namespace = cluster.newNamespace("isolation");
         kubectl.apply("{apiVersion: node.k8s.io/v1, kind: RuntimeClass, metadata: {name: plain}, handler: runc}");
@@ -47,6 +49,20 @@ class IsolationIT {
                   - {name: beside, image: %s, restartPolicy: Always, command: [sh, -c, "%s"], volumeMounts: [{name: v, mountPath: /v}],
                     lifecycle: {preStop: {exec: {command: [touch, /v/warned]}}}}
                 """.formatted(Manifests.IMAGE, IDLE);
+        String stored = """
+                    volumeMounts:
+                    - {name: secret, mountPath: /secret}
+                    - {name: secret, mountPath: /key, subPath: key}
+                    - {name: disk, mountPath: /disk}
+                    - {name: memory, mountPath: /memory}
+                    - {name: claim, mountPath: /claim}
+                  volumes:
+                  - {name: secret, secret: {secretName: secret}}
+                  - {name: disk, emptyDir: {}}
+                  - {name: memory, emptyDir: {medium: Memory}}
+                  - {name: claim, ephemeral: {volumeClaimTemplate: {spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Mi}}}}}}
+                """;
+        kubectl.ok("-n %s create secret generic secret --from-literal=key=value", namespace);
         String sized = """
                     resources: {requests: {cpu: 100m, memory: 20Mi}, limits: {cpu: 200m, memory: 64Mi}}
                   - name: java
@@ -67,7 +83,14 @@ class IsolationIT {
                         "leaving",
                         "trap 'until test -e /v/warned; do sleep 0.2; done; exit 0' TERM; echo here; sleep 100000 & wait",
                         leaving),
-                pod("private", IDLE, "  hostUsers: false\n"),
+                pod("private", IDLE, stored + "  hostUsers: false\n"),
+                pod("unprivileged", IDLE, stored + "  securityContext: {runAsUser: 1000, runAsGroup: 1000}\n"),
+                pod(
+                                "pretender",
+                                "head -c 2000000 /dev/zero >> /etc/hosts; head -c 2000000 /dev/zero > /dev/termination-log; "
+                                        + IDLE,
+                                "    resources: {limits: {ephemeral-storage: 3Mi}}\n")
+                        .replace("metadata:\n", "metadata:\n  annotations: {kubernetes.io/config.source: file}\n"),
                 pod("sized", IDLE, sized))));
         kubectl.ok("-n %s wait --for=condition=Ready --timeout=170s pod/server pod/sized pod/sparse", namespace);
         kubectl.apply(pod("named", IDLE, named.replace("HOST", field("server", ".status.podIP"))));
@@ -133,6 +156,8 @@ class IsolationIT {
                 .contains("true")) {
             eventually(() ->
                     assertThat(in("private", "main", "cat /proc/self/uid_map")).endsWith(" 65536"));
+            usesItsVolumes("private");
+            assertThat(openToOtherUsers()).isEmpty();
         } else {
             eventually(() ->
                     assertThat(field("private", ".status['phase','message']")).contains("Failed", "hostUsers"));
@@ -146,6 +171,46 @@ class IsolationIT {
 
         assertThat(field("greedy", ".status.conditions[*].reason")).contains("TerminationByKubelet");
         assertThat(field("sparse", ".status['phase','reason']")).isEqualTo("Running");
+    }
+
+    private void usesItsVolumes(String pod) {
+        eventually(() -> assertThat(
+                        in(
+                                pod,
+                                "main",
+                                "set -e; for d in /disk /memory /claim /dev/shm; do cp /key $d/file; cat $d/file; done; cat /secret/key"))
+                .isEqualTo("value".repeat(5)));
+    }
+
+    /**
+     * The files that uid 65534 can read and the entries that it can write, except PostgreSQL's programs and port. Root lists the paths,
+     * because a directory that can only be traversed hides names but protects nothing.
+     */
+    private List<String> openToOtherUsers() {
+        String script = """
+                find "$0" ! -type l ! -path "$0/postgres/bin-*" ! -path '*/rootfs/*' ! -path '*/snapshots/*/fs/*' -print0 2>/dev/null |
+                  setpriv --reuid 65534 --regid 65534 --clear-groups xargs -0 sh -c '
+                    for f; do if test -w "$f" || { test -r "$f" && ! test -d "$f"; }; then echo "$f"; fi; done' sh
+                """;
+        return cluster.onNode()
+                .run("sh", "-c", script, cluster.data().toString())
+                .orFail()
+                .lines()
+                .filter(path -> !path.endsWith("/postgres/port") && !path.endsWith("/postgres/prepare.lock"))
+                .toList();
+    }
+
+    @Test
+    void other_users_of_the_machine_reach_nothing_in_the_data_directory_while_a_non_root_pod_uses_its_volumes() {
+        usesItsVolumes("unprivileged");
+
+        assertThat(openToOtherUsers()).isEmpty();
+    }
+
+    @Test
+    void the_hosts_file_and_the_termination_log_count_against_the_limit_also_of_a_pod_that_claims_to_be_static() {
+        eventually(() -> assertThat(field("pretender", ".status['phase','reason','message']"))
+                .startsWith("Failed Evicted Pod ephemeral local storage"));
     }
 
     private void resize(String container, String resources) {

@@ -11,6 +11,7 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.BasicFileAttributes;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.ThreadLocalRandom;
@@ -62,13 +63,18 @@ final class HeldFolder implements Closeable {
         int mark = ThreadLocalRandom.current().nextInt(1 << 30, Integer.MAX_VALUE) | 1;
         channel.position(mark);
         int last = lastNumber;
+        Comparator<Integer> nearestFirst = Comparator.comparingInt(number -> Math.abs(number - last));
         Optional<String> found = IntStream.rangeClosed(last - NEAR, last + NEAR)
-                .mapToObj(Integer::toString)
+                .boxed()
+                .sorted(nearestFirst)
+                .map(Object::toString)
                 .filter(number -> isAt(number, mark))
                 .findFirst();
         if (found.isEmpty()) {
             found = names(DESCRIPTORS).stream()
-                    .map(Path::toString)
+                    .map(name -> Integer.valueOf(name.toString()))
+                    .sorted(nearestFirst)
+                    .map(Object::toString)
                     .filter(number -> isAt(number, mark))
                     .findFirst();
         }

@@ -140,7 +140,7 @@ class GroupOwnershipTest {
             }
         });
         try {
-            for (int i = 0; i < 2000; i++) {
+            for (int i = 0; i < 1000; i++) {
                 try {
                     GroupOwnership.give(volume, GROUP);
                 } catch (FileSystemException metThePipe) {

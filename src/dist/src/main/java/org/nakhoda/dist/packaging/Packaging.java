@@ -1,6 +1,7 @@
 package org.nakhoda.dist.packaging;
 
 import java.io.IOException;
+import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -49,6 +50,7 @@ public final class Packaging {
         });
         progress.step("content", () -> {
             fill(content);
+            addSbom(content);
             return "";
         });
         progress.step("class archives", () -> prepare(content));
@@ -69,7 +71,8 @@ public final class Packaging {
     public void war(Path target) throws Exception {
         Path war = Files.createDirectories(target).resolve(SmallWar.NAME);
         progress.step("WAR", () -> {
-            new SmallWar(architecture).make(build.apiServerArchive(), war);
+            new SmallWar(architecture)
+                    .make(build.apiServerArchive(), Sbom.ofWar(build.home(), build.apiServerArchive()), war);
             return size(war);
         });
     }
@@ -90,6 +93,16 @@ public final class Packaging {
         server.unpack(Path.of(System.getProperty("java.home"), "bin", "java").toString(), build.payaraMicro());
         new WebApplication(build.apiServerArchive(), content.resolve("apiserver")).unpack();
         new NativeParts(architecture).keepIn(content);
+    }
+
+    private void addSbom(Path content) throws IOException {
+        Sbom sbom = Sbom.ofWar(build.home(), build.apiServerArchive());
+        sbom.addMavenBom(build.root().resolveSibling("bom.json"));
+        sbom.addEmbeddedLibraries(build.payaraMicro());
+        sbom.addJavaRuntime(Runtime.version());
+        try (OutputStream out = Files.newOutputStream(content.resolve(Sbom.FILE))) {
+            sbom.writeTo(out);
+        }
     }
 
     static void addPlugin(Path content) throws IOException {

@@ -38,7 +38,7 @@ record SmallWar(Architecture architecture) {
                             .getBytes(StandardCharsets.UTF_8),
             "META-INF/jandex.idx", HexFormat.of().parseHex("babe1f1503000000")));
 
-    void make(Path built, Path target) throws IOException {
+    void make(Path built, Sbom sbom, Path target) throws IOException {
         Path library = Files.createTempFile(target.getParent(), "library", ".jar");
         Path plain = Files.createTempFile(target.getParent(), "plain", ".jar");
         try (ZipFile war = new ZipFile(built.toFile());
@@ -58,6 +58,10 @@ record SmallWar(Architecture architecture) {
                     }
                 }
             }
+            ZipEntry bill = new ZipEntry("META-INF/" + Sbom.FILE);
+            bill.setTime(0);
+            out.putNextEntry(bill);
+            sbom.writeTo(out);
         } finally {
             Files.delete(library);
             Files.delete(plain);

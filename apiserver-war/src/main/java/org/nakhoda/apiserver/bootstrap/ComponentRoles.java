@@ -35,6 +35,10 @@ final class ComponentRoles {
                         .allow("networking.k8s.io", "networkpolicies", "list watch")
                         .allow(NetworkPodKind.GROUP, NetworkPodKind.PLURAL, "list watch")
                         .build(),
+                // and rejects revoked certificates at its own port
+                clusterRole("nakhoda:node-revocations")
+                        .allow(MasterKind.GROUP, "certificaterevocations issuedcertificates", "list watch")
+                        .build(),
                 // who may see a namespace's pods may see what they use, as once a metrics-server is installed
                 clusterRole("nakhoda:metrics-reader")
                         .allow(MetricsKinds.GROUP, "nodes pods", "get list")
@@ -160,6 +164,7 @@ final class ComponentRoles {
                 clusterBinding("nakhoda:console-user", "nakhoda:console-user", "Group:system:authenticated"),
                 clusterBinding("nakhoda:node-names", "nakhoda:node-names", nodes),
                 clusterBinding("nakhoda:node-policies", "nakhoda:node-policies", nodes),
+                clusterBinding("nakhoda:node-revocations", "nakhoda:node-revocations", nodes),
                 // the agent is the node's service proxy, too
                 clusterBinding("nakhoda:node-proxier", "system:node-proxier", nodes),
                 clusterBinding(

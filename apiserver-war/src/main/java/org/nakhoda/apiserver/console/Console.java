@@ -17,6 +17,7 @@ import org.nakhoda.apiserver.request.ApiHandler;
 import org.nakhoda.apiserver.request.ApiRequest;
 import org.nakhoda.apiserver.request.ApiResponse;
 import org.nakhoda.apiserver.request.Audit;
+import org.nakhoda.apiserver.request.OpenAnswers;
 import org.nakhoda.apiserver.request.PassedOn;
 import org.nakhoda.apiserver.request.Refusals;
 import org.nakhoda.apiserver.request.RequestUri;

@@ -21,6 +21,7 @@ import org.nakhoda.apiserver.proxy.Relay;
 import org.nakhoda.apiserver.request.ApiHandler;
 import org.nakhoda.apiserver.request.ApiRequest;
 import org.nakhoda.apiserver.request.ApiResponse;
+import org.nakhoda.apiserver.request.OpenAnswers;
 import org.nakhoda.apiserver.request.RequestUri;
 import org.nakhoda.apiserver.session.Seal;
 import org.nakhoda.apiserver.session.Session;

@@ -1,9 +1,12 @@
 package org.nakhoda.apiserver.console;
 
 import java.security.cert.X509Certificate;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
+import org.nakhoda.api.revocation.CertificateId;
 import org.nakhoda.api.status.ApiException;
 import org.nakhoda.api.status.Reason;
 import org.nakhoda.apiserver.authn.Authenticator.Credentials;
@@ -23,8 +26,10 @@ public final class Proofs implements Witness {
 
     private final RequestAuthentication authentication;
     private final Optional<CodeFlow> oidc;
+    private final Predicate<CertificateId> revoked;
 
-    public Proofs(RequestAuthentication authentication, Optional<CodeFlow> oidc) {
+    public Proofs(RequestAuthentication authentication, Optional<CodeFlow> oidc, Predicate<CertificateId> revoked) {
+        this.revoked = revoked;
         this.authentication = authentication;
         this.oidc = oidc;
     }
@@ -37,7 +42,8 @@ public final class Proofs implements Witness {
     Optional<Proof> ofCertificate(ApiRequest request) {
         X509Certificate certificate = request.credentials().clientCertificate();
         return user(new Credentials(certificate, null))
-                .map(user -> new Proof(user, "", "", certificate.getNotAfter().toInstant()));
+                .map(user -> new Proof(
+                        user, "", "", certificate.getNotAfter().toInstant(), CertificateId.ifReadable(certificate)));
     }
 
     Optional<Proof> ofToken(String token) {
@@ -49,6 +55,13 @@ public final class Proofs implements Witness {
     @Override
     public Optional<UserInfo> bearerOf(String token) {
         return user(new Credentials(null, token));
+    }
+
+    /** A session of an earlier release does not name its certificate, so only a revocation of its user ends it. */
+    @Override
+    public boolean isRevoked(Proof proof) {
+        return revoked.test(proof.certificate()
+                .orElseGet(() -> new CertificateId("unknown", proof.user().name(), Instant.EPOCH)));
     }
 
     private Optional<UserInfo> user(Credentials credentials) {

@@ -4,7 +4,12 @@ import java.security.cert.X509Certificate;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.function.Predicate;
 import org.nakhoda.api.json.Json;
+import org.nakhoda.api.revocation.CertificateId;
+import org.nakhoda.api.status.ApiException;
+import org.nakhoda.api.status.Reason;
 import org.nakhoda.apiserver.authn.Authenticator.Credentials;
 import org.nakhoda.apiserver.authn.ForwardedCaller;
 import org.nakhoda.apiserver.proxy.PassedHeaders;
@@ -19,6 +24,9 @@ final class ForwardedRequest {
     /** Whether the first has an audit policy. If not, the request is audited by the leader's. */
     private static final String AUDITED = "audited";
 
+    /** Identifies the caller's client certificate: the leader may know of a revocation that the sender has not received yet. */
+    private static final String CERTIFICATE = "certificate";
+
     private ForwardedRequest() {}
 
     /** @param request with its caller */
@@ -28,6 +36,9 @@ final class ForwardedRequest {
                 .put("uri", request.uri())
                 .put("caller", ForwardedCaller.encoded(request.caller()))
                 .put(AUDITED, request.audit() != AuditTrail.NONE);
+        Optional.ofNullable(request.credentials().clientCertificate())
+                .flatMap(CertificateId::ifReadable)
+                .ifPresent(id -> head.set(CERTIFICATE, id.json()));
         ObjectNode headers = head.putObject("headers");
         // not compressed between masters: whoever reads them does that
         PassedHeaders.ofRequest(request, List.of(), true).forEach(header -> headers.put(header.name(), header.value()));
@@ -37,11 +48,14 @@ final class ForwardedRequest {
     /**
      * @param sender of the master that sends it on
      * @throws IllegalArgumentException if it is none
-     * @throws org.nakhoda.api.status.ApiException if its URI is none
+     * @throws org.nakhoda.api.status.ApiException if its URI is none, or its caller's certificate is revoked
      */
-    static ApiRequest read(byte[] bytes, X509Certificate sender) {
+    static ApiRequest read(byte[] bytes, X509Certificate sender, Predicate<CertificateId> revoked) {
         Letter letter = Letter.read(bytes);
         ObjectNode head = letter.head();
+        if (CertificateId.read(head.path(CERTIFICATE)).filter(revoked).isPresent()) {
+            throw ApiException.of(Reason.UNAUTHORIZED, "Unauthorized");
+        }
         String uri = head.path("uri").asString("");
         RequestUri parts = RequestUri.of(uri);
         Map<String, String> headers = new HashMap<>();

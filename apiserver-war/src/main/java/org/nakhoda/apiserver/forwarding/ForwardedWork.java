@@ -1,6 +1,8 @@
 package org.nakhoda.apiserver.forwarding;
 
 import java.security.cert.X509Certificate;
+import java.util.function.Predicate;
+import org.nakhoda.api.revocation.CertificateId;
 import org.nakhoda.api.status.ApiException;
 import org.nakhoda.apiserver.request.ApiHandler;
 import org.nakhoda.apiserver.request.ApiRequest;
@@ -11,13 +13,15 @@ import org.nakhoda.db.masters.Delegate;
 /** The leading master's side of {@link ForwardedWrites}. */
 public final class ForwardedWork implements Delegate {
     private final ApiHandler requests;
+    private final Predicate<CertificateId> revoked;
     private final Runnable warmUp;
 
     /**
      * @param requests answers them as if they had come by HTTP
      * @param warmUp see {@link Delegate#warmUp}
      */
-    public ForwardedWork(ApiHandler requests, Runnable warmUp) {
+    public ForwardedWork(ApiHandler requests, Predicate<CertificateId> revoked, Runnable warmUp) {
+        this.revoked = revoked;
         this.requests = requests;
         this.warmUp = warmUp;
     }
@@ -26,7 +30,7 @@ public final class ForwardedWork implements Delegate {
     public byte[] perform(X509Certificate sender, byte[] work) {
         ApiRequest request;
         try {
-            request = ForwardedRequest.read(work, sender);
+            request = ForwardedRequest.read(work, sender, revoked);
         } catch (ApiException e) {
             return ForwardedAnswer.write(ApiResponse.of(e), AuditTrail.NONE);
         }

@@ -1,6 +1,7 @@
 package org.nakhoda.apiserver.registry;
 
 import java.util.List;
+import java.util.function.Consumer;
 import org.nakhoda.api.catalogue.ResourceType;
 import org.nakhoda.api.json.Json;
 import org.nakhoda.api.masters.MasterKind;
@@ -26,8 +27,11 @@ import tools.jackson.databind.node.ObjectNode;
 public final class MasterObjects implements SubresourceHandler {
 
     private final ClusterStore store;
+    private final Consumer<String> removed;
 
-    public MasterObjects(ClusterStore store) {
+    /** @param removed called with the name of a master that was removed, to revoke its certificates */
+    public MasterObjects(ClusterStore store, Consumer<String> removed) {
+        this.removed = removed;
         this.store = store;
     }
 
@@ -44,11 +48,23 @@ public final class MasterObjects implements SubresourceHandler {
         return switch (what) {
             case "get" -> Responses.object(call, 200, encoded(type, object(status(call))));
             case "list" -> list(call);
-            case "delete" -> change(call, 200, DeleteOptions.of(call).dryRun(), masters -> masters.remove(call.name()));
+            case "delete" ->
+                change(call, 200, DeleteOptions.of(call).dryRun(), masters -> remove(masters, call.name()));
             case "create/" + MasterKind.TRANSFER ->
                 change(call, 201, call.options().dryRun(), masters -> masters.transfer(call.name()));
             default -> throw Refusals.methodNotAllowed();
         };
+    }
+
+    /** A removal that fails may have taken effect all the same. */
+    private void remove(Masters masters, String name) throws MastersException {
+        try {
+            masters.remove(name);
+        } finally {
+            if (!masters.isMember(name)) {
+                removed.accept(name);
+            }
+        }
     }
 
     private List<MasterStatus> statuses() {

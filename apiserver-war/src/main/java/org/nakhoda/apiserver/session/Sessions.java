@@ -113,7 +113,10 @@ public final class Sessions {
         if (!clock.instant().isBefore(proof.until())) {
             return Optional.empty();
         }
-        return proof.token().isEmpty() ? Optional.of(proof.user()) : witness.bearerOf(proof.token());
+        if (proof.token().isEmpty()) {
+            return witness.isRevoked(proof) ? Optional.empty() : Optional.of(proof.user());
+        }
+        return witness.bearerOf(proof.token());
     }
 
     private boolean over(Kept session) {

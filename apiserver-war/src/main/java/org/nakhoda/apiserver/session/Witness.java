@@ -8,6 +8,9 @@ public interface Witness {
     /** Empty if the token is not good. */
     Optional<UserInfo> bearerOf(String token);
 
+    /** Whether the certificate that a proof without a token stands for has been revoked. */
+    boolean isRevoked(Proof proof);
+
     /** What takes the place of a proof that has a refresh token; empty if its provider refuses that. */
     Optional<Proof> renewed(Proof expired);
 }

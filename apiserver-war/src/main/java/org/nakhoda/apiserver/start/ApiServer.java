@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.security.SecureRandom;
+import java.security.cert.X509Certificate;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -75,10 +76,17 @@ import org.nakhoda.apiserver.representation.Encoding;
 import org.nakhoda.apiserver.representation.Representation;
 import org.nakhoda.apiserver.request.ApiRequest;
 import org.nakhoda.apiserver.request.ApiResponse;
+import org.nakhoda.apiserver.request.OpenAnswers;
 import org.nakhoda.apiserver.request.Pipeline;
 import org.nakhoda.apiserver.request.ResourcePath;
 import org.nakhoda.apiserver.request.Route;
 import org.nakhoda.apiserver.resourcemetrics.ResourceMetrics;
+import org.nakhoda.apiserver.revocation.CertificateRecords;
+import org.nakhoda.apiserver.revocation.InventoryCleanup;
+import org.nakhoda.apiserver.revocation.LocalCertificates;
+import org.nakhoda.apiserver.revocation.RevocationCheck;
+import org.nakhoda.apiserver.revocation.RevocationHook;
+import org.nakhoda.apiserver.revocation.SigningHook;
 import org.nakhoda.apiserver.serviceaccount.IssuerDiscovery;
 import org.nakhoda.apiserver.serviceaccount.SecretTokens;
 import org.nakhoda.apiserver.serviceaccount.TokenRequests;
@@ -107,6 +115,9 @@ public final class ApiServer implements Api, AutoCloseable {
     private final RemoteRequests requests;
     private final Pipeline pipeline;
     private final Console console;
+    private final RevocationCheck revocations;
+    private final OpenAnswers openAnswers;
+    private final LocalCertificates localCertificates;
     private final Allocators allocators;
     private final AddressObjects addresses;
     private final PolicyStatuses policyStatuses;
@@ -140,7 +151,12 @@ public final class ApiServer implements Api, AutoCloseable {
         SecretTokens secretTokens = new SecretTokens(store, self, clock, executor);
         ServiceAccountTokenAuthenticator tokens =
                 new ServiceAccountTokenAuthenticator(store, keys, issuer, List.of(issuer), clock, secretTokens::shown);
-        Callers callers = new Callers(settings, store, tokens, clock, executor);
+        CertificateRecords certificates = new CertificateRecords(store, this::handle, Bootstrap.API_SERVER);
+        InventoryCleanup inventory = new InventoryCleanup(certificates, clock, executor, timer);
+        this.localCertificates = new LocalCertificates(certificates, pki, settings.nodeName(), clock, executor);
+        Callers callers = new Callers(settings, store, certificates, tokens, clock, executor);
+        this.revocations = callers.revocations();
+        this.openAnswers = new OpenAnswers(executor, timer);
         this.rbac = new RbacAuthorizer(store);
         this.nodes = new NodeAuthorizer(store, Bootstrap.nodeRules());
         Authorizer authorizer = new AuthorizerChain(List.of(nodes, rbac));
@@ -166,7 +182,7 @@ public final class ApiServer implements Api, AutoCloseable {
                 store,
                 catalogue,
                 admission,
-                hooks(store, catalogue, clock),
+                hooks(store, catalogue, certificates, inventory, clock),
                 new Subresources(catalogue)
                         .reviews(new AccessReviews(authorizer, rbac), tokens, callers.idTokens(), List.of(issuer))
                         .tokens(new TokenRequests(store, signer, authorizer, clock), admission)
@@ -175,7 +191,8 @@ public final class ApiServer implements Api, AutoCloseable {
                                 new MasterJoins(
                                         store,
                                         settings,
-                                        VersionInfo.ofThisBuild().program()))
+                                        VersionInfo.ofThisBuild().program()),
+                                certificates::revokeMaster)
                         .nodes(store, dialer, proxied, new Connecting(admission, authorizer))
                         .usage(store, usage)
                         .scheduling(store)
@@ -234,7 +251,8 @@ public final class ApiServer implements Api, AutoCloseable {
         this.addresses = allocators.objects(self, clock, executor, timer);
         Bootstrap bootstrap = new Bootstrap(pipeline::handle, store, catalogue, settings);
         LeaderWarmUp warmUp = new LeaderWarmUp(pipeline::handle, bootstrap);
-        store.masters().ifPresent(masters -> masters.perform(new ForwardedWork(pipeline, warmUp)));
+        store.masters()
+                .ifPresent(masters -> masters.perform(new ForwardedWork(pipeline, revocations::isRevoked, warmUp)));
         ApiEndpoints endpoints = new ApiEndpoints(store, self, settings, executor, timer);
         TokenCleanup expired = new TokenCleanup(store, self, clock, executor, timer);
         MasterEvents events = new MasterEvents(store, self, clock, executor);
@@ -251,6 +269,7 @@ public final class ApiServer implements Api, AutoCloseable {
                         LeaderDuty.of("flow control", () -> flowControl.keepObjects(self, clock, timer)),
                         LeaderDuty.of("tokens in secrets", secretTokens::begin),
                         LeaderDuty.of("expired tokens", expired::begin, expired::end),
+                        LeaderDuty.of("certificate inventory", inventory::begin, inventory::end),
                         LeaderDuty.of("ended sessions", console::beginSweeping, console::endSweeping),
                         LeaderDuty.of("usage of nodes and pods", usage::begin, usage::end),
                         LeaderDuty.of("events of masters", events::begin)),
@@ -294,9 +313,16 @@ public final class ApiServer implements Api, AutoCloseable {
     }
 
     /** Quotas are looked at last of all that may refuse, and before anything is given out that would have to be taken back. */
-    private List<WriteHook> hooks(ClusterStore store, Catalogue catalogue, Clock clock) {
+    private List<WriteHook> hooks(
+            ClusterStore store,
+            Catalogue catalogue,
+            CertificateRecords certificates,
+            InventoryCleanup inventory,
+            Clock clock) {
         List<WriteHook> hooks = new ArrayList<>(allocators.hooks());
         hooks.add(0, new ResourceQuotaAdmission(store, catalogue, clock));
+        hooks.add(new RevocationHook(certificates, clock));
+        hooks.add(new SigningHook(certificates, inventory::recorded, clock));
         return hooks;
     }
 
@@ -335,9 +361,18 @@ public final class ApiServer implements Api, AutoCloseable {
         aggregation.start();
     }
 
+    /** Keeps the client certificates in this master's pki directory in the inventory from now on. Idempotent. */
+    public void recordLocalCertificates() {
+        localCertificates.start(timer);
+    }
+
     @Override
     public ApiResponse handle(ApiRequest request) {
-        return console.handle(request);
+        ApiResponse response = console.handle(request);
+        X509Certificate certificate = request.credentials().clientCertificate();
+        return certificate == null
+                ? response
+                : openAnswers.whileItHolds(() -> !revocations.isRevoked(certificate), response);
     }
 
     @Override
@@ -377,6 +412,8 @@ public final class ApiServer implements Api, AutoCloseable {
                 readiness,
                 duties,
                 console,
+                openAnswers,
+                localCertificates,
                 nameConflicts,
                 aggregation,
                 metrics,

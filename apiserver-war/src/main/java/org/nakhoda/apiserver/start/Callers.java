@@ -21,6 +21,8 @@ import org.nakhoda.apiserver.console.Proofs;
 import org.nakhoda.apiserver.oidc.CodeFlow;
 import org.nakhoda.apiserver.oidc.IdTokens;
 import org.nakhoda.apiserver.oidc.Provider;
+import org.nakhoda.apiserver.revocation.CertificateRecords;
+import org.nakhoda.apiserver.revocation.RevocationCheck;
 import org.nakhoda.apiserver.session.Seal;
 import org.nakhoda.db.store.ClusterStore;
 
@@ -31,20 +33,29 @@ final class Callers {
     private final Optional<IdTokens> idTokens;
     private final Optional<CodeFlow> codeFlow;
     private final MasterCertificates masters;
+    private final RevocationCheck revocations;
     private final RequestAuthentication authentication;
 
     /** @throws IllegalArgumentException if a file that the settings name cannot be used */
-    Callers(Settings all, ClusterStore store, ServiceAccountTokenAuthenticator accounts, Clock clock, Executor executor)
+    Callers(
+            Settings all,
+            ClusterStore store,
+            CertificateRecords certificates,
+            ServiceAccountTokenAuthenticator accounts,
+            Clock clock,
+            Executor executor)
             throws IOException {
         Path pki = all.dataDir().resolve("pki");
         this.settings = all.login();
         this.seal = new Seal(pki.resolve("sa.key"));
         this.masters = MasterCertificates.load(pki.resolve("masters-ca.crt"));
+        this.revocations = new RevocationCheck(certificates, masters);
         Optional<Provider> provider =
                 settings.oidc().on() ? Optional.of(new Provider(settings.oidc(), executor)) : Optional.empty();
         this.idTokens = provider.map(it -> new IdTokens(it, clock, executor));
         this.codeFlow = provider.map(it -> new CodeFlow(it, idTokens.orElseThrow()));
         List<Authenticator> ways = new ArrayList<>(List.of(
+                revocations,
                 new MasterAuthenticator(masters, clock),
                 new ClientCertificateAuthenticator(clock),
                 new BootstrapTokenAuthenticator(store, clock)));
@@ -58,6 +69,10 @@ final class Callers {
         return authentication;
     }
 
+    RevocationCheck revocations() {
+        return revocations;
+    }
+
     MasterCertificates masters() {
         return masters;
     }
@@ -68,6 +83,6 @@ final class Callers {
     }
 
     Console console(Console.Server server) {
-        return new Console(server, settings, seal, new Proofs(authentication, codeFlow));
+        return new Console(server, settings, seal, new Proofs(authentication, codeFlow, revocations::isRevoked));
     }
 }

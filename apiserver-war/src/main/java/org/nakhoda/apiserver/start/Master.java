@@ -123,6 +123,7 @@ public final class Master implements Api {
             return;
         }
         current.bootstrap();
+        current.recordLocalCertificates();
         LOG.info("the API server is ready after {} ms", (System.nanoTime() - begin) / 1_000_000);
         announce();
     }

@@ -2,6 +2,7 @@ package org.nakhoda.apiserver.start;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Consumer;
 import org.nakhoda.api.catalogue.Catalogue;
 import org.nakhoda.api.catalogue.ResourceType;
 import org.nakhoda.api.masters.MasterKind;
@@ -69,10 +70,10 @@ final class Subresources {
         return this;
     }
 
-    Subresources masters(ClusterStore store, MasterJoins joins) {
+    Subresources masters(ClusterStore store, MasterJoins joins, Consumer<String> removed) {
         ResourceType join = kind(MasterKind.GROUP, "MasterJoin");
         handlers.add(new ComponentStatuses(store));
-        handlers.add(new MasterObjects(store));
+        handlers.add(new MasterObjects(store, removed));
         handlers.add(new Questions(
                 (type, sub) -> type.resource().equals(MasterKind.RESOURCE) && sub.equals("join"),
                 type -> join,

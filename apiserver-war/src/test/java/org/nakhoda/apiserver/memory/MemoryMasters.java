@@ -97,10 +97,14 @@ public final class MemoryMasters {
     /** @param delegations over which that master reaches the others */
     public Masters seenBy(String name, Delegations delegations) {
         return new Masters() {
+            /** Stays known after its removal. */
+            private Member self;
+
             @Override
             public Member self() {
                 synchronized (MemoryMasters.this) {
-                    return members.get(name);
+                    self = members.getOrDefault(name, self);
+                    return self;
                 }
             }
 
@@ -143,6 +147,9 @@ public final class MemoryMasters {
             public void remove(String gone) throws MastersException {
                 requireLeading();
                 orders.add("remove " + member(gone).name());
+                synchronized (MemoryMasters.this) {
+                    members.remove(gone);
+                }
             }
 
             @Override

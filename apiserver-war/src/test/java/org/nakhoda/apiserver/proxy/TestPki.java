@@ -86,6 +86,11 @@ public final class TestPki {
         return (X509Certificate) load().getCertificate(alias);
     }
 
+    /** Of a client that presents the certificate which {@link #client} has created last for this subject. */
+    public SSLContext tlsOf(String subject, String authority) throws GeneralSecurityException, IOException {
+        return tls(alias(subject, authority));
+    }
+
     private static String alias(String subject, String authority) {
         return "client " + subject.replaceAll("[^a-z0-9]", "-") + " " + authority;
     }

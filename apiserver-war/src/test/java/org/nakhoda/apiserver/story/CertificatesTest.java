@@ -19,7 +19,9 @@ import java.time.InstantSource;
 import java.util.Base64;
 import java.util.Date;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import org.bouncycastle.asn1.x500.X500Name;
@@ -30,6 +32,9 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.nakhoda.api.revocation.IssuedCertificateKind;
+import org.nakhoda.api.revocation.Revocation;
+import org.nakhoda.api.revocation.RevocationKind;
 import org.nakhoda.apiserver.authn.Authenticator.Credentials;
 import org.nakhoda.apiserver.authn.ClientCertificateAuthenticator;
 import org.nakhoda.apiserver.authn.UserInfo;
@@ -179,6 +184,37 @@ class CertificatesTest {
 
         assertThat(text(asking.first)).doesNotContain("Approved");
         admin.delete("/api/v1/nodes/w2").expect(200);
+    }
+
+    @Test
+    void aRevokedNodeCannotRenewButCanJoinAgainAtOnce() throws Exception {
+        Client machine = new Client(RunningApi.server()::handle, new Credentials(null, workersToken()));
+        SignedKey first = clientCertificate("w7", machine);
+        SignedKey renewed = clientCertificate("w7", as(first));
+        assertThat(admin.get(IssuedCertificateKind.PATH + "?fieldSelector=spec.user=system:node:w7")
+                        .expect(200)
+                        .path("items"))
+                .extracting(entry -> entry.at("/spec/requester").asString())
+                .containsExactlyInAnyOrder("system:bootstrap:worker", "system:node:w7");
+
+        admin.post(RevocationKind.PATH, Revocation.ofUser("system:node:w7", "").toString())
+                .expect(201);
+
+        as(first).get("/api").refused(401, "Unauthorized");
+        as(renewed).post(REQUESTS, "{}").refused(401, "Unauthorized");
+        // a renewal that was authenticated just before the revocation
+        Client inFlight = RunningApi.client(
+                new UserInfo("system:node:w7", "", Set.of("system:nodes", UserInfo.GROUP_AUTHENTICATED), Map.of()));
+        assertThatThrownBy(() -> clientCertificate("w7", inFlight)).hasMessageContaining("were revoked");
+
+        // its notBefore is back-dated to before the revocation
+        as(clientCertificate("w7", machine)).get("/api").expect(200);
+        as(renewed).get("/api").refused(401, "Unauthorized");
+    }
+
+    private static SignedKey clientCertificate(String node, Client requester) throws Exception {
+        return CertificateOrder.of(NodeCertificate.CLIENT, node, List.of())
+                .place(new Asking(requester), Duration.ofMinutes(1));
     }
 
     /** Asks over the real pipeline, and remembers the name of the first request. */

@@ -83,8 +83,8 @@ class MastersTest {
         follower.admin().delete(MASTERS + "/b").expect(200);
 
         assertThat(cluster.masters.orders()).containsExactly("transfer b", "remove b");
-        follower.admin().delete(MASTERS + "/x").refused(404, "NotFound");
-        new Client(follower.server::handle).delete(MASTERS + "/b").refused(503, "ServiceUnavailable", "does not lead");
+        leader.admin().delete(MASTERS + "/x").refused(404, "NotFound");
+        new Client(follower.server::handle).delete(MASTERS + "/a").refused(503, "ServiceUnavailable", "does not lead");
     }
 
     @Test

@@ -66,7 +66,7 @@ final class OwnConsole implements ApiHandler, InstantSource, AutoCloseable {
                         timer),
                 settings,
                 new Seal(RunningApi.pki().resolve("sa.key")),
-                new Proofs(new RequestAuthentication(ways), flow));
+                new Proofs(new RequestAuthentication(ways), flow, certificate -> false));
     }
 
     void pass(Duration time) {

@@ -27,7 +27,7 @@ final class FeedOfLeader {
     private final BooleanSupplier leads;
     private final ChangeOutput out;
 
-    /** @param leads whether this member still leads, in the epoch in which the feed was opened */
+    /** @param leads whether this member still leads, in the epoch in which the feed was opened, and the follower is still a member */
     FeedOfLeader(Feed feed, BooleanSupplier leads, ChangeOutput out) {
         this.feed = feed;
         this.leads = leads;

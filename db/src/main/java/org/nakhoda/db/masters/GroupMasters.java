@@ -102,6 +102,11 @@ final class GroupMasters implements Masters {
     }
 
     @Override
+    public boolean isMember(String name) {
+        return group.roster().members().containsKey(name);
+    }
+
+    @Override
     public Optional<Member> leader() {
         return group.openLeader();
     }

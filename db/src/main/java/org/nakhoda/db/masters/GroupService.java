@@ -222,7 +222,7 @@ final class GroupService implements PeerService {
         Tenure tenure = beginning(FEED);
         new FeedOfLeader(
                         store.feed(),
-                        () -> group.tenure().filter(now -> now == tenure).isPresent(),
+                        () -> group.tenure().filter(now -> now == tenure).isPresent() && knows(caller),
                         out)
                 .send(
                         new Revision(question.about().path("after").asLong(0)),

@@ -13,6 +13,11 @@ public interface Masters {
     /** All of them, by name. On a follower with less detail. */
     List<MasterStatus> status();
 
+    /** Whether a master of this name has been admitted and not removed, as far as this one knows. Never waits. */
+    default boolean isMember(String name) {
+        return status().stream().anyMatch(status -> status.member().name().equals(name));
+    }
+
     /** Who leads, if it is known and can be reached; may be {@link #self}. */
     Optional<Member> leader();
 

@@ -70,6 +70,8 @@ import org.nakhoda.api.resource.DeviceClassKind;
 import org.nakhoda.api.resource.ResourceClaimKind;
 import org.nakhoda.api.resource.ResourceClaimTemplateKind;
 import org.nakhoda.api.resource.ResourceSliceKind;
+import org.nakhoda.api.revocation.IssuedCertificateKind;
+import org.nakhoda.api.revocation.RevocationKind;
 import org.nakhoda.api.scheduling.PodSchedulingKind;
 import org.nakhoda.api.scheduling.PriorityClassKind;
 import org.nakhoda.api.scheduling.WhatIfKind;
@@ -193,6 +195,8 @@ public final class BuiltinCatalogue implements Catalogue {
                 ResourceClaimKind.declare(),
                 ResourceClaimTemplateKind.declare(),
                 ResourceSliceKind.declare(),
+                RevocationKind.declare(),
+                IssuedCertificateKind.declare(),
                 MasterKind.declare(),
                 MasterJoinKind.declare(),
                 NetworkPodKind.declare(),

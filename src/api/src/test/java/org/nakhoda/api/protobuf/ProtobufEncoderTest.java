@@ -65,6 +65,8 @@ class ProtobufEncoderTest {
         // then: but for the kinds that Kubernetes itself does not have
         assertThat(without)
                 .containsExactly(
+                        "nakhoda.org/v1 CertificateRevocation",
+                        "nakhoda.org/v1 IssuedCertificate",
                         "nakhoda.org/v1 Master",
                         "nakhoda.org/v1 NetworkPod",
                         "nakhoda.org/v1 WhatIf",

@@ -136,6 +136,20 @@
     spec: {names: {plural: ships, kind: Ship, singular: ship, listKind: ShipList}, conversion: {strategy: None}}
   faults:
     "metadata.name": {metadata: {name: other.example.com}}
+- kind: nakhoda.org/v1 CertificateRevocation
+  columns: Name, User, Reason, Age
+  valid: {metadata: {name: serial-4a}, spec: {serialNumber: 4a, reason: lost}}
+  faults:
+    spec: {spec: {user: jane}}
+    metadata.name: {metadata: {name: serial-4b}}
+    spec.serialNumber: {metadata: {name: serial-04a}, spec: {serialNumber: 04a}}
+- kind: nakhoda.org/v1 IssuedCertificate
+  columns: Name, User, Expires, Master, Age
+  valid: {metadata: {name: 4a}, spec: {user: jane, issuedAt: "2026-01-01T00:00:00Z", notAfter: "2036-01-01T00:00:00Z"}}
+  faults:
+    metadata.name: {metadata: {name: jane}}
+    spec.user: {spec: {user: null}}
+    spec.notAfter: {spec: {notAfter: null}}
 - kind: nakhoda.org/v1 Master
   columns: Name, Role, Primary, Epoch, Lag, Contact, Address, Trouble*
   valid: {metadata: {name: m1}, spec: {address: 10.0.0.1, apiPort: 6443}, status: {role: Alone, epoch: 1}}

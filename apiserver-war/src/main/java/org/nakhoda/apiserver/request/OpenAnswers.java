@@ -1,24 +1,27 @@
-package org.nakhoda.apiserver.console;
+package org.nakhoda.apiserver.request;
 
+import java.io.FilterOutputStream;
+import java.io.IOException;
+import java.io.OutputStream;
 import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BooleanSupplier;
 import org.nakhoda.api.status.ApiException;
-import org.nakhoda.apiserver.request.ApiResponse;
 import org.nakhoda.apiserver.request.ApiResponse.Body;
 import org.nakhoda.apiserver.request.ApiResponse.FrameSource;
 import org.nakhoda.apiserver.upkeep.Loop;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Ends watches, logs and terminals when the session ends that has opened them. */
-final class OpenAnswers implements AutoCloseable {
+/** Ends watches, logs, terminals and downloads when the session or certificate that opened them is no longer valid. */
+public final class OpenAnswers implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(OpenAnswers.class);
-    private static final Duration PERIOD = Duration.ofSeconds(2);
+    private static final Duration PERIOD = Duration.ofMillis(500);
 
     /** What ends each, and whether it may go on. */
     private final Map<Runnable, BooleanSupplier> open = new ConcurrentHashMap<>();
@@ -26,13 +29,13 @@ final class OpenAnswers implements AutoCloseable {
     private final Loop loop;
     private final ScheduledExecutorService timer;
 
-    OpenAnswers(Executor executor, ScheduledExecutorService timer) {
-        this.loop = new Loop("ending the streams of ended sessions", executor, this::check);
+    public OpenAnswers(Executor executor, ScheduledExecutorService timer) {
+        this.loop = new Loop("ending the streams of invalid credentials", executor, this::check);
         this.timer = timer;
     }
 
     /** @param holds may wait; while it throws an {@link ApiException}, the answer goes on */
-    ApiResponse whileItHolds(BooleanSupplier holds, ApiResponse answer) {
+    public ApiResponse whileItHolds(BooleanSupplier holds, ApiResponse answer) {
         Body body = answer.body();
         if (body instanceof Body.Frames frames) {
             body = new Body.Frames(frames.contentType(), watched(new Source(frames.source()), holds));
@@ -40,8 +43,33 @@ final class OpenAnswers implements AutoCloseable {
             body = new Body.Messages(messages.text(), watched(new Source(messages.source()), holds));
         } else if (body instanceof Body.Tunnel tunnel) {
             body = new Body.Tunnel(tunnel.in(), tunnel.out(), watched(new TunnelEnd(tunnel.end()), holds));
+        } else if (body instanceof Body.Streamed streamed) {
+            body = new Body.Streamed(streamed.contentType(), streamed.size(), out -> write(streamed, out, holds));
         }
         return new ApiResponse(answer.status(), answer.headers(), body);
+    }
+
+    private void write(Body.Streamed body, OutputStream out, BooleanSupplier holds) throws IOException {
+        AtomicBoolean cut = new AtomicBoolean();
+        Runnable end = watched(() -> cut.set(true), holds);
+        try {
+            body.writer().write(new FilterOutputStream(out) {
+                @Override
+                public void write(int octet) throws IOException {
+                    write(new byte[] {(byte) octet}, 0, 1);
+                }
+
+                @Override
+                public void write(byte[] bytes, int from, int length) throws IOException {
+                    if (cut.get()) {
+                        throw new IOException("the client's credential is no longer valid");
+                    }
+                    out.write(bytes, from, length);
+                }
+            });
+        } finally {
+            open.remove(end);
+        }
     }
 
     private <T extends Runnable> T watched(T end, BooleanSupplier holds) {
@@ -57,7 +85,7 @@ final class OpenAnswers implements AutoCloseable {
                     end.run();
                 }
             } catch (ApiException e) {
-                LOG.debug("whether a stream's session goes on cannot be told: {}", e.getMessage());
+                LOG.debug("whether a stream's credential is valid cannot be told: {}", e.getMessage());
             }
         });
     }

@@ -1,7 +1,6 @@
 package org.nakhoda.apiserver.aggregation;
 
 import java.io.IOException;
-import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
@@ -35,6 +34,7 @@ import org.nakhoda.apiserver.aggregation.ApiService.Target;
 import org.nakhoda.apiserver.aggregation.ServiceAddresses.Found;
 import org.nakhoda.apiserver.authn.FrontProxyHeaders;
 import org.nakhoda.apiserver.authn.UserInfo;
+import org.nakhoda.apiserver.extension.BoundedBody;
 import org.nakhoda.apiserver.extension.ServiceEndpoints.Endpoint;
 import org.nakhoda.apiserver.proxy.ClientIdentity;
 import org.nakhoda.apiserver.proxy.Dialer;
@@ -54,6 +54,9 @@ import org.slf4j.LoggerFactory;
 final class RemoteServers {
     private static final Logger LOG = LoggerFactory.getLogger(RemoteServers.class);
     private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(5);
+
+    /** In bytes. The OpenAPI document of all of Kubernetes has about 4 MiB. */
+    private static final int LONGEST_DOCUMENT = 32 << 20;
 
     private final ServiceAddresses addresses;
     private final RenewedIdentity identity;
@@ -138,12 +141,12 @@ final class RemoteServers {
     HttpResponse<byte[]> get(
             ApiService service, Endpoint address, String uri, String accept, UserInfo caller, Duration timeout)
             throws IOException {
-        HttpRequest.Builder asked = HttpRequest.newBuilder(URI.create(address.uri("https") + uri))
+        HttpRequest.Builder asked = HttpRequest.newBuilder(address.uri("https", uri))
                 .setHeader("Accept", accept)
                 .setHeader("User-Agent", "kube-apiserver");
         FrontProxyHeaders.of(caller).forEach(header -> asked.header(header.name(), header.value()));
         CompletableFuture<HttpResponse<byte[]>> answer =
-                known(service).client().sendAsync(asked.build(), HttpResponse.BodyHandlers.ofByteArray());
+                known(service).client().sendAsync(asked.build(), BoundedBody.bytes(LONGEST_DOCUMENT));
         try {
             return answer.get(timeout.toMillis(), TimeUnit.MILLISECONDS);
         } catch (ExecutionException e) {

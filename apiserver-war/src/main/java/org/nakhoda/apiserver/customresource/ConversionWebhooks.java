@@ -11,6 +11,7 @@ import org.nakhoda.api.apiextensions.VersionConverter;
 import org.nakhoda.api.catalogue.Tree;
 import org.nakhoda.api.status.ApiException;
 import org.nakhoda.api.status.Reason;
+import org.nakhoda.apiserver.extension.BoundedBody;
 import org.nakhoda.apiserver.extension.ClientConfig;
 import org.nakhoda.apiserver.extension.ExtensionClient;
 import org.nakhoda.apiserver.extension.ServiceEndpoints;
@@ -20,6 +21,9 @@ import tools.jackson.databind.node.ObjectNode;
 /** Conversion strategy Webhook: a server outside converts between the versions of a declared kind. */
 public final class ConversionWebhooks implements VersionConverter.Source {
     private static final int TIMEOUT_SECONDS = 30;
+    /** By how much a response may exceed twice the request. */
+    private static final int GROWTH_BYTES = 16 << 20;
+
     private static final String QUERY = "?timeout=" + TIMEOUT_SECONDS + "s";
 
     private final ExtensionClient clients;
@@ -71,7 +75,7 @@ public final class ConversionWebhooks implements VersionConverter.Source {
                     .build();
             try {
                 HttpResponse<byte[]> answer = clients.client(server.peer())
-                        .sendAsync(question, HttpResponse.BodyHandlers.ofByteArray())
+                        .sendAsync(question, BoundedBody.bytes(2L * body.length + GROWTH_BYTES))
                         .orTimeout(TIMEOUT_SECONDS, TimeUnit.SECONDS)
                         .join();
                 if (answer.statusCode() != 200) {

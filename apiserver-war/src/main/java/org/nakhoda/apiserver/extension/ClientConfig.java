@@ -29,9 +29,9 @@ public record ClientConfig(URI uri, String shown, Peer peer) {
         String name = service.path("name").asString("");
         String port = String.valueOf(service.path("port").asInt(443));
         String path = service.path("path").asString("/") + query;
-        URI root = services.resolve(namespace, name, port).uri("https");
+
         return new ClientConfig(
-                root.resolve(path),
+                services.resolve(namespace, name, port).uri("https", path),
                 "https://" + ServiceEndpoints.serverName(namespace, name) + ":" + port + path,
                 Peer.ofService(namespace, name, bundle));
     }

@@ -46,13 +46,25 @@ public final class ReadyEndpoints {
 
     /** @param port whether a port of this name is meant */
     public Found find(String namespace, String service, Predicate<String> port) {
+        return find(namespace, service, port, Filter.ALL);
+    }
+
+    /** Chooses endpoints by their address and their {@code targetRef}, which may be missing. */
+    @FunctionalInterface
+    public interface Filter {
+        Filter ALL = (address, targetRef) -> true;
+
+        boolean accepts(String address, JsonNode targetRef);
+    }
+
+    Found find(String namespace, String service, Predicate<String> port, Filter filter) {
         Set<Endpoint> found = new LinkedHashSet<>();
         List<StoredObject> slices = slices(namespace, service);
-        slices.forEach(slice -> ofSlice(Json.parse(slice.json()), port, found));
+        slices.forEach(slice -> ofSlice(Json.parse(slice.json()), port, filter, found));
         boolean known = !slices.isEmpty();
         if (!known) {
             Optional<StoredObject> endpoints = endpoints(namespace, service);
-            endpoints.ifPresent(object -> ofEndpoints(Json.parse(object.json()), port, found));
+            endpoints.ifPresent(object -> ofEndpoints(Json.parse(object.json()), port, filter, found));
             known = endpoints.isPresent();
         }
         return new Found(known, List.copyOf(found));
@@ -73,7 +85,7 @@ public final class ReadyEndpoints {
     }
 
     /** An endpoint that does not say whether it is ready is so. */
-    private static void ofSlice(JsonNode slice, Predicate<String> wanted, Set<Endpoint> found) {
+    private static void ofSlice(JsonNode slice, Predicate<String> wanted, Filter filter, Set<Endpoint> found) {
         if (slice.path("addressType").asString("").equals("FQDN")) {
             return;
         }
@@ -83,19 +95,25 @@ public final class ReadyEndpoints {
                 for (JsonNode endpoint : slice.path("endpoints")) {
                     if (endpoint.path("conditions").path("ready").asBoolean(true)) {
                         endpoint.path("addresses")
-                                .forEach(address -> found.add(new Endpoint(address.asString(""), number)));
+                                .valueStream()
+                                .map(address -> address.asString(""))
+                                .filter(address -> filter.accepts(address, endpoint.path("targetRef")))
+                                .forEach(address -> found.add(new Endpoint(address, number)));
                     }
                 }
             }
         }
     }
 
-    private static void ofEndpoints(JsonNode endpoints, Predicate<String> wanted, Set<Endpoint> found) {
+    private static void ofEndpoints(JsonNode endpoints, Predicate<String> wanted, Filter filter, Set<Endpoint> found) {
         for (JsonNode subset : endpoints.path("subsets")) {
             for (JsonNode port : subset.path("ports")) {
                 if (wanted.test(port.path("name").asString(""))) {
                     int number = port.path("port").asInt(0);
                     subset.path("addresses")
+                            .valueStream()
+                            .filter(address ->
+                                    filter.accepts(address.path("ip").asString(""), address.path("targetRef")))
                             .forEach(address ->
                                     found.add(new Endpoint(address.path("ip").asString(""), number)));
                 }

@@ -34,8 +34,23 @@ public final class ServiceEndpoints {
     public record Endpoint(String address, int port) {
         /** The root of what the endpoint serves, such as {@code https://[fd00::7]:8443}. */
         public URI uri(String scheme) {
+            return uri(scheme, "");
+        }
+
+        /**
+         * A URL at this endpoint. Neither the path nor the address can lead to another server.
+         *
+         * @param pathAndQuery encoded; a missing first slash is added
+         * @throws IllegalArgumentException if the address is no host, or the path is not encoded
+         */
+        public URI uri(String scheme, String pathAndQuery) {
             String host = address.contains(":") ? "[" + address + "]" : address;
-            return URI.create(scheme + "://" + host + ":" + port);
+            String slash = pathAndQuery.isEmpty() || pathAndQuery.startsWith("/") ? "" : "/";
+            URI uri = URI.create(scheme + "://" + host + ":" + port + slash + pathAndQuery);
+            if (!host.equals(uri.getHost()) || uri.getPort() != port) {
+                throw new IllegalArgumentException("\"" + address + "\" is neither an IP address nor a host name");
+            }
+            return uri;
         }
     }
 
@@ -62,21 +77,46 @@ public final class ServiceEndpoints {
      * @throws ApiException NOT_FOUND without such a service, SERVICE_UNAVAILABLE without an endpoint for the port
      */
     public List<Endpoint> all(String namespace, String name, String port) {
-        JsonNode service = store.get(new ResourceKey(SERVICES, namespace, name))
-                .map(object -> Json.parse(object.json()))
-                .orElseThrow(() -> ApiException.notFound(SERVICES, name));
-        if (service.path("spec").path("type").asString("").equals("ExternalName")) {
-            return List.of(external(service, name, port));
+        JsonNode service = service(namespace, name);
+        return isExternal(service)
+                ? List.of(external(service, name, port))
+                : matching(service, namespace, name, port, ReadyEndpoints.Filter.ALL);
+    }
+
+    /** Like {@link #all}, but only endpoints that pass the filter. A service of type ExternalName has none. */
+    public List<Endpoint> matching(String namespace, String name, String port, ReadyEndpoints.Filter filter) {
+        JsonNode service = service(namespace, name);
+        if (isExternal(service)) {
+            throw noEndpoints(name);
         }
+        return matching(service, namespace, name, port, filter);
+    }
+
+    private List<Endpoint> matching(
+            JsonNode service, String namespace, String name, String port, ReadyEndpoints.Filter filter) {
         String portName = portName(service, name, port);
         List<Endpoint> endpoints =
-                new ArrayList<>(ready.find(namespace, name, found -> port.isEmpty() || found.equals(portName))
+                new ArrayList<>(ready.find(namespace, name, found -> port.isEmpty() || found.equals(portName), filter)
                         .list());
         if (endpoints.isEmpty()) {
-            throw ApiException.of(Reason.SERVICE_UNAVAILABLE, "no endpoints available for service \"" + name + "\"");
+            throw noEndpoints(name);
         }
         Collections.shuffle(endpoints, ThreadLocalRandom.current());
         return endpoints;
+    }
+
+    private JsonNode service(String namespace, String name) {
+        return store.get(new ResourceKey(SERVICES, namespace, name))
+                .map(object -> Json.parse(object.json()))
+                .orElseThrow(() -> ApiException.notFound(SERVICES, name));
+    }
+
+    private static boolean isExternal(JsonNode service) {
+        return service.path("spec").path("type").asString("").equals("ExternalName");
+    }
+
+    private static ApiException noEndpoints(String name) {
+        return ApiException.of(Reason.SERVICE_UNAVAILABLE, "no endpoints available for service \"" + name + "\"");
     }
 
     private static boolean isNumber(String port) {

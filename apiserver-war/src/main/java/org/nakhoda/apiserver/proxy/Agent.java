@@ -1,7 +1,9 @@
 package org.nakhoda.apiserver.proxy;
 
+import java.net.URI;
 import org.nakhoda.api.status.ApiException;
 import org.nakhoda.api.status.Reason;
+import org.nakhoda.apiserver.extension.ServiceEndpoints.Endpoint;
 
 /** Where a node's agent listens. */
 record Agent(String node, String host, int port) {
@@ -11,5 +13,9 @@ record Agent(String node, String host, int port) {
                 Reason.SERVICE_UNAVAILABLE,
                 "error dialing backend: node \"" + node + "\" cannot be reached at " + host + ":" + port + ": "
                         + (why.getMessage() == null ? why.getClass().getSimpleName() : why.getMessage()));
+    }
+
+    URI uri(String pathAndQuery) {
+        return new Endpoint(host, port).uri("https", pathAndQuery);
     }
 }

@@ -1,8 +1,10 @@
 package org.nakhoda.apiserver.proxy;
 
+import java.util.Optional;
 import org.nakhoda.api.json.Json;
 import org.nakhoda.api.meta.GroupResource;
 import org.nakhoda.api.meta.ResourceKey;
+import org.nakhoda.api.net.IpAddress;
 import org.nakhoda.api.status.ApiException;
 import org.nakhoda.api.status.Reason;
 import org.nakhoda.db.store.ClusterStore;
@@ -30,13 +32,19 @@ final class AgentLocator {
                 .path("Port")
                 .asInt(0);
         for (JsonNode address : status.path("addresses")) {
-            if (address.path("type").asString("").equals("InternalIP") && port > 0) {
-                return new Agent(node, address.path("address").asString(""), port);
+            // the API does not validate what a node writes here
+            Optional<IpAddress> ip = IpAddress.tryParse(address.path("address").asString(""));
+            if (address.path("type").asString("").equals("InternalIP")
+                    && ip.isPresent()
+                    && port > 0
+                    && port <= 65_535) {
+                return new Agent(node, ip.get().toString(), port);
             }
         }
         throw ApiException.of(
                 Reason.SERVICE_UNAVAILABLE,
-                "node \"" + node + "\" has not said yet where its agent listens: its status lacks an InternalIP or a"
+                "node \"" + node
+                        + "\" has not said yet where its agent listens: its status lacks a valid InternalIP or a"
                         + " kubeletEndpoint");
     }
 }

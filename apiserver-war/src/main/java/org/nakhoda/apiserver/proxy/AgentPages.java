@@ -69,7 +69,7 @@ final class AgentPages {
     }
 
     private <T> HttpResponse<T> send(Agent agent, String pathAndQuery, HttpResponse.BodyHandler<T> handler) {
-        URI uri = URI.create("https://" + agent.host() + ":" + agent.port() + pathAndQuery);
+        URI uri = agent.uri(pathAndQuery);
         try {
             return dialer.http().send(HttpRequest.newBuilder(uri).GET().build(), handler);
         } catch (IOException e) {

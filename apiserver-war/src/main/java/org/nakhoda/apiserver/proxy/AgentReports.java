@@ -1,14 +1,15 @@
 package org.nakhoda.apiserver.proxy;
 
 import java.io.IOException;
-import java.net.URI;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
 import org.nakhoda.api.status.ApiException;
+import org.nakhoda.apiserver.extension.BoundedBody;
 import org.nakhoda.db.store.ClusterStore;
 
 /** Reads an agent's pages for the master's own use: whole, short, and in time or not at all. No thread waits for one. */
@@ -32,14 +33,16 @@ public final class AgentReports {
         HttpRequest request;
         try {
             Agent agent = locator.locate(node);
-            String host = agent.host().indexOf(':') < 0 ? agent.host() : "[" + agent.host() + "]";
-            request = HttpRequest.newBuilder(URI.create("https://" + host + ":" + agent.port() + path))
-                    .build();
+
+            request = HttpRequest.newBuilder(agent.uri(path)).build();
         } catch (ApiException | IllegalArgumentException e) {
             return CompletableFuture.failedFuture(e);
         }
-        CompletableFuture<HttpResponse<String>> answer =
-                dialer.http().sendAsync(request, head -> new BoundedText(LONGEST));
+        CompletableFuture<HttpResponse<String>> answer = dialer.http()
+                .sendAsync(
+                        request,
+                        head -> new BoundedBody<>(
+                                HttpResponse.BodySubscribers.ofString(StandardCharsets.UTF_8), LONGEST));
         return answer.thenApply(AgentReports::page)
                 .orTimeout(limit.toMillis(), TimeUnit.MILLISECONDS)
                 // whoever is too late is listened to no more

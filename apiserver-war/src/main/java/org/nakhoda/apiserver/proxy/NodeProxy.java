@@ -1,6 +1,7 @@
 package org.nakhoda.apiserver.proxy;
 
 import java.util.List;
+import org.nakhoda.api.net.IpAddress;
 import org.nakhoda.api.status.ApiException;
 import org.nakhoda.apiserver.extension.ServiceEndpoints.Endpoint;
 import org.nakhoda.apiserver.request.ApiRequest;
@@ -14,8 +15,10 @@ final class NodeProxy {
     private final AgentLocator locator;
     private final AgentDialer dialer;
     private final Relay relay;
+    private final IpAddress ownAddress;
 
-    NodeProxy(ClusterStore store, AgentDialer dialer, Relay relay) {
+    NodeProxy(ClusterStore store, AgentDialer dialer, Relay relay, IpAddress ownAddress) {
+        this.ownAddress = ownAddress;
         this.locator = new AgentLocator(store);
         this.dialer = dialer;
         this.relay = relay;
@@ -25,7 +28,12 @@ final class NodeProxy {
     Passage passage(ApiRequest request, String target, List<String> rest) {
         ProxyName wanted = ProxyName.parse(target);
         Agent agent = locator.locate(wanted.name());
-        if (wanted.port().isEmpty() || wanted.port().equals(Integer.toString(agent.port()))) {
+        boolean toAgent = wanted.port().isEmpty() || wanted.port().equals(Integer.toString(agent.port()));
+        // a cluster whose node-address is loopback has only one machine, and its agent has no other address
+        if (!toAgent || !agent.host().equals(ownAddress.toString())) {
+            ProxyAddress.require(agent.host());
+        }
+        if (toAgent) {
             return Relay.passage(
                     request,
                     dialer.http(),
@@ -34,7 +42,7 @@ final class NodeProxy {
                     List.of(new Endpoint(agent.host(), agent.port())),
                     rest);
         }
-        Relay.requireProxyable(agent.host());
+
         Endpoint server = new Endpoint(agent.host(), wanted.portNumber("node"));
         return relay.passage(request, wanted.scheme(), List.of(server), rest);
     }

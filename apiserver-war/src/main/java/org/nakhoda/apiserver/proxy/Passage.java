@@ -31,11 +31,6 @@ public record Passage(
         String above,
         boolean redirects) {
 
-    /** Scheme, host and port. */
-    String root(Endpoint server) {
-        return server.uri(scheme).toString();
-    }
-
     /** The path alone. */
     String path() {
         return RequestUri.of(uri).path();

@@ -9,6 +9,7 @@ import org.nakhoda.api.status.Reason;
 import org.nakhoda.api.validation.FieldErrors;
 import org.nakhoda.apiserver.request.ApiRequest;
 import org.nakhoda.apiserver.request.ApiResponse;
+import org.nakhoda.apiserver.request.PercentEncoding;
 import org.nakhoda.apiserver.request.Upgrades;
 import org.nakhoda.db.store.ClusterStore;
 
@@ -43,7 +44,7 @@ public final class PodLogs {
         for (String parameter : PASSED_ON) {
             request.parameter(parameter)
                     .filter(value -> !value.isEmpty())
-                    .ifPresent(value -> parameters.add(parameter + "=" + StreamKind.encode(value)));
+                    .ifPresent(value -> parameters.add(parameter + "=" + PercentEncoding.encode(value)));
         }
         String path = StreamKind.path("containerLogs", namespace, name, container) + StreamKind.query(parameters);
         String follow = request.parameter("follow").orElse("false");

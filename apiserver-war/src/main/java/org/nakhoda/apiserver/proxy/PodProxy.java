@@ -32,8 +32,17 @@ final class PodProxy {
         if (address.isEmpty()) {
             throw ApiException.badRequest("pod \"" + wanted.name() + "\" has no address yet");
         }
-        Relay.requireProxyable(address);
-        return relay.passage(request, wanted.scheme(), List.of(new Endpoint(address, port(wanted, pod))), rest);
+        if (hasCompleted(pod)) {
+            throw ApiException.badRequest("pod \"" + wanted.name() + "\" has completed and has no address any more");
+        }
+        Endpoint server = new Endpoint(ProxyAddress.require(address).toString(), port(wanted, pod));
+        return relay.passage(request, wanted.scheme(), List.of(server), rest);
+    }
+
+    /** The status of such a pod still shows its addresses, which another pod may have by now. */
+    static boolean hasCompleted(JsonNode pod) {
+        String phase = pod.path("status").path("phase").asString("");
+        return phase.equals("Succeeded") || phase.equals("Failed");
     }
 
     /** The first one that a container declares, unless one is asked for. */

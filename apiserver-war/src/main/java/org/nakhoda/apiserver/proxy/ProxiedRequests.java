@@ -1,6 +1,6 @@
 package org.nakhoda.apiserver.proxy;
 
-import org.nakhoda.apiserver.extension.ServiceEndpoints;
+import org.nakhoda.api.net.IpAddress;
 import org.nakhoda.apiserver.request.ApiRequest;
 import org.nakhoda.apiserver.request.RequestTarget;
 import org.nakhoda.db.store.ClusterStore;
@@ -12,10 +12,11 @@ public final class ProxiedRequests {
     private final ServiceProxy services;
     private final NodeProxy nodes;
 
-    public ProxiedRequests(ClusterStore store, AgentDialer dialer, Relay relay) {
+    /** @param ownAddress this master's {@code node-address} */
+    public ProxiedRequests(ClusterStore store, AgentDialer dialer, Relay relay, IpAddress ownAddress) {
         this.pods = new PodProxy(store, relay);
-        this.services = new ServiceProxy(new ServiceEndpoints(store), relay);
-        this.nodes = new NodeProxy(store, dialer, relay);
+        this.services = new ServiceProxy(store, relay);
+        this.nodes = new NodeProxy(store, dialer, relay, ownAddress);
     }
 
     /**

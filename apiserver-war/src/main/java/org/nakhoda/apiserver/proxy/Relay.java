@@ -4,9 +4,6 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.net.ConnectException;
-import java.net.InetAddress;
-import java.net.URI;
-import java.net.UnknownHostException;
 import java.net.http.HttpClient;
 import java.net.http.HttpConnectTimeoutException;
 import java.net.http.HttpRequest;
@@ -123,7 +120,7 @@ public final class Relay {
     private static HttpRequest outgoing(ApiRequest request, Passage passage, Endpoint server) {
         try {
             HttpRequest.Builder outgoing = HttpRequest.newBuilder(
-                            URI.create(passage.root(server) + PercentEncoding.repaired(passage.asked())))
+                            server.uri(passage.scheme(), PercentEncoding.repaired(passage.asked())))
                     .method(request.method(), body(request));
             PassedHeaders.ofRequest(request, passage).forEach(header -> outgoing.header(header.name(), header.value()));
             return outgoing.build();
@@ -243,26 +240,6 @@ public final class Relay {
                     "Location", (name, location) -> links(passage, server).moved(location));
         }
         return headers;
-    }
-
-    /**
-     * Refuses addresses that mean something else here than in a pod: the API server's own machine, its link, or nobody.
-     *
-     * @throws ApiException BAD_REQUEST
-     */
-    static void requireProxyable(String address) {
-        InetAddress parsed;
-        try {
-            parsed = InetAddress.getByName(address);
-        } catch (UnknownHostException e) {
-            throw ApiException.badRequest("address " + address + " is no IP address");
-        }
-        if (parsed.isLoopbackAddress()
-                || parsed.isLinkLocalAddress()
-                || parsed.isMulticastAddress()
-                || parsed.isAnyLocalAddress()) {
-            throw ApiException.badRequest("address " + address + " is not allowed");
-        }
     }
 
     private static SSLContext trustingAll() {

@@ -1,12 +1,11 @@
 package org.nakhoda.apiserver.proxy;
 
-import java.net.URLEncoder;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import org.nakhoda.apiserver.request.ApiRequest;
+import org.nakhoda.apiserver.request.PercentEncoding;
 
 /** The subresources of pods that turn a connection into a stream, and how the agent wants to be asked for each. */
 enum StreamKind {
@@ -29,8 +28,8 @@ enum StreamKind {
         String agentPath(PodTarget pod, ApiRequest request) {
             List<String> ports = request.query().getOrDefault("ports", List.of());
             List<String> parameters = new ArrayList<>();
-            ports.forEach(
-                    list -> Arrays.stream(list.split(",", -1)).forEach(port -> parameters.add("port=" + encode(port))));
+            ports.forEach(list -> Arrays.stream(list.split(",", -1))
+                    .forEach(port -> parameters.add("port=" + PercentEncoding.encode(port))));
             return path("portForward", pod.namespace(), pod.name()) + query(parameters);
         }
     };
@@ -57,7 +56,9 @@ enum StreamKind {
     private static String containerPath(String page, PodTarget pod, ApiRequest request) {
         String container = pod.container(request.parameter("container").orElse(""));
         List<String> parameters = new ArrayList<>();
-        request.query().getOrDefault("command", List.of()).forEach(word -> parameters.add("command=" + encode(word)));
+        request.query()
+                .getOrDefault("command", List.of())
+                .forEach(word -> parameters.add("command=" + PercentEncoding.encode(word)));
         flag(request, "stdin", "input", parameters);
         flag(request, "stdout", "output", parameters);
         flag(request, "stderr", "error", parameters);
@@ -72,18 +73,10 @@ enum StreamKind {
     }
 
     static String path(String... segments) {
-        StringBuilder path = new StringBuilder();
-        for (String segment : segments) {
-            path.append('/').append(encode(segment));
-        }
-        return path.toString();
+        return PercentEncoding.path(List.of(segments));
     }
 
     static String query(List<String> parameters) {
         return parameters.isEmpty() ? "" : "?" + String.join("&", parameters);
-    }
-
-    static String encode(String text) {
-        return URLEncoder.encode(text, StandardCharsets.UTF_8).replace("+", "%20");
     }
 }

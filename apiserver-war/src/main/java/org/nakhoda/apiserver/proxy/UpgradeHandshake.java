@@ -10,6 +10,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import org.nakhoda.api.status.ApiException;
 import org.nakhoda.apiserver.authn.FrontProxyHeaders.Header;
 
 /** The HTTP/1.1 request by which a connection to another server becomes a stream, and the server's answer to it. */
@@ -78,22 +79,21 @@ final class UpgradeHandshake {
     static Answer perform(
             Socket socket, String host, String method, String pathAndQuery, String upgrade, List<Header> headers)
             throws IOException {
-        StringBuilder head = new StringBuilder()
-                .append(method)
-                .append(' ')
-                .append(pathAndQuery)
-                .append(" HTTP/1.1\r\nHost: ")
-                .append(host)
-                .append("\r\nConnection: Upgrade\r\nUpgrade: ")
-                .append(upgrade)
-                .append("\r\n");
-        headers.forEach(header ->
-                head.append(header.name()).append(": ").append(header.value()).append("\r\n"));
+        List<String> lines = new ArrayList<>(List.of(
+                method + " " + pathAndQuery + " HTTP/1.1",
+                "Host: " + host,
+                "Connection: Upgrade",
+                "Upgrade: " + upgrade));
+        headers.forEach(header -> lines.add(header.name() + ": " + header.value()));
         if (!method.equals("GET")) {
-            head.append("Content-Length: 0\r\n");
+            lines.add("Content-Length: 0");
         }
-        head.append("\r\n");
-        socket.getOutputStream().write(head.toString().getBytes(StandardCharsets.ISO_8859_1));
+        // a line break would start a second request on a connection that carries the API server's credentials
+        if (lines.stream().flatMapToInt(String::chars).anyMatch(c -> c < ' ' && c != '\t')) {
+            throw ApiException.badRequest("the request cannot be proxied: a header has a control character");
+        }
+        String head = String.join("\r\n", lines) + "\r\n\r\n";
+        socket.getOutputStream().write(head.getBytes(StandardCharsets.ISO_8859_1));
         socket.getOutputStream().flush();
         InputStream in = new BufferedInputStream(socket.getInputStream(), 64 * 1024);
         return parse(in);

@@ -17,6 +17,7 @@ import java.util.stream.Stream;
 import org.nakhoda.api.catalogue.BuiltinCatalogue;
 import org.nakhoda.api.catalogue.Catalogue;
 import org.nakhoda.api.cel.RuleLanguage;
+import org.nakhoda.api.net.IpAddress;
 import org.nakhoda.api.settings.Settings;
 import org.nakhoda.apiserver.admission.AdmissionStep;
 import org.nakhoda.apiserver.admission.WriteHook;
@@ -163,7 +164,8 @@ public final class ApiServer implements Api, AutoCloseable {
         // a node may read what its pods need now, not what was there before they came
         Authorizer historyAuthorizer = new AuthorizerChain(List.of(rbac));
         AgentDialer dialer = AgentDialer.load(pki, executor);
-        ProxiedRequests proxied = new ProxiedRequests(store, dialer, new Relay(executor));
+        ProxiedRequests proxied =
+                new ProxiedRequests(store, dialer, new Relay(executor), IpAddress.parse(settings.nodeAddress()));
         TokenSigner signer = TokenSigner.load(issuer, pki.resolve("sa.key"));
         this.allocators = new Allocators(store, settings, new SecureRandom());
         this.admission = AdmissionPlugins.of(

@@ -9,12 +9,15 @@ import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.net.ServerSocket;
+import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -231,10 +234,48 @@ class RelayTest {
         assertThat(answer.status()).isEqualTo(502);
     }
 
-    @ParameterizedTest
-    @ValueSource(strings = {"127.0.0.1", "169.254.169.254", "0.0.0.0", "224.0.0.1", "::1", "fe80::1"})
-    void addresses_that_mean_the_api_servers_own_machine_are_refused(String address) {
-        assertThatThrownBy(() -> Relay.requireProxyable(address)).hasMessageContaining("is not allowed");
+    @Test
+    void a_redirect_in_place_of_an_upgrade_is_neither_followed_nor_passed_on() {
+        ApiRequest plain = request("GET", "", "moved");
+        ApiRequest upgrade = plain.from(plain.credentials(), Map.of("connection", "Upgrade", "upgrade", "SPDY/3.1"));
+
+        assertThatThrownBy(() -> pass(upgrade, "moved")).hasMessage("invalid upgrade response: status code 302");
+    }
+
+    @Test
+    void a_header_cannot_add_a_request_to_an_upgrade() {
+        ApiRequest plain = request("GET", "", "in");
+        ApiRequest upgrade = plain.from(
+                plain.credentials(),
+                Map.of("connection", "Upgrade", "upgrade", "SPDY/3.1", "x-mine", "a\r\n\r\nGET /second HTTP/1.1"));
+
+        assertThatThrownBy(() -> pass(upgrade, "in")).hasMessageContaining("control character");
+    }
+
+    @Test
+    void the_connection_of_a_failed_upgrade_is_closed_and_never_becomes_a_tunnel() throws Exception {
+        try (ServerSocket server = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+            Future<String> received = executor.submit(() -> {
+                try (Socket socket = server.accept()) {
+                    socket.getOutputStream()
+                            .write("HTTP/1.1 400 Bad Request\r\nContent-Length: 2\r\n\r\nno"
+                                    .getBytes(StandardCharsets.US_ASCII));
+                    return new String(socket.getInputStream().readAllBytes(), StandardCharsets.US_ASCII);
+                }
+            });
+            ApiRequest plain = request("GET", "", "in");
+            ApiRequest upgrade =
+                    plain.from(plain.credentials(), Map.of("connection", "Upgrade", "upgrade", "SPDY/3.1"));
+
+            ApiResponse response = Relay.pass(
+                    upgrade,
+                    relay.passage(
+                            upgrade, "http", List.of(new Endpoint("127.0.0.1", server.getLocalPort())), List.of("in")));
+
+            assertThat(response.status()).isEqualTo(400);
+            assertThat(response.body()).isInstanceOf(ApiResponse.Body.Whole.class);
+            assertThat(received.get()).containsOnlyOnce("HTTP/1.1");
+        }
     }
 
     @ParameterizedTest

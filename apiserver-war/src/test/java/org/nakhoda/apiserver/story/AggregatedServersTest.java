@@ -105,6 +105,30 @@ class AggregatedServersTest {
         }
     }
 
+    @Test
+    void the_server_is_asked_for_the_object_that_was_authorized() throws Exception {
+        try (ExtensionServer server = server()) {
+            register("same.example.com", server);
+            String echoes = "/apis/same.example.com/v1/namespaces/n/echoes";
+            String escaping = echoes + "/x/status/..%2F..%2Fy";
+
+            assertThat(admin.get(echoes + "?fieldSelector=metadata.name=x,a!=;").text())
+                    .contains("%3B");
+            ApiResponse response = RunningApi.server()
+                    .handle(new ApiRequest(
+                            "GET",
+                            UriText.path(escaping, RunningApi.server()),
+                            Map.of(),
+                            Map.of(),
+                            new byte[0],
+                            new Credentials(null, null),
+                            new UserInfo("carol", "", Set.of(UserInfo.GROUP_MASTERS), Map.of()),
+                            escaping));
+            assertThat(response.status()).isEqualTo(400);
+            admin.delete(APISERVICES + "/v1.same.example.com").expect(200);
+        }
+    }
+
     private ExtensionServer server() throws Exception {
         return new ExtensionServer("ext." + namespace + ".svc");
     }

@@ -19,14 +19,19 @@ import org.nakhoda.apiserver.admission.AdmissionObserver;
 import org.nakhoda.apiserver.admission.AdmissionStep.AdmissionRequest;
 import org.nakhoda.apiserver.admission.webhook.Hooks.Match;
 import org.nakhoda.apiserver.admission.webhook.Review.Answer;
+import org.nakhoda.apiserver.extension.BoundedBody;
 import org.nakhoda.apiserver.extension.ExtensionClient;
 import org.nakhoda.apiserver.extension.ExtensionClient.Peer;
 import org.nakhoda.apiserver.extension.ServiceEndpoints;
+import org.nakhoda.apiserver.extension.ServiceEndpoints.Endpoint;
 import tools.jackson.databind.JsonNode;
 
 /** Asks hooks over HTTPS. So many questions are on their way at once; further ones wait within their own timeout. */
 public final class HookCaller {
     private static final int MOST_CALLS = 128;
+
+    /** In bytes: several times a patch that replaces the largest object. */
+    private static final int LONGEST_RESPONSE = 16 << 20;
 
     private final ExtensionClient clients;
     private final ServiceEndpoints services;
@@ -90,7 +95,7 @@ public final class HookCaller {
                     .timeout(Duration.ofSeconds(timeout))
                     .POST(HttpRequest.BodyPublishers.ofByteArray(review.body()));
             address.host().ifPresent(host -> ExtensionClient.called(question, host));
-            answer = client.sendAsync(question.build(), HttpResponse.BodyHandlers.ofByteArray());
+            answer = client.sendAsync(question.build(), BoundedBody.bytes(LONGEST_RESPONSE));
         } catch (RuntimeException e) {
             places.release();
             throw e;
@@ -140,9 +145,9 @@ public final class HookCaller {
         String namespace = service.path("namespace").asString("");
         String name = service.path("name").asString("");
         int port = service.path("port").asInt(443);
-        URI root = services.resolve(namespace, name, String.valueOf(port)).uri("https");
+        Endpoint endpoint = services.resolve(namespace, name, String.valueOf(port));
         return new Address(
-                root.resolve(service.path("path").asString("/") + query),
+                endpoint.uri("https", service.path("path").asString("/") + query),
                 Peer.ofService(namespace, name, bundle),
                 Optional.of(ServiceEndpoints.serverName(namespace, name) + ":" + port));
     }

@@ -1,7 +1,8 @@
-package org.nakhoda.apiserver.proxy;
+package org.nakhoda.apiserver.extension;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.net.http.HttpResponse.BodySubscribers;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
@@ -9,8 +10,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Flow;
 import org.junit.jupiter.api.Test;
 
-class BoundedTextTest {
-    private final BoundedText text = new BoundedText(5);
+class BoundedBodyTest {
+    private final BoundedBody<String> text = new BoundedBody<>(BodySubscribers.ofString(StandardCharsets.UTF_8), 5);
     private final CompletableFuture<Void> cancelled = new CompletableFuture<>();
 
     private CompletableFuture<String> read(String... pieces) {

@@ -5,6 +5,7 @@ import io.fabric8.kubernetes.api.model.PersistentVolume;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -30,16 +31,23 @@ final class DirectoryRemoval {
         this.events = events;
     }
 
-    /** Whose directory the volume is; empty if there is no such node now, or the volume is none. */
+    /**
+     * Whose directory the volume is; empty if there is no such node now, or the volume is none. Any node can give itself another's hostname
+     * label and would then report the directory as removed, so the node with that name takes precedence.
+     */
     Optional<Node> nodeOf(PersistentVolume volume) {
+        return nodeOf(volume, nodes.all());
+    }
+
+    static Optional<Node> nodeOf(PersistentVolume volume, List<Node> nodes) {
         return NodeDirectories.made(volume)
-                ? nodes.all().stream()
+                ? nodes.stream()
                         .filter(node -> VolumeMatch.isReachable(
                                 volume,
                                 node.getMetadata().getName(),
                                 Optional.ofNullable(node.getMetadata().getLabels())
                                         .orElse(Map.of())))
-                        .findFirst()
+                        .max(Comparator.comparing(node -> NodeDirectories.namesNode(volume, node)))
                 : Optional.empty();
     }
 

@@ -12,6 +12,7 @@ import org.nakhoda.client.event.EventRecorder;
 import org.nakhoda.client.volume.NodeDirectory;
 import org.nakhoda.client.volume.StorageClasses;
 import org.nakhoda.client.volume.VolumeMarks;
+import org.nakhoda.client.volume.VolumeMatch;
 
 /**
  * The built-in provisioner: a volume is a directory on the node of its first consumer. All access modes are granted, for all
@@ -91,5 +92,11 @@ final class NodeDirectories {
         return VolumeMarks.of(volume, VolumeMarks.PROVISIONED_BY).equals(PROVISIONER)
                 && volume.getSpec().getLocal() != null
                 && NodeDirectory.uid(volume.getSpec().getLocal().getPath()).isPresent();
+    }
+
+    /** Whether the volume's affinity has the node's name, which unlike its labels the node cannot choose. */
+    static boolean namesNode(PersistentVolume volume, Node node) {
+        String name = node.getMetadata().getName();
+        return VolumeMatch.isReachable(volume, name, Map.of(HOST, name));
     }
 }

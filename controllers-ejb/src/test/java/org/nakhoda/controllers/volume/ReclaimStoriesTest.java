@@ -8,6 +8,7 @@ import io.fabric8.kubernetes.api.model.PersistentVolumeBuilder;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaimBuilder;
 import io.fabric8.kubernetes.api.model.storage.StorageClassBuilder;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -113,5 +114,14 @@ class ReclaimStoriesTest {
         assertThat(reclaim(ofDriver, null)).isEqualTo(Reclaim.LEAVE_TO_PROVISIONER);
         // a provisioner deletes the data of what is Released
         assertThat(VolumeStep.of(deleted(provisioned), Optional.empty())).isEqualTo(VolumeStep.BE_AVAILABLE);
+    }
+
+    @Test
+    void aNodeThatCopiesAnothersHostnameLabelIsNotAskedToRemoveItsDirectory() {
+        Node impostor = node(null);
+        impostor.getMetadata().setName("n2");
+
+        assertThat(DirectoryRemoval.nodeOf(directory, List.of(impostor, node(null), impostor)))
+                .contains(node(null));
     }
 }

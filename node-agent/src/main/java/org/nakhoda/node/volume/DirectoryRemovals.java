@@ -4,6 +4,7 @@ import io.fabric8.kubernetes.api.model.Node;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.locks.ReentrantLock;
@@ -48,7 +49,9 @@ public final class DirectoryRemovals {
         try {
             Node latest = own;
             for (String uid : wanted(own)) {
-                Trees.delete(files.persistent(uid));
+                if (!remove(uid)) {
+                    continue;
+                }
                 // an answer to a question that was taken back would stand there for ever
                 latest = MergePatch.of(latest)
                         .ifUnchanged()
@@ -59,10 +62,24 @@ public final class DirectoryRemovals {
             }
         } catch (KubernetesClientException e) {
             LOG.debug("Could not tell that directories of volumes are removed, to be tried again: {}", e.toString());
-        } catch (IOException e) {
-            LOG.warn("Could not remove directories of volumes, to be tried again: {}", e.toString());
         } finally {
             working.unlock();
+        }
+    }
+
+    /** @return false if it has to be retried; the other directories do not wait for it */
+    boolean remove(String claimUid) {
+        Path directory = files.persistent(claimUid);
+        try {
+            if (files.isClaimedByAPod(directory)) {
+                LOG.debug("Volume {} is still used by a pod on this node", NodeDirectory.volumeName(claimUid));
+                return false;
+            }
+            Trees.delete(directory);
+            return true;
+        } catch (IOException e) {
+            LOG.warn("Failed to remove volume {}, retrying: {}", NodeDirectory.volumeName(claimUid), e.getMessage());
+            return false;
         }
     }
 }

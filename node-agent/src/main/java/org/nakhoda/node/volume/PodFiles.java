@@ -70,6 +70,18 @@ public record PodFiles(Path node, Path memory, Path logs, Path persistent) {
         return pod(uid).resolve("claimed").resolve(segment(volume));
     }
 
+    /** Whether a pod that has not been cleaned up has this directory by a claim. A force-deleted pod outlives its object and its claim. */
+    boolean isClaimedByAPod(Path directory) throws IOException {
+        for (Path pod : entries(pods())) {
+            for (Path link : entries(pod.resolve("claimed"))) {
+                if (Files.isSymbolicLink(link) && Files.readSymbolicLink(link).equals(directory)) {
+                    return true;
+                }
+            }
+        }
+        return false;
+    }
+
     /** What is written down about the volumes of CSI drivers. It outlasts their pods' folders. */
     public Path csi() {
         return node.resolve("csi");

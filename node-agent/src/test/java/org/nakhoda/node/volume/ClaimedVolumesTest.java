@@ -16,6 +16,7 @@ import io.fabric8.kubernetes.api.model.PodBuilder;
 import io.fabric8.kubernetes.api.model.Quantity;
 import io.fabric8.kubernetes.api.model.Secret;
 import io.fabric8.kubernetes.api.model.Service;
+import io.fabric8.kubernetes.api.model.VolumeBuilder;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Collection;
@@ -184,5 +185,44 @@ class ClaimedVolumesTest {
 
         @Override
         public void forget(String podUid) {}
+    }
+
+    @Test
+    void aDirectoryIsNotRemovedWhileAPodStillHasIt() throws Exception {
+        Path directory = prepare("n1", local(NodeDirectory.path("c1")));
+        PodFiles files = PodFiles.under(data);
+        DirectoryRemovals removals = new DirectoryRemovals(files, null);
+
+        assertThat(removals.remove("c1")).isFalse();
+        assertThat(directory).exists();
+
+        Trees.delete(files.pod("p1"));
+        assertThat(removals.remove("c1")).isTrue();
+        assertThat(directory).doesNotExist();
+    }
+
+    @Test
+    void aClaimThatNamesTheVolumeOfAnEarlierClaimOrOfAnotherNamespaceGetsNothing() {
+        PersistentVolume earlier = local(NodeDirectory.path("c0"));
+        earlier.getSpec().getClaimRef().setUid("c0");
+        PersistentVolume foreign = local(NodeDirectory.path("c0"));
+        foreign.getSpec().getClaimRef().setNamespace("bank");
+
+        assertThatThrownBy(() -> prepare("n1", earlier)).hasMessageContaining("bound to another claim");
+        assertThatThrownBy(() -> prepare("n1", foreign)).hasMessageContaining("bound to another claim");
+        assertThat(data.resolve("volumes")).doesNotExist();
+    }
+
+    @Test
+    void aGitRepoVolumeIsRejected() {
+        pod.getSpec()
+                .setVolumes(List.of(new VolumeBuilder()
+                        .withName("git")
+                        .withNewGitRepo(".", "/var/lib/other", "")
+                        .build()));
+        Volumes volumes = new Volumes(PodFiles.under(data), null, Optional::empty, DriverVolumes.NONE);
+
+        assertThatThrownBy(() -> volumes.prepare(pod, null))
+                .hasMessageContaining("this node supports volumes of the types");
     }
 }

@@ -28,10 +28,13 @@ import org.slf4j.LoggerFactory;
 /** Listens with TLS and asks every client for a certificate of the cluster's authority; who has none needs a token. */
 public final class AgentServer implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(AgentServer.class);
-    private static final int MAX_BODY = 1 << 20;
+    /** No endpoint reads a body, and it is buffered before the client is authenticated. */
+    private static final int MAX_BODY = 16 * 1024;
 
     private final EventLoopGroup loops =
             new MultiThreadIoEventLoopGroup(2, new DefaultThreadFactory("server", true), EpollIoHandler.newFactory());
+    private final AnonymousConnections anonymous = new AnonymousConnections();
+    private final StreamLimits limits = new StreamLimits();
     private final Identity identity;
     private final TokenAccess tokens;
     private final Pages pages;
@@ -92,11 +95,14 @@ public final class AgentServer implements AutoCloseable {
                             channel.close();
                             return;
                         }
+                        anonymous.add(channel);
                         channel.pipeline()
                                 .addLast("tls", present.newHandler(channel.alloc()))
                                 .addLast("http", new HttpServerCodec())
                                 .addLast("whole", new HttpObjectAggregator(MAX_BODY))
-                                .addLast("requests", new RequestHandler(tokens, pages, streams, executor));
+                                .addLast(
+                                        "requests",
+                                        new RequestHandler(anonymous, limits, tokens, pages, streams, executor));
                     }
                 });
         try {

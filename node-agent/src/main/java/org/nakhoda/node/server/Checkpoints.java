@@ -2,13 +2,13 @@ package org.nakhoda.node.server;
 
 import io.fabric8.kubernetes.api.model.Pod;
 import io.netty.handler.codec.http.HttpResponseStatus;
-import io.netty.handler.codec.http.QueryStringDecoder;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.time.InstantSource;
+import java.util.List;
 import org.nakhoda.api.json.Json;
 import org.nakhoda.client.meta.Timestamps;
 import org.nakhoda.node.cri.Cri;
@@ -36,21 +36,21 @@ public final class Checkpoints {
     }
 
     /** @return JSON that names the archive */
-    String make(QueryStringDecoder uri) throws HttpProblem {
-        String[] parts = uri.path().split("/", -1);
-        if (parts.length != 5) {
+    String make(Route route) throws HttpProblem {
+        List<String> parts = route.segments();
+        if (parts.size() != 3) {
             throw HttpProblem.notFound("the path is /checkpoint/NAMESPACE/POD/CONTAINER");
         }
-        Duration limit = new Query(uri.parameters())
+        Duration limit = route.query()
                 .number("timeout")
                 .filter(seconds -> seconds > 0)
                 .map(Duration::ofSeconds)
                 .orElse(USUAL_LIMIT);
-        Pod pod = pods.find(parts[2], parts[3]).orElseThrow(() -> HttpProblem.notFound("pod does not exist"));
+        Pod pod = pods.find(parts.get(0), parts.get(1)).orElseThrow(() -> HttpProblem.notFound("pod does not exist"));
         RuntimeContainer container = reader.read(pod.getMetadata().getUid())
-                .latest(parts[4])
-                .orElseThrow(() -> HttpProblem.notFound("container " + parts[4] + " does not exist"));
-        Path archive = folder.resolve("checkpoint-" + parts[3] + "_" + parts[2] + "-" + container.name() + "-"
+                .latest(parts.get(2))
+                .orElseThrow(() -> HttpProblem.notFound("container " + parts.get(2) + " does not exist"));
+        Path archive = folder.resolve("checkpoint-" + parts.get(1) + "_" + parts.get(0) + "-" + container.name() + "-"
                 + Timestamps.time(clock.instant()) + ".tar");
         try {
             // memory has secrets
@@ -60,7 +60,7 @@ public final class Checkpoints {
         } catch (IOException | CriException e) {
             throw new HttpProblem(
                     HttpResponseStatus.INTERNAL_SERVER_ERROR,
-                    "checkpointing of " + String.join("/", parts[2], parts[3], parts[4]) + " failed (" + e.getMessage()
+                    "checkpointing of " + String.join("/", parts) + " failed (" + e.getMessage()
                             + "); it needs containerd 2 or CRI-O, and criu on the node");
         }
         ObjectNode answer = Json.object();

@@ -4,7 +4,6 @@ import io.fabric8.kubernetes.api.model.ContainerState;
 import io.fabric8.kubernetes.api.model.ContainerStatus;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.netty.channel.Channel;
-import io.netty.handler.codec.http.QueryStringDecoder;
 import java.io.IOException;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
@@ -47,17 +46,17 @@ public final class ContainerLogs {
         this.clock = clock;
     }
 
-    void answer(Channel channel, QueryStringDecoder uri) throws HttpProblem {
-        String[] path = uri.path().split("/");
-        if (path.length != 5) {
+    void answer(Channel channel, Route route) throws HttpProblem {
+        List<String> path = route.segments();
+        if (path.size() != 3) {
             throw HttpProblem.badRequest("the path is /containerLogs/NAMESPACE/POD/CONTAINER");
         }
-        Query query = new Query(uri.parameters());
+        Query query = route.query();
         LogOptions options = options(query);
-        Pod pod = pods.find(path[2], path[3]).orElseThrow(() -> HttpProblem.notFound("pod does not exist"));
-        String name = path[4];
+        Pod pod = pods.find(path.get(0), path.get(1)).orElseThrow(() -> HttpProblem.notFound("pod does not exist"));
+        String name = path.get(2);
         if (PodSpecs.container(pod, name).isEmpty()) {
-            throw HttpProblem.notFound("container \"" + name + "\" not found in pod \"" + path[3] + "\"");
+            throw HttpProblem.notFound("container \"" + name + "\" not found in pod \"" + path.get(1) + "\"");
         }
         RuntimeContainer container = find(pod, name, query.flag("previous"));
         ResponseStream response = new ResponseStream(channel);
@@ -76,7 +75,7 @@ public final class ContainerLogs {
             Thread.currentThread().interrupt();
             channel.close();
         } catch (IOException e) {
-            LOG.debug("log of {}/{} not sent to its end: {}", path[3], name, e.toString());
+            LOG.debug("log of {}/{} not sent to its end: {}", path.get(1), name, e.toString());
             channel.close();
         }
     }

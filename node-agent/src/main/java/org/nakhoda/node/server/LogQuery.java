@@ -27,6 +27,8 @@ record LogQuery(
         Optional<Long> tail,
         Optional<Long> boot) {
     private static final long LONGEST_TAIL = 100_000;
+    private static final int MAX_TAIL_BYTES = 32 << 20;
+    private static final int MAX_LINE = 1 << 20;
 
     /** At a line's beginning, as Nakhoda, containerd, rsyslog and the journal write it. */
     private static final Pattern TIME =
@@ -65,22 +67,42 @@ record LogQuery(
     void copy(InputStream log, LogStream.Sink sink) throws IOException {
         BufferedReader lines = new BufferedReader(new InputStreamReader(log, StandardCharsets.UTF_8));
         Deque<byte[]> last = new ArrayDeque<>();
+        long bytes = 0;
         Optional<Instant> time = Optional.empty();
-        for (String line = lines.readLine(); line != null; line = lines.readLine()) {
+        for (String line = nextLine(lines); line != null; line = nextLine(lines)) {
             Optional<Instant> own = timeOf(line);
             time = own.isPresent() ? own : time;
             if (wants(line, time)) {
-                last.add((line + "\n").getBytes(StandardCharsets.UTF_8));
+                byte[] encoded = (line + "\n").getBytes(StandardCharsets.UTF_8);
                 if (tail.isEmpty()) {
-                    sink.accept(last.remove());
-                } else if (last.size() > tail.get()) {
-                    last.remove();
+                    sink.accept(encoded);
+                    continue;
+                }
+                last.add(encoded);
+                bytes += encoded.length;
+                while (last.size() > tail.get() || bytes > MAX_TAIL_BYTES) {
+                    bytes -= last.remove().length;
                 }
             }
         }
         for (byte[] line : last) {
             sink.accept(line);
         }
+    }
+
+    /** @return at most {@link #MAX_LINE} characters of the line; null at the end of the log */
+    private static String nextLine(BufferedReader log) throws IOException {
+        StringBuilder line = new StringBuilder();
+        int c = log.read();
+        if (c < 0) {
+            return null;
+        }
+        for (; c >= 0 && c != '\n'; c = log.read()) {
+            if (line.length() < MAX_LINE) {
+                line.append((char) c);
+            }
+        }
+        return line.toString();
     }
 
     private boolean wants(String line, Optional<Instant> time) {

@@ -6,13 +6,10 @@ import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.Channel;
 import io.netty.handler.codec.http.DefaultFullHttpResponse;
-import io.netty.handler.codec.http.FullHttpRequest;
 import io.netty.handler.codec.http.FullHttpResponse;
 import io.netty.handler.codec.http.HttpHeaderNames;
-import io.netty.handler.codec.http.HttpMethod;
 import io.netty.handler.codec.http.HttpResponseStatus;
 import io.netty.handler.codec.http.HttpVersion;
-import io.netty.handler.codec.http.QueryStringDecoder;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -52,45 +49,30 @@ public final class Pages {
         this.serialization = serialization;
     }
 
-    void answer(Channel channel, FullHttpRequest request, QueryStringDecoder uri) throws HttpProblem {
-        String path = uri.path();
-        HttpMethod method = path.startsWith("/checkpoint/") ? HttpMethod.POST : HttpMethod.GET;
-        if (!request.method().equals(method)) {
-            throw new HttpProblem(HttpResponseStatus.METHOD_NOT_ALLOWED, "only " + method + " is answered here");
-        }
-        if (method.equals(HttpMethod.POST)) {
-            send(channel, JSON, checkpoints.make(uri));
-            return;
-        }
-        if (SystemLogs.answers(path)) {
-            systemLog(channel, uri);
-            return;
-        }
-        if (path.startsWith("/containerLogs/")) {
-            logs.answer(channel, uri);
-            return;
-        }
-        switch (path) {
-            case "/healthz", "/healthz/ping", "/healthz/syncloop" -> send(channel, PLAIN, "ok");
-            case "/pods", "/pods/" -> send(channel, JSON, serialization.asJson(list()));
-            case "/configz" -> send(channel, JSON, config);
-            case "/metrics" -> send(channel, METRICS, figures.metrics());
-            case "/metrics/resource" -> send(channel, METRICS, figures.resources());
-            case "/metrics/cadvisor" -> send(channel, METRICS, figures.cadvisor());
-            case "/metrics/probes" -> send(channel, METRICS, figures.probes());
-            case "/stats/summary" ->
-                send(channel, JSON, figures.summary(new Query(uri.parameters()).flag("only_cpu_and_memory")));
+    void answer(Channel channel, Route route) throws HttpProblem {
+        switch (route.endpoint()) {
+            case CHECKPOINT -> send(channel, JSON, checkpoints.make(route));
+            case SYSTEM_LOGS -> systemLog(channel, route);
+            case CONTAINER_LOGS -> logs.answer(channel, route);
+            case HEALTH -> send(channel, PLAIN, "ok");
+            case PODS -> send(channel, JSON, serialization.asJson(list()));
+            case CONFIG -> send(channel, JSON, config);
+            case METRICS -> send(channel, METRICS, figures.metrics());
+            case RESOURCE_METRICS -> send(channel, METRICS, figures.resources());
+            case CADVISOR_METRICS -> send(channel, METRICS, figures.cadvisor());
+            case PROBE_METRICS -> send(channel, METRICS, figures.probes());
+            case SUMMARY -> send(channel, JSON, figures.summary(route.query().flag("only_cpu_and_memory")));
             default -> throw HttpProblem.notFound("404 page not found");
         }
     }
 
-    private void systemLog(Channel channel, QueryStringDecoder uri) throws HttpProblem {
+    private void systemLog(Channel channel, Route route) throws HttpProblem {
         ResponseStream response = new ResponseStream(channel);
         try {
-            system.answer(uri, response);
+            system.answer(route, response);
             response.end();
         } catch (IOException e) {
-            LOG.debug("{} has broken off: {}", uri.path(), e.toString());
+            LOG.debug("A system log was not sent completely: {}", e.toString());
             channel.close();
         }
     }

@@ -1,6 +1,7 @@
 package org.nakhoda.node.server;
 
 import io.netty.buffer.Unpooled;
+import io.netty.channel.Channel;
 import io.netty.channel.ChannelFutureListener;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.SimpleChannelInboundHandler;
@@ -12,13 +13,13 @@ import io.netty.handler.codec.http.HttpHeaderValues;
 import io.netty.handler.codec.http.HttpResponseStatus;
 import io.netty.handler.codec.http.HttpUtil;
 import io.netty.handler.codec.http.HttpVersion;
-import io.netty.handler.codec.http.QueryStringDecoder;
 import io.netty.handler.ssl.SslHandler;
 import java.nio.charset.StandardCharsets;
 import java.security.cert.CertificateParsingException;
 import java.security.cert.X509Certificate;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
-import java.util.regex.Pattern;
+import java.util.concurrent.atomic.AtomicInteger;
 import javax.net.ssl.SSLPeerUnverifiedException;
 import org.nakhoda.api.x509.Subject;
 import org.nakhoda.node.cri.CriException;
@@ -29,14 +30,29 @@ import org.slf4j.LoggerFactory;
 final class RequestHandler extends SimpleChannelInboundHandler<FullHttpRequest> {
     private static final Logger LOG = LoggerFactory.getLogger(RequestHandler.class);
     private static final String API_SERVER = "kube-apiserver-kubelet-client";
-    private static final Pattern STREAM = Pattern.compile("/(exec|attach|portForward)/.*");
+    /** Clients do not pipeline, but one may send its next request before the previous one's thread has returned. */
+    private static final int MAX_PENDING = 8;
 
+    private final AtomicInteger pending = new AtomicInteger();
+    private final AnonymousConnections anonymous;
+    private final StreamLimits limits;
     private final TokenAccess tokens;
     private final Pages pages;
     private final Streams streams;
     private final Executor executor;
 
-    RequestHandler(TokenAccess tokens, Pages pages, Streams streams, Executor executor) {
+    /** The connection's latest request. Used only on its event loop. */
+    private CompletableFuture<Void> previous = CompletableFuture.completedFuture(null);
+
+    RequestHandler(
+            AnonymousConnections anonymous,
+            StreamLimits limits,
+            TokenAccess tokens,
+            Pages pages,
+            Streams streams,
+            Executor executor) {
+        this.anonymous = anonymous;
+        this.limits = limits;
         this.tokens = tokens;
         this.pages = pages;
         this.streams = streams;
@@ -45,25 +61,39 @@ final class RequestHandler extends SimpleChannelInboundHandler<FullHttpRequest> 
 
     @Override
     protected void channelRead0(ChannelHandlerContext context, FullHttpRequest request) {
+        // A client that sends without reading would otherwise get a thread and a buffered response for each request.
+        if (pending.incrementAndGet() > MAX_PENDING || !context.channel().isWritable()) {
+            context.close();
+            return;
+        }
         request.retain();
-        executor.execute(() -> {
-            try {
-                answer(context, request);
-            } finally {
-                request.release();
-            }
-        });
+        previous = previous.handleAsync(
+                (result, failure) -> {
+                    try {
+                        answer(context, request);
+                        return null;
+                    } finally {
+                        request.release();
+                        pending.decrementAndGet();
+                    }
+                },
+                executor);
     }
 
     private void answer(ChannelHandlerContext context, FullHttpRequest request) {
         try {
-            QueryStringDecoder uri = new QueryStringDecoder(request.uri());
-            authorize(context, request, uri);
-            if (STREAM.matcher(uri.path()).matches()) {
-                streams.open(context.channel(), request, uri);
-            } else {
-                pages.answer(context.channel(), request, uri);
+            if (request.decoderResult().isFailure()) {
+                throw HttpProblem.badRequest("the request is not valid HTTP, or its URL or headers are too long");
             }
+            Route route = Route.parse(request.uri());
+            authorize(context, request, route);
+            anonymous.remove(context.channel());
+            if (!route.endpoint().methods().contains(request.method())) {
+                throw new HttpProblem(
+                        HttpResponseStatus.METHOD_NOT_ALLOWED,
+                        "the allowed methods are " + route.endpoint().methods());
+            }
+            dispatch(context.channel(), request, route);
         } catch (HttpProblem e) {
             text(context, request, e.status(), e.getMessage());
         } catch (CriException e) {
@@ -74,9 +104,28 @@ final class RequestHandler extends SimpleChannelInboundHandler<FullHttpRequest> 
         }
     }
 
+    private void dispatch(Channel channel, FullHttpRequest request, Route route) throws HttpProblem {
+        Runnable release =
+                route.namespace().isPresent() ? limits.acquire(route.namespace().get()) : () -> {};
+        boolean tunnel = false;
+        try {
+            if (route.endpoint().isStream()) {
+                streams.open(channel, request, route);
+                tunnel = true;
+            } else {
+                pages.answer(channel, route);
+            }
+        } finally {
+            if (tunnel) {
+                channel.closeFuture().addListener(closed -> release.run());
+            } else {
+                release.run();
+            }
+        }
+    }
+
     /** Who has a certificate is judged by it alone. */
-    private void authorize(ChannelHandlerContext context, FullHttpRequest request, QueryStringDecoder uri)
-            throws HttpProblem {
+    private void authorize(ChannelHandlerContext context, FullHttpRequest request, Route route) throws HttpProblem {
         try {
             SslHandler tls = context.pipeline().get(SslHandler.class);
             if (tls == null) {
@@ -89,7 +138,7 @@ final class RequestHandler extends SimpleChannelInboundHandler<FullHttpRequest> 
                 throw new HttpProblem(HttpResponseStatus.FORBIDDEN, "Forbidden (user=" + subject.commonName() + ")");
             }
         } catch (SSLPeerUnverifiedException e) {
-            tokens.check(request.headers().get(HttpHeaderNames.AUTHORIZATION), uri.path());
+            tokens.check(request.headers().get(HttpHeaderNames.AUTHORIZATION), route.endpoint());
         } catch (CertificateParsingException e) {
             throw new HttpProblem(HttpResponseStatus.UNAUTHORIZED, "Unauthorized");
         }

@@ -5,7 +5,6 @@ import io.fabric8.kubernetes.api.model.Pod;
 import io.netty.channel.Channel;
 import io.netty.handler.codec.http.FullHttpRequest;
 import io.netty.handler.codec.http.HttpHeaderNames;
-import io.netty.handler.codec.http.QueryStringDecoder;
 import java.net.URI;
 import java.util.List;
 import org.nakhoda.node.cri.Cri;
@@ -33,23 +32,27 @@ public final class Streams {
         this.cri = cri;
     }
 
-    void open(Channel channel, FullHttpRequest request, QueryStringDecoder uri) throws HttpProblem {
-        String[] path = uri.path().split("/");
-        boolean forward = path[1].equals("portForward");
-        if (path.length < (forward ? 4 : 5)) {
-            throw HttpProblem.badRequest("the path is /" + path[1] + "/NAMESPACE/POD" + (forward ? "" : "/CONTAINER"));
+    void open(Channel channel, FullHttpRequest request, Route route) throws HttpProblem {
+        List<String> path = route.segments();
+        boolean forward = route.endpoint() == Route.Endpoint.PORT_FORWARD;
+        int withoutUid = forward ? 2 : 3;
+        if (path.size() != withoutUid && path.size() != withoutUid + 1) {
+            throw HttpProblem.badRequest("the path must end with /NAMESPACE/POD[/UID]" + (forward ? "" : "/CONTAINER"));
         }
         if (!request.headers().contains(HttpHeaderNames.UPGRADE)) {
             throw HttpProblem.badRequest("this needs a connection that is upgraded to SPDY/3.1 or websocket");
         }
-        Pod pod = pods.find(path[2], path[3]).orElseThrow(() -> HttpProblem.notFound("pod does not exist"));
+        Pod pod = pods.find(path.get(0), path.get(1))
+                .filter(found -> path.size() == withoutUid
+                        || path.get(2).equals(found.getMetadata().getUid()))
+                .orElseThrow(() -> HttpProblem.notFound("pod does not exist"));
         PodRuntime runtime = reader.read(pod.getMetadata().getUid());
-        Query query = new Query(uri.parameters());
+        String container = path.get(path.size() - 1);
         String target =
-                switch (path[1]) {
-                    case "exec" -> exec(running(pod, runtime, path[path.length - 1]), query);
-                    case "attach" -> attach(pod, running(pod, runtime, path[path.length - 1]), query);
-                    default -> portForward(pod, runtime, query);
+                switch (route.endpoint()) {
+                    case EXEC -> exec(running(pod, runtime, container), route.query());
+                    case ATTACH -> attach(pod, running(pod, runtime, container), route.query());
+                    default -> portForward(pod, runtime, route.query());
                 };
         Tunnel.open(channel, request, URI.create(target));
     }

@@ -1,7 +1,6 @@
 package org.nakhoda.node.server;
 
 import io.netty.handler.codec.http.HttpResponseStatus;
-import io.netty.handler.codec.http.QueryStringDecoder;
 import java.io.BufferedInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -24,28 +23,24 @@ import org.nakhoda.node.log.LogStream;
  * @param system {@code /var/log}
  */
 public record SystemLogs(boolean allowed, Path own, Path system) {
-    private static final String PATH = "/logs";
+
     private static final Pattern SERVICE = Pattern.compile("\\w[\\w@.:-]{0,255}");
 
-    static boolean answers(String path) {
-        return path.equals(PATH) || path.startsWith(PATH + "/");
-    }
-
     /** Nothing is written before it is known that there is an answer. */
-    void answer(QueryStringDecoder uri, LogStream.Sink sink) throws HttpProblem, IOException {
+    void answer(Route route, LogStream.Sink sink) throws HttpProblem, IOException {
         if (!allowed) {
             throw new HttpProblem(
                     HttpResponseStatus.METHOD_NOT_ALLOWED,
                     "this node does not show its logs; start it with --system-logs true");
         }
-        Query parameters = new Query(uri.parameters());
+        Query parameters = route.query();
         LogQuery query = LogQuery.of(parameters);
         if (parameters.all("query").size() > 1) {
             throw HttpProblem.badRequest("query is given more than once; ask for one service or file at a time");
         }
         Optional<String> name = parameters.text("query");
         if (name.isEmpty()) {
-            plain(below(uri.path().substring(PATH.length())), sink);
+            plain(below("/" + String.join("/", route.segments())), sink);
         } else if (name.get().contains("/")) {
             lines(below(name.get()), query, sink);
         } else {

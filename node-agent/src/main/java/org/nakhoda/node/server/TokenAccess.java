@@ -6,9 +6,11 @@ import io.netty.handler.codec.http.HttpResponseStatus;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Semaphore;
 
 /**
  * Lets a monitor read about the node by its service account's token, as Prometheus does, if the cluster's rules allow the account to get
@@ -20,21 +22,10 @@ public final class TokenAccess {
     private static final Duration REFUSED = Duration.ofSeconds(10);
     private static final int MOST_REMEMBERED = 1000;
 
-    /** Subresources by their paths. */
-    private static final Map<String, String> OF_PROXY = Map.of(
-            "/pods",
-            "pods",
-            "/pods/",
-            "pods",
-            "/healthz",
-            "healthz",
-            "/healthz/ping",
-            "healthz",
-            "/healthz/syncloop",
-            "healthz",
-            "/configz",
-            "configz");
+    /** Anybody who reaches the port can cause a review, which takes a thread here and a request to the API server. */
+    private static final int MAX_CONCURRENT_REVIEWS = 32;
 
+    private final Semaphore reviewing = new Semaphore(MAX_CONCURRENT_REVIEWS);
     private final Reviews reviews;
     private final InstantSource clock;
     private final Map<Question, Answer> answers = new ConcurrentHashMap<>();
@@ -48,7 +39,7 @@ public final class TokenAccess {
         boolean mayGet(UserInfo user, String subresource);
     }
 
-    private record Question(String token, String subresource) {}
+    private record Question(String token, List<String> subresources) {}
 
     /** @param problem null if there is none */
     private record Answer(HttpResponseStatus problem, String message, Instant until) {}
@@ -59,19 +50,21 @@ public final class TokenAccess {
     }
 
     /** @param authorization the request's header; null if it has none */
-    void check(String authorization, String path) throws HttpProblem {
-        Optional<String> subresource = subresource(path);
-        if (authorization == null || !authorization.startsWith(SCHEME) || subresource.isEmpty()) {
+    void check(String authorization, Route.Endpoint endpoint) throws HttpProblem {
+        if (authorization == null
+                || !authorization.startsWith(SCHEME)
+                || endpoint.subresources().isEmpty()) {
             throw new HttpProblem(HttpResponseStatus.UNAUTHORIZED, "Unauthorized");
         }
         Question question =
-                new Question(authorization.substring(SCHEME.length()).strip(), subresource.get());
+                new Question(authorization.substring(SCHEME.length()).strip(), endpoint.subresources());
         Instant now = clock.instant();
         Answer answer = answers.get(question);
         if (answer == null || !answer.until().isAfter(now)) {
             answer = ask(question, now);
             answers.values().removeIf(old -> !old.until().isAfter(now));
-            if (answers.size() < MOST_REMEMBERED) {
+            // Invalid tokens get only half of the cache, so that they cannot displace the monitors.
+            if (answers.size() < (answer.problem() == null ? MOST_REMEMBERED : MOST_REMEMBERED / 2)) {
                 answers.put(question, answer);
             }
         }
@@ -81,12 +74,17 @@ public final class TokenAccess {
     }
 
     private Answer ask(Question question, Instant now) throws HttpProblem {
+        if (!reviewing.tryAcquire()) {
+            throw new HttpProblem(HttpResponseStatus.TOO_MANY_REQUESTS, "too many tokens are being checked; try again");
+        }
         try {
             return review(question, now);
         } catch (KubernetesClientException e) {
             throw new HttpProblem(
                     HttpResponseStatus.SERVICE_UNAVAILABLE,
                     "the API server cannot be asked about the token: " + e.getMessage());
+        } finally {
+            reviewing.release();
         }
     }
 
@@ -95,22 +93,13 @@ public final class TokenAccess {
         if (user.isEmpty()) {
             return new Answer(HttpResponseStatus.UNAUTHORIZED, "Unauthorized", now.plus(REFUSED));
         }
-        // these were a part of nodes/proxy before they had names, and charts still ask for that
-        boolean ofProxy = OF_PROXY.containsValue(question.subresource());
-        if (!reviews.mayGet(user.get(), question.subresource()) && !(ofProxy && reviews.mayGet(user.get(), "proxy"))) {
+        if (question.subresources().stream().noneMatch(subresource -> reviews.mayGet(user.get(), subresource))) {
             return new Answer(
                     HttpResponseStatus.FORBIDDEN,
                     "Forbidden (user=" + user.get().getUsername() + ", verb=get, resource=nodes, subresource(s)=["
-                            + question.subresource() + "])",
+                            + String.join(" ", question.subresources()) + "])",
                     now.plus(REFUSED));
         }
         return new Answer(null, "", now.plus(ALLOWED));
-    }
-
-    private static Optional<String> subresource(String path) {
-        if (path.equals("/metrics") || path.startsWith("/metrics/")) {
-            return Optional.of("metrics");
-        }
-        return path.startsWith("/stats/") ? Optional.of("stats") : Optional.ofNullable(OF_PROXY.get(path));
     }
 }

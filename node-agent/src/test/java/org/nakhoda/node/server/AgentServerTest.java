@@ -8,15 +8,22 @@ import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.authentication.UserInfo;
 import io.fabric8.kubernetes.api.model.authentication.UserInfoBuilder;
 import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
+import io.netty.channel.embedded.EmbeddedChannel;
+import io.netty.handler.codec.http.DefaultFullHttpRequest;
+import io.netty.handler.codec.http.HttpMethod;
+import io.netty.handler.codec.http.HttpVersion;
 import io.netty.handler.ssl.util.SelfSignedCertificate;
+import java.net.Socket;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.KeyStore;
 import java.time.InstantSource;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -25,10 +32,12 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLHandshakeException;
+import javax.net.ssl.SSLSocket;
 import javax.net.ssl.TrustManagerFactory;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.nakhoda.node.activity.Activity;
 import org.nakhoda.node.cgroup.GroupReader;
@@ -126,7 +135,7 @@ class AgentServerTest {
         executor.shutdownNow();
     }
 
-    private HttpResponse<String> get(String path, String token) throws Exception {
+    private SSLContext tls() throws Exception {
         KeyStore trusted = KeyStore.getInstance("PKCS12");
         trusted.load(null, null);
         trusted.setCertificateEntry("agent", certificate.cert());
@@ -134,13 +143,17 @@ class AgentServerTest {
         trust.init(trusted);
         SSLContext tls = SSLContext.getInstance("TLS");
         tls.init(null, trust.getTrustManagers(), null);
+        return tls;
+    }
+
+    private HttpResponse<String> get(String path, String token) throws Exception {
         HttpRequest.Builder request = HttpRequest.newBuilder(URI.create("https://localhost:" + port + path));
         if (!token.isEmpty()) {
             request.header("Authorization", "Bearer " + token);
         }
         return HttpClient.newBuilder()
                 .version(HttpClient.Version.HTTP_1_1)
-                .sslContext(tls)
+                .sslContext(tls())
                 .build()
                 .send(request.build(), HttpResponse.BodyHandlers.ofString());
     }
@@ -173,5 +186,53 @@ class AgentServerTest {
 
         assertThatThrownBy(() -> get("/healthz", "")).isInstanceOf(SSLHandshakeException.class);
         next.delete();
+    }
+
+    private String send(String requests) throws Exception {
+        try (Socket socket = tls().getSocketFactory().createSocket("localhost", port)) {
+            socket.getOutputStream().write(requests.getBytes(StandardCharsets.US_ASCII));
+            return new String(socket.getInputStream().readAllBytes(), StandardCharsets.US_ASCII);
+        }
+    }
+
+    @Test
+    @Timeout(120)
+    void aMalformedRequestOrALargeBodyIsRejectedBeforeAuthentication() throws Exception {
+        assertThat(send("GET /%zz HTTP/1.1\r\nConnection: close\r\n\r\n")).startsWith("HTTP/1.1 400");
+        assertThat(send("POST /metrics HTTP/1.1\r\nConnection: close\r\nContent-Length: 100000\r\n\r\n"))
+                .startsWith("HTTP/1.1 413");
+    }
+
+    @Test
+    @Timeout(120)
+    void tooManyAnonymousConnectionsCloseTheOldestAndAMonitorStillGetsThrough() throws Exception {
+        List<Socket> sockets = new ArrayList<>();
+        try (SSLSocket oldest = (SSLSocket) tls().getSocketFactory().createSocket("localhost", port)) {
+            oldest.startHandshake();
+            for (int i = 0; i < AnonymousConnections.MAX; i++) {
+                sockets.add(new Socket("localhost", port));
+            }
+
+            assertThat(oldest.getInputStream().read()).isEqualTo(-1);
+            assertThat(get("/metrics/probes", "good").statusCode()).isEqualTo(200);
+        } finally {
+            for (Socket socket : sockets) {
+                socket.close();
+            }
+        }
+    }
+
+    @Test
+    void aClientThatPipelinesGetsOneThreadAndIsDisconnected() {
+        List<Runnable> threads = new ArrayList<>();
+        EmbeddedChannel channel = new EmbeddedChannel(
+                new RequestHandler(new AnonymousConnections(), new StreamLimits(), null, null, null, threads::add));
+
+        for (int i = 0; i < 100 && channel.isOpen(); i++) {
+            channel.writeInbound(new DefaultFullHttpRequest(HttpVersion.HTTP_1_1, HttpMethod.GET, "/metrics"));
+        }
+
+        assertThat(threads).hasSize(1);
+        assertThat(channel.isOpen()).isFalse();
     }
 }

@@ -3,7 +3,6 @@ package org.nakhoda.node.server;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.netty.handler.codec.http.QueryStringDecoder;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -35,7 +34,7 @@ class SystemLogsTest {
 
     private String get(String uri) throws HttpProblem, IOException {
         ByteArrayOutputStream out = new ByteArrayOutputStream();
-        logs.answer(new QueryStringDecoder(uri), new LogStream.Sink() {
+        logs.answer(Route.parse(uri), new LogStream.Sink() {
             @Override
             public void accept(byte[] bytes) {
                 out.writeBytes(bytes);
@@ -91,5 +90,12 @@ class SystemLogsTest {
         logs = new SystemLogs(false, logs.own(), logs.system());
 
         assertThatThrownBy(() -> get("/logs/")).hasMessageContaining("--system-logs true");
+    }
+
+    @Test
+    void a_very_long_line_is_truncated() throws Exception {
+        Files.writeString(logs.own().resolve("long.log"), "x".repeat(2 << 20) + "\nend\n");
+
+        assertThat(get("/logs/?query=long").lines().map(String::length)).containsExactly(1 << 20, 3);
     }
 }

@@ -39,16 +39,20 @@ class TokenAccessTest {
     private Instant now = Instant.parse("2026-11-22T12:00:00Z");
     private final TokenAccess access = new TokenAccess(cluster, () -> now);
 
+    private void check(String authorization, String path) throws HttpProblem {
+        access.check(authorization, Route.parse(path).endpoint());
+    }
+
     private void refused(HttpResponseStatus status, String authorization, String path) {
-        assertThatThrownBy(() -> access.check(authorization, path))
+        assertThatThrownBy(() -> check(authorization, path))
                 .isInstanceOfSatisfying(HttpProblem.class, problem -> assertThat(problem.status())
                         .isEqualTo(status));
     }
 
     @Test
     void anAccountReadsWhatTheClustersRulesLetItRead() throws HttpProblem {
-        access.check("Bearer prometheus-token", "/metrics/cadvisor");
-        access.check("Bearer prometheus-token", "/metrics");
+        check("Bearer prometheus-token", "/metrics/cadvisor");
+        check("Bearer prometheus-token", "/metrics");
 
         refused(HttpResponseStatus.FORBIDDEN, "Bearer prometheus-token", "/stats/summary");
         refused(HttpResponseStatus.FORBIDDEN, "Bearer other-token", "/metrics/cadvisor");
@@ -71,8 +75,8 @@ class TokenAccessTest {
 
     @Test
     void podsAreReadByTheirOwnSubresourceOrByThatOfTheProxy() throws HttpProblem {
-        access.check("Bearer pods-token", "/pods");
-        access.check("Bearer proxy-token", "/pods");
+        check("Bearer pods-token", "/pods");
+        check("Bearer proxy-token", "/pods");
 
         refused(HttpResponseStatus.FORBIDDEN, "Bearer prometheus-token", "/pods");
         refused(HttpResponseStatus.FORBIDDEN, "Bearer pods-token", "/configz");
@@ -82,8 +86,8 @@ class TokenAccessTest {
 
     @Test
     void theClusterIsNotAskedAtEveryScrapeButSoonEnough() throws HttpProblem {
-        access.check("Bearer prometheus-token", "/metrics/cadvisor");
-        access.check("Bearer prometheus-token", "/metrics/probes");
+        check("Bearer prometheus-token", "/metrics/cadvisor");
+        check("Bearer prometheus-token", "/metrics/probes");
         assertThat(cluster.asked).hasSize(1);
 
         cluster.allows = false;

@@ -112,7 +112,7 @@ public final class Containerd {
     public void admitUserNamespaces() throws IOException, InterruptedException {
         if (ctr("version").output().matches("(?s).*Server:\\s+Version:\\s+v?[2-9].*")) {
             DataPermissions.closeToAllButOwner(layout.containerd().resolve("root"));
-            // These hold the pods' /dev/shm, and containerd before 2.2 leaves them open (CVE-2024-25621).
+            // These hold the pods' /dev/shm, and containerd before 2.0.7 and 2.1.5 leaves them open (CVE-2024-25621).
             for (String plugin : List.of("io.containerd.grpc.v1.cri", "io.containerd.sandbox.controller.v1.shim")) {
                 DataPermissions.closeToAllButOwner(Files.createDirectories(state().resolve(plugin)));
             }

@@ -11,6 +11,7 @@ import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.util.Map;
 import org.nakhoda.client.meta.Selectors;
+import org.nakhoda.client.write.ObjectPath;
 import org.nakhoda.client.write.RawObjects;
 import org.nakhoda.controllers.scale.Scales;
 import tools.jackson.databind.JsonNode;
@@ -71,7 +72,7 @@ final class MetricsApis {
     private Reading pods(String namespace, String pods, MetricIdentifier metric) {
         JsonNode list = get(
                 CUSTOM,
-                "/namespaces/" + namespace + "/pods/*/" + encoded(metric.getName())
+                "/namespaces/" + namespace + "/pods/*/" + ObjectPath.segment(metric.getName())
                         + query(Map.of("labelSelector", pods, "metricLabelSelector", text(metric.getSelector()))));
         return Reading.ofPods(Samples.ofMetric(list));
     }
@@ -80,7 +81,7 @@ final class MetricsApis {
             throws Unmeasurable {
         JsonNode list = get(
                 CUSTOM,
-                "/namespaces/" + namespace + "/" + path(object) + "/" + encoded(metric.getName())
+                "/namespaces/" + namespace + "/" + path(object) + "/" + ObjectPath.segment(metric.getName())
                         + query(Map.of("metricLabelSelector", text(metric.getSelector()))));
         if (list.path("items").size() != 1) {
             throw new Unmeasurable("one value of " + metric.getName() + " was expected, and "
@@ -99,13 +100,14 @@ final class MetricsApis {
         String plural = scales.plural(version, object.getKind())
                 .orElseThrow(() -> new Unmeasurable("the cluster has no " + object.getKind() + " in " + version));
         int slash = version.indexOf('/');
-        return plural + (slash < 0 ? "" : "." + version.substring(0, slash)) + "/" + encoded(object.getName());
+        return plural + (slash < 0 ? "" : "." + version.substring(0, slash)) + "/"
+                + ObjectPath.segment(object.getName());
     }
 
     private Reading external(String namespace, MetricIdentifier metric) {
         JsonNode list = get(
                 EXTERNAL,
-                "/namespaces/" + namespace + "/" + encoded(metric.getName())
+                "/namespaces/" + namespace + "/" + ObjectPath.segment(metric.getName())
                         + query(Map.of("labelSelector", text(metric.getSelector()))));
         return Reading.ofTotal(sum(list));
     }

@@ -28,6 +28,7 @@ import org.nakhoda.client.reconcile.Feed;
 import org.nakhoda.client.reconcile.Reconciler;
 import org.nakhoda.client.reconcile.Result;
 import org.nakhoda.client.write.Deletion;
+import org.nakhoda.client.write.References;
 import org.nakhoda.client.write.Refusals;
 import org.nakhoda.client.write.Statuses;
 import org.nakhoda.controllers.ControllerContext;
@@ -86,7 +87,7 @@ public final class CronJobController implements Reconciler<ObjectName> {
         if (!statuses.areSeenIn(cronJob)) {
             return Result.done();
         }
-        List<Job> runs = jobs.controlledBy(cronJob.getMetadata().getUid());
+        List<Job> runs = jobs.controlledBy(cronJob);
         List<Job> strangers = runs.stream()
                 .filter(job -> !JobFacts.isFinished(job) && !CronRuns.isActive(cronJob, job))
                 .toList();
@@ -179,10 +180,7 @@ public final class CronJobController implements Reconciler<ObjectName> {
     }
 
     private Optional<Job> present(ObjectReference known) {
-        return Optional.ofNullable(client.resources(Job.class)
-                        .inNamespace(known.getNamespace())
-                        .withName(known.getName())
-                        .get())
+        return References.get(client.resources(Job.class).inNamespace(known.getNamespace()), known.getName())
                 .filter(job -> job.getMetadata().getUid().equals(known.getUid()));
     }
 

@@ -148,7 +148,7 @@ public final class DaemonSetController implements Reconciler<ObjectName> {
         Claims.plan(
                         set,
                         selector,
-                        pods.controlledBy(set.getMetadata().getUid()),
+                        pods.controlledBy(set),
                         pods.orphansIn(set.getMetadata().getNamespace()),
                         pod -> true)
                 .settle(set, client, stillWanted(set))

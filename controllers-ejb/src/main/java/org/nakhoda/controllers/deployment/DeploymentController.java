@@ -138,7 +138,7 @@ public final class DeploymentController implements Reconciler<ObjectName> {
         return Claims.plan(
                         deployment,
                         selector,
-                        sets.controlledBy(deployment.getMetadata().getUid()),
+                        sets.controlledBy(deployment),
                         sets.orphansIn(deployment.getMetadata().getNamespace()),
                         set -> true)
                 .settle(deployment, client, Claims.stillWanted(deployment, () -> client.resource(deployment)
@@ -211,7 +211,7 @@ public final class DeploymentController implements Reconciler<ObjectName> {
     private boolean oldPodsAreLeft(Generations generations) {
         return Replicas.actual(generations.old()) > 0
                 || generations.old().stream()
-                        .flatMap(set -> pods.controlledBy(set.getMetadata().getUid()).stream())
+                        .flatMap(set -> pods.controlledBy(set).stream())
                         .anyMatch(pod -> !PodFacts.isFinished(pod));
     }
 

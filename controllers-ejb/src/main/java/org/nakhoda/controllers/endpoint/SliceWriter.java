@@ -50,7 +50,7 @@ final class SliceWriter {
 
     /** This manager's slices of a Service that the object of this uid controls. */
     List<EndpointSlice> of(ObjectName service, String ownerUid) {
-        return slices.controlledBy(ownerUid).stream()
+        return slices.controlledBy(service.namespace(), ownerUid).stream()
                 .filter(slice -> service(slice).filter(service::equals).isPresent())
                 .filter(slice -> !Owners.isTerminating(slice))
                 .toList();

@@ -16,6 +16,7 @@ import org.nakhoda.client.reconcile.ControllerRunner;
 import org.nakhoda.client.reconcile.Feed;
 import org.nakhoda.client.reconcile.Reconciler;
 import org.nakhoda.client.reconcile.Result;
+import org.nakhoda.client.write.References;
 import org.nakhoda.controllers.ControllerContext;
 import org.nakhoda.controllers.pod.PodOwners;
 
@@ -39,7 +40,7 @@ public final class ForgottenPods implements Reconciler<ObjectName> {
         return context.runner("job-orphans", new ForgottenPods(pods, jobs, context.clientFor("job-controller")))
                 .fedBy(Feed.of(
                         pods, pod -> Stream.of(pod).filter(JobFacts::isTracked).map(ObjectName::of)))
-                .fedBy(Feed.of(jobs, job -> pods.controlledBy(job.getMetadata().getUid()).stream()
+                .fedBy(Feed.of(jobs, job -> pods.controlledBy(job).stream()
                         .filter(JobFacts::isTracked)
                         .map(ObjectName::of)))
                 .build();
@@ -62,10 +63,10 @@ public final class ForgottenPods implements Reconciler<ObjectName> {
                     || (jobs.get(owner.get())
                                     .filter(job -> Owners.isControlledBy(pod, job))
                                     .isPresent()
-                            || Optional.ofNullable(client.resources(Job.class)
-                                            .inNamespace(owner.get().namespace())
-                                            .withName(owner.get().name())
-                                            .get())
+                            || References.get(
+                                            client.resources(Job.class)
+                                                    .inNamespace(owner.get().namespace()),
+                                            owner.get().name())
                                     .filter(job -> Owners.isControlledBy(pod, job))
                                     .isPresent());
         }

@@ -117,7 +117,7 @@ public final class JobController implements Reconciler<ObjectName> {
         }
         if (JobFacts.isFinished(job)) {
             setbacks.forget(key);
-            release(pods.controlledBy(job.getMetadata().getUid()));
+            release(pods.controlledBy(job));
             return Result.done();
         }
         boolean settled = statuses.areSeenIn(job) && (writes.areSeen(key) || Owners.isTerminating(job));
@@ -129,7 +129,7 @@ public final class JobController implements Reconciler<ObjectName> {
         Claims<Pod> claims = Claims.plan(
                 job,
                 Selectors.of(job.getSpec().getSelector()),
-                pods.controlledBy(job.getMetadata().getUid()),
+                pods.controlledBy(job),
                 pods.orphansIn(job.getMetadata().getNamespace()),
                 pod -> true);
         boolean mayAdopt = !claims.adopt().isEmpty()

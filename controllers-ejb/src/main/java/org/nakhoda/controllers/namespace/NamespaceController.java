@@ -112,7 +112,9 @@ public final class NamespaceController implements Reconciler<ObjectName> {
                         collection,
                         object -> client.raw(
                                 collection + "/"
-                                        + object.path("metadata").path("name").asString("") + "?"
+                                        + ObjectPath.segment(object.path("metadata")
+                                                .path("name")
+                                                .asString("")) + "?"
                                         + RawObjects.WITH_DEPENDENTS,
                                 "DELETE",
                                 null));

@@ -93,7 +93,7 @@ public final class ReplicaSetController<T extends HasMetadata> implements Reconc
         ReplicaSet set = found.get();
         boolean cacheIsCurrent = writes.areSeen(key);
         LabelSelector selector = Selectors.of(set.getSpec().getSelector());
-        List<Pod> controlled = pods.controlledBy(set.getMetadata().getUid());
+        List<Pod> controlled = pods.controlledBy(set);
         List<Pod> active = claim(set, selector, controlled);
         long terminating = controlled.stream()
                 .filter(pod -> Owners.isTerminating(pod) && !PodFacts.isFinished(pod))
@@ -161,9 +161,8 @@ public final class ReplicaSetController<T extends HasMetadata> implements Reconc
     /** Active pods of all sets of the same Deployment; a set of its own does not look at how crowded nodes are. */
     private List<Pod> siblings(ReplicaSet set) {
         return Owners.controllerOf(set)
-                .map(owner -> sets.controlledBy(owner.getUid()).stream()
-                        .flatMap(sibling ->
-                                pods.controlledBy(sibling.getMetadata().getUid()).stream())
+                .map(owner -> sets.controlledBy(set.getMetadata().getNamespace(), owner.getUid()).stream()
+                        .flatMap(sibling -> pods.controlledBy(sibling).stream())
                         .filter(PodFacts::isActive)
                         .toList())
                 .orElse(List.of());

@@ -18,6 +18,7 @@ import org.nakhoda.client.reconcile.Feed;
 import org.nakhoda.client.reconcile.Reconciler;
 import org.nakhoda.client.reconcile.Result;
 import org.nakhoda.client.write.Deletion;
+import org.nakhoda.client.write.References;
 import org.nakhoda.controllers.ControllerContext;
 
 /**
@@ -77,10 +78,7 @@ public final class ClaimReleaseController implements Reconciler<ObjectName> {
         String namespace = claim.getMetadata().getNamespace();
         // the scheduler may have reserved the claim for a pod that the cache does not know yet
         return pods.get(new ObjectName(namespace, user.getName()))
-                .or(() -> Optional.ofNullable(client.pods()
-                        .inNamespace(namespace)
-                        .withName(user.getName())
-                        .get()))
+                .or(() -> References.get(client.pods().inNamespace(namespace), user.getName()))
                 .filter(it -> it.getMetadata().getUid().equals(user.getUid()) && !PodDevices.isOver(it))
                 .isPresent();
     }

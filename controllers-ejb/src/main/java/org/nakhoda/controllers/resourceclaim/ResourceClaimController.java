@@ -164,7 +164,7 @@ public final class ResourceClaimController implements Reconciler<ObjectName> {
 
     /** What was made for the pod before, when the pod could not be told. */
     private Optional<ResourceClaim> untold(Pod pod, PodResourceClaim entry) {
-        return claims.controlledBy(pod.getMetadata().getUid()).stream()
+        return claims.controlledBy(pod).stream()
                 .filter(claim -> !Owners.isTerminating(claim))
                 .filter(claim -> entry.getName().equals(entry(claim)))
                 .findFirst();

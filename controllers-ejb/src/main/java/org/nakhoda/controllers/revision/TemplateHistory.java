@@ -58,7 +58,7 @@ public final class TemplateHistory {
         return Claims.plan(
                         owner,
                         selector,
-                        revisions.controlledBy(owner.getMetadata().getUid()),
+                        revisions.controlledBy(owner),
                         revisions.orphansIn(owner.getMetadata().getNamespace()),
                         revision -> true)
                 .settle(owner, client, mayAdopt)

@@ -64,7 +64,7 @@ public final class Scales {
 
     /** The resources of a version, and their subresources. */
     private Stream<JsonNode> served(String apiVersion) {
-        return objects.get((apiVersion.contains("/") ? "/apis/" : "/api/") + apiVersion).stream()
+        return objects.get(ObjectPath.version(apiVersion)).stream()
                 .flatMap(version -> version.path("resources").valueStream());
     }
 

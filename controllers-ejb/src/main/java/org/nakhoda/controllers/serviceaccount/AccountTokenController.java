@@ -21,6 +21,7 @@ import org.nakhoda.client.reconcile.Feed;
 import org.nakhoda.client.reconcile.Reconciler;
 import org.nakhoda.client.reconcile.Result;
 import org.nakhoda.client.write.Deletion;
+import org.nakhoda.client.write.References;
 import org.nakhoda.controllers.ControllerContext;
 
 /**
@@ -96,11 +97,9 @@ public final class AccountTokenController implements Reconciler<ObjectName> {
     private Optional<ServiceAccount> account(Secret secret) {
         String namespace = secret.getMetadata().getNamespace();
         String name = annotation(secret, ACCOUNT);
-        return account(secret, accounts).or(() -> Optional.ofNullable(client.serviceAccounts()
-                        .inNamespace(namespace)
-                        .withName(name)
-                        .get())
-                .filter(account -> isMeant(secret, account)));
+        return account(secret, accounts)
+                .or(() -> References.get(client.serviceAccounts().inNamespace(namespace), name)
+                        .filter(account -> isMeant(secret, account)));
     }
 
     /** The account whose token a Secret has. */

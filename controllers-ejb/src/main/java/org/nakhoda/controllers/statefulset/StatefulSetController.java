@@ -132,7 +132,7 @@ public final class StatefulSetController implements Reconciler<ObjectName> {
         return Claims.plan(
                         set,
                         selector,
-                        pods.controlledBy(set.getMetadata().getUid()),
+                        pods.controlledBy(set),
                         pods.orphansIn(set.getMetadata().getNamespace()),
                         pod -> ordinals.of(pod).isPresent())
                 .settle(set, client, stillWanted(set))

@@ -25,6 +25,7 @@ import org.nakhoda.client.reconcile.Result;
 import org.nakhoda.client.volume.PodClaims;
 import org.nakhoda.client.volume.StorageClasses;
 import org.nakhoda.client.volume.VolumeMarks;
+import org.nakhoda.client.write.References;
 import org.nakhoda.client.write.Statuses;
 import org.nakhoda.controllers.ControllerContext;
 import org.nakhoda.controllers.pod.PodFacts;
@@ -160,8 +161,7 @@ public final class ClaimController implements Reconciler<ObjectName> {
         }
         return volumes
                 .get(ObjectName.clusterScoped(name))
-                .or(() -> Optional.ofNullable(
-                        client.persistentVolumes().withName(name).get()))
+                .or(() -> References.get(client.persistentVolumes(), name))
                 .stream()
                 .toList();
     }

@@ -18,6 +18,7 @@ import org.nakhoda.client.reconcile.Reconciler;
 import org.nakhoda.client.reconcile.Result;
 import org.nakhoda.client.volume.VolumeMarks;
 import org.nakhoda.client.write.MergePatch;
+import org.nakhoda.client.write.References;
 import org.nakhoda.client.write.Statuses;
 import org.nakhoda.controllers.ControllerContext;
 
@@ -58,9 +59,9 @@ public final class ExpansionController implements Reconciler<ObjectName> {
         if (claim.isEmpty()) {
             return Result.done();
         }
-        PersistentVolume volume = client.persistentVolumes()
-                .withName(claim.get().getSpec().getVolumeName())
-                .get();
+        PersistentVolume volume = References.get(
+                        client.persistentVolumes(), claim.get().getSpec().getVolumeName())
+                .orElse(null);
         if (volume == null) {
             return Result.done();
         }

@@ -22,6 +22,7 @@ import org.nakhoda.client.reconcile.Result;
 import org.nakhoda.client.volume.NodeDirectory;
 import org.nakhoda.client.volume.VolumeMarks;
 import org.nakhoda.client.write.MergePatch;
+import org.nakhoda.client.write.References;
 import org.nakhoda.client.write.Statuses;
 import org.nakhoda.controllers.ControllerContext;
 
@@ -100,10 +101,8 @@ public final class VolumeController implements Reconciler<ObjectName> {
         }
         return claims.get(new ObjectName(owner.getNamespace(), owner.getName()))
                 .filter(claim -> claim.getMetadata().getUid().equals(owner.getUid()))
-                .or(() -> Optional.ofNullable(client.persistentVolumeClaims()
-                                .inNamespace(owner.getNamespace())
-                                .withName(owner.getName())
-                                .get())
+                .or(() -> References.get(
+                                client.persistentVolumeClaims().inNamespace(owner.getNamespace()), owner.getName())
                         .filter(claim -> claim.getMetadata().getUid().equals(owner.getUid())));
     }
 

@@ -22,7 +22,7 @@ public record Listed<T extends HasMetadata>(List<T> all) implements Lister<T> {
     }
 
     @Override
-    public List<T> controlledBy(String ownerUid) {
+    public List<T> controlledBy(String namespace, String ownerUid) {
         return all.stream()
                 .filter(object -> Owners.controllerOf(object)
                         .filter(owner -> ownerUid.equals(owner.getUid()))

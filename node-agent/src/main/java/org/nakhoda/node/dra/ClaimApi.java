@@ -7,6 +7,7 @@ import io.fabric8.kubernetes.client.KubernetesClientException;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import org.nakhoda.client.write.References;
 
 /** What this package asks of the API. A call that fails throws {@link KubernetesClientException}. */
 public interface ClaimApi {
@@ -21,10 +22,7 @@ public interface ClaimApi {
         return new ClaimApi() {
             @Override
             public Optional<ResourceClaim> claim(String namespace, String name) {
-                return Optional.ofNullable(client.resources(ResourceClaim.class)
-                        .inNamespace(namespace)
-                        .withName(name)
-                        .get());
+                return References.get(client.resources(ResourceClaim.class).inNamespace(namespace), name);
             }
 
             @Override

@@ -22,6 +22,7 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 import org.nakhoda.client.meta.Timestamps;
+import org.nakhoda.client.write.References;
 import org.nakhoda.node.runtime.PodIdentity;
 
 /**
@@ -64,54 +65,50 @@ public final class ApiObjects implements ClusterObjects {
     public Optional<ConfigMap> configMap(String namespace, String name) {
         return recent(
                 new Key(ConfigMap.class, namespace, name),
-                () -> client.configMaps().inNamespace(namespace).withName(name).get());
+                () -> References.get(client.configMaps().inNamespace(namespace), name));
     }
 
     @Override
     public Optional<Secret> secret(String namespace, String name) {
         return recent(
                 new Key(Secret.class, namespace, name),
-                () -> client.secrets().inNamespace(namespace).withName(name).get());
+                () -> References.get(client.secrets().inNamespace(namespace), name));
     }
 
     @Override
     public Optional<PersistentVolumeClaim> claim(String namespace, String name) {
-        return recent(new Key(PersistentVolumeClaim.class, namespace, name), () -> client.persistentVolumeClaims()
-                .inNamespace(namespace)
-                .withName(name)
-                .get());
+        return recent(
+                new Key(PersistentVolumeClaim.class, namespace, name),
+                () -> References.get(client.persistentVolumeClaims().inNamespace(namespace), name));
     }
 
     @Override
     public Optional<PersistentVolume> volume(String name) {
         return recent(
-                new Key(PersistentVolume.class, "", name),
-                () -> client.persistentVolumes().withName(name).get());
+                new Key(PersistentVolume.class, "", name), () -> References.get(client.persistentVolumes(), name));
     }
 
     /** The handler of a RuntimeClass. */
     public Optional<String> handler(String runtimeClass) {
-        return recent(new Key(RuntimeClass.class, "", runtimeClass), () -> client.resources(RuntimeClass.class)
-                        .withName(runtimeClass)
-                        .get())
+        return recent(
+                        new Key(RuntimeClass.class, "", runtimeClass),
+                        () -> References.get(client.resources(RuntimeClass.class), runtimeClass))
                 .map(RuntimeClass::getHandler);
     }
 
     /** What a CSIDriver says. */
     public Optional<CSIDriverSpec> driver(String name) {
-        return recent(
-                        new Key(CSIDriver.class, "", name),
-                        () -> client.resources(CSIDriver.class).withName(name).get())
+        return recent(new Key(CSIDriver.class, "", name), () -> References.get(client.resources(CSIDriver.class), name))
                 .map(CSIDriver::getSpec);
     }
 
     @SuppressWarnings("unchecked")
-    private <T> Optional<T> recent(Key key, Supplier<T> ask) {
+    private <T> Optional<T> recent(Key key, Supplier<Optional<T>> ask) {
         Instant now = clock.instant();
         Answer answer = answers.get(key);
         if (answer == null || answer.at.plus(FRESH).isBefore(now)) {
             answers.values().removeIf(old -> old.at.plus(FRESH).isBefore(now));
-            answer = new Answer(Optional.ofNullable(ask.get()), now);
+            answer = new Answer(ask.get(), now);
             answers.put(key, answer);
         }
         return (Optional<T>) answer.object;

@@ -58,17 +58,18 @@ public final class Informer<T extends HasMetadata> implements Lister<T> {
     }
 
     private static List<String> controllerKeys(HasMetadata object) {
+        String namespace = ObjectName.of(object).namespace();
         for (OwnerReference owner : object.getMetadata().getOwnerReferences()) {
             if (Boolean.TRUE.equals(owner.getController())) {
-                return List.of(owner.getUid());
+                return List.of(controllerKey(namespace, owner.getUid()));
             }
         }
-        return List.of(orphans(object.getMetadata().getNamespace()));
+        return List.of(namespace);
     }
 
-    /** Never a uid, which has no slash. */
-    private static String orphans(String namespace) {
-        return "/" + (namespace == null ? "" : namespace);
+    /** Orphans are indexed by their namespace alone. A tenant chooses the uid freely, but not the namespace, which has no slash. */
+    private static String controllerKey(String namespace, String ownerUid) {
+        return namespace + "/" + ownerUid;
     }
 
     /**
@@ -134,13 +135,13 @@ public final class Informer<T extends HasMetadata> implements Lister<T> {
     }
 
     @Override
-    public List<T> controlledBy(String ownerUid) {
-        return indexed(CONTROLLER, ownerUid);
+    public List<T> controlledBy(String namespace, String ownerUid) {
+        return indexed(CONTROLLER, controllerKey(namespace, ownerUid));
     }
 
     @Override
     public List<T> orphansIn(String namespace) {
-        return indexed(CONTROLLER, orphans(namespace));
+        return indexed(CONTROLLER, namespace);
     }
 
     @Override

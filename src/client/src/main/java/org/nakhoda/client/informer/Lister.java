@@ -21,8 +21,14 @@ public interface Lister<T extends HasMetadata> {
 
     List<T> inNamespace(String namespace);
 
-    /** The objects whose controller (the owner reference marked so) has this uid. */
-    List<T> controlledBy(String ownerUid);
+    /** The objects of a namespace whose controller (the owner reference marked so) has this uid. */
+    List<T> controlledBy(String namespace, String ownerUid);
+
+    /** The objects that an owner controls. Objects of other namespaces that name it as their owner do not count. */
+    default List<T> controlledBy(HasMetadata owner) {
+        return controlledBy(
+                ObjectName.of(owner).namespace(), owner.getMetadata().getUid());
+    }
 
     /** The objects of a namespace that have no controller. */
     List<T> orphansIn(String namespace);

@@ -1,8 +1,10 @@
 package org.nakhoda.client.write;
 
 import io.fabric8.kubernetes.api.model.HasMetadata;
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
 
-/** Paths of objects below an API server's root. */
+/** Paths of objects below an API server's root. Each argument stays one path segment, whatever it contains. */
 public final class ObjectPath {
     private ObjectPath() {}
 
@@ -20,15 +22,30 @@ public final class ObjectPath {
      * @param namespace null or empty for cluster-scoped objects
      */
     public static String of(String apiVersion, String plural, String namespace, String name) {
-        return collection(apiVersion, plural, namespace) + "/" + name;
+        return collection(apiVersion, plural, namespace) + "/" + segment(name);
     }
 
     /** The path of a resource's collection, in one namespace or (null or empty) in all. */
     public static String collection(String apiVersion, String plural, String namespace) {
-        return (apiVersion.contains("/") ? "/apis/" : "/api/")
-                + apiVersion
-                + (namespace == null || namespace.isEmpty() ? "" : "/namespaces/" + namespace)
+        return version(apiVersion)
+                + (namespace == null || namespace.isEmpty() ? "" : "/namespaces/" + segment(namespace))
                 + "/"
-                + plural;
+                + segment(plural);
+    }
+
+    /** The path of an API version's discovery document. */
+    public static String version(String apiVersion) {
+        int slash = apiVersion.indexOf('/');
+        return slash < 0
+                ? "/api/" + segment(apiVersion)
+                : "/apis/" + segment(apiVersion.substring(0, slash)) + "/" + segment(apiVersion.substring(slash + 1));
+    }
+
+    /** Percent-encodes text as one path segment. */
+    public static String segment(String text) {
+        if (text.equals(".") || text.equals("..")) {
+            return text.replace(".", "%2E");
+        }
+        return URLEncoder.encode(text, StandardCharsets.UTF_8).replace("+", "%20");
     }
 }

@@ -13,8 +13,6 @@ final class NodeLabels {
             "beta.kubernetes.io/os",
             "failure-domain.beta.kubernetes.io/region",
             "failure-domain.beta.kubernetes.io/zone",
-            "failure-domain.kubernetes.io/region",
-            "failure-domain.kubernetes.io/zone",
             "kubernetes.io/arch",
             "kubernetes.io/hostname",
             "kubernetes.io/os",

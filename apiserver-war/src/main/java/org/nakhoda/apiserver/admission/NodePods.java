@@ -1,7 +1,10 @@
 package org.nakhoda.apiserver.admission;
 
+import java.util.Set;
+import java.util.stream.Stream;
 import org.nakhoda.api.catalogue.Tree;
 import org.nakhoda.api.core.PodReferences;
+import org.nakhoda.api.json.Json;
 import org.nakhoda.api.meta.GroupResource;
 import org.nakhoda.api.meta.ResourceKey;
 import org.nakhoda.api.status.ApiException;
@@ -13,6 +16,32 @@ import tools.jackson.databind.JsonNode;
 /** What a node may do to pods: show its static ones, report on those that it runs, and remove these. */
 final class NodePods {
     private static final String MIRROR = "kubernetes.io/config.mirror";
+
+    /** An allow list, so that a new volume type is rejected. Their Secrets and projected sources are checked separately. */
+    private static final Set<String> SELF_CONTAINED_VOLUMES = Set.of(
+            "awsElasticBlockStore",
+            "azureDisk",
+            "cephfs",
+            "cinder",
+            "downwardAPI",
+            "emptyDir",
+            "fc",
+            "flexVolume",
+            "flocker",
+            "gcePersistentDisk",
+            "gitRepo",
+            "hostPath",
+            "image",
+            "iscsi",
+            "nfs",
+            "photonPersistentDisk",
+            "portworxVolume",
+            "projected",
+            "quobyte",
+            "rbd",
+            "scaleIO",
+            "storageos",
+            "vsphereVolume");
 
     private final ClusterStore store;
 
@@ -37,13 +66,21 @@ final class NodePods {
                 };
             case "status" -> status(request, node, quoted);
             case "eviction" ->
-                runs(request.old(), node)
+                runs(evicted(request), node)
                         ? null
                         : "node " + node + " can only evict pods with spec.nodeName set to itself";
             default ->
                 "unexpected pod subresource \"" + request.subresource()
                         + "\", only 'status' and 'eviction' are allowed";
         };
+    }
+
+    /** The object of the request is the Eviction, so the pod comes from the store. */
+    private JsonNode evicted(AdmissionRequest request) {
+        GroupResource pods = request.type().resource();
+        return store.get(new ResourceKey(pods, request.namespace(), request.name()))
+                .map(pod -> Json.parse(pod.json()))
+                .orElseThrow(() -> ApiException.notFound(pods, request.name()));
     }
 
     private static boolean runs(JsonNode pod, String node) {
@@ -70,7 +107,7 @@ final class NodePods {
     }
 
     /** What is empty may as well be absent. */
-    private static boolean same(JsonNode one, JsonNode other) {
+    static boolean same(JsonNode one, JsonNode other) {
         return one.equals(other) || Tree.isEmpty(one) && Tree.isEmpty(other);
     }
 
@@ -120,19 +157,32 @@ final class NodePods {
         if (!references.configMaps().isEmpty()) {
             return prefix + "configmaps";
         }
-        for (JsonNode volume : pod.path("spec").path("volumes")) {
-            for (JsonNode source : volume.path("projected").path("sources")) {
-                if (source.path("clusterTrustBundle").isObject()) {
-                    return prefix + "clustertrustbundles";
-                }
-            }
-        }
         if (!references.claims().isEmpty()) {
             return prefix + "persistentvolumeclaims";
         }
-        return references.resourceClaims().isEmpty()
-                        && Tree.isEmpty(pod.path("spec").path("resourceClaims"))
-                ? null
-                : prefix + "resourceclaims";
+        if (!references.resourceClaims().isEmpty()
+                || !Tree.isEmpty(pod.path("spec").path("resourceClaims"))) {
+            return prefix + "resourceclaims";
+        }
+        return pod.path("spec")
+                .path("volumes")
+                .valueStream()
+                .flatMap(NodePods::sourcesThatNeedTheApi)
+                .findFirst()
+                .map(source -> prefix + "API objects through a " + source)
+                .orElse(null);
+    }
+
+    private static Stream<String> sourcesThatNeedTheApi(JsonNode volume) {
+        Stream<String> volumes = volume.propertyNames().stream()
+                .filter(field -> volume.get(field).isObject() && !SELF_CONTAINED_VOLUMES.contains(field))
+                .map(field -> field + " volume");
+        Stream<String> projections = volume.path("projected")
+                .path("sources")
+                .valueStream()
+                .flatMap(source -> source.propertyNames().stream())
+                .filter(field -> !field.equals("downwardAPI"))
+                .map(field -> field + " projection");
+        return Stream.concat(volumes, projections);
     }
 }

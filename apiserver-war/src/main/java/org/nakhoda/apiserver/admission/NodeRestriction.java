@@ -102,12 +102,16 @@ public final class NodeRestriction implements AdmissionStep {
                     : quoted + "is not allowed to update configSource to a new non-nil configSource";
         }
         boolean update = request.operation() == Operation.UPDATE;
-        if (update
-                && !request.object()
-                        .path("spec")
-                        .path("taints")
-                        .equals(old.path("spec").path("taints"))) {
+        if (update && differs(request.object(), old, "/spec/taints")) {
             return quoted + "is not allowed to modify taints";
+        }
+        // an owner that does not exist would have the garbage collector delete the Node, with its taints and labels
+        if (update && differs(request.object(), old, "/metadata/ownerReferences")) {
+            return quoted + "is not allowed to modify ownerReferences";
+        }
+        // stricter than Kubernetes, because every agent routes this range to the node
+        if (differs(request.object(), old, "/spec/podCIDRs")) {
+            return quoted + "is not allowed to set spec.podCIDRs: the controller manager assigns them";
         }
         Set<String> labels = NodeLabels.forbidden(
                 request.object().path("metadata").path("labels"),
@@ -118,6 +122,10 @@ public final class NodeRestriction implements AdmissionStep {
         return update
                 ? "is not allowed to modify labels: " + String.join(", ", labels)
                 : quoted + "is not allowed to set the following labels: " + String.join(", ", labels);
+    }
+
+    private static boolean differs(JsonNode object, JsonNode old, String pointer) {
+        return !NodePods.same(object.at(pointer), old.at(pointer));
     }
 
     private static String ofLease(AdmissionRequest request, String node) {
@@ -156,8 +164,7 @@ public final class NodeRestriction implements AdmissionStep {
             metadata.remove(List.of("resourceVersion", "managedFields"));
         }
         if (rest.get("status") instanceof ObjectNode status) {
-            status.remove(List.of(
-                    "allocatedResources", "allocatedResourceStatuses", "capacity", "conditions", "modifyVolumeStatus"));
+            status.remove(List.of("allocatedResources", "allocatedResourceStatuses", "capacity", "conditions"));
         }
         return rest;
     }

@@ -32,14 +32,12 @@ final class NodeGraph {
     static final GroupResource ATTACHMENTS = new GroupResource("storage.k8s.io", "volumeattachments");
 
     private static final String MIRROR = "kubernetes.io/config.mirror";
-    private static final List<String> CSI_SECRETS = List.of(
-            "controllerPublishSecretRef",
-            "controllerExpandSecretRef",
-            "nodePublishSecretRef",
-            "nodeStageSecretRef",
-            "nodeExpandSecretRef");
+    /** Only what a node's driver needs. The controller's Secrets usually administer the whole storage system. */
+    private static final List<String> CSI_SECRETS =
+            List.of("nodePublishSecretRef", "nodeStageSecretRef", "nodeExpandSecretRef");
+
     private static final List<String> NAMED_SECRETS =
-            List.of("cephfs", "flexVolume", "iscsi", "rbd", "scaleIO", "storageos");
+            List.of("cephfs", "cinder", "flexVolume", "iscsi", "rbd", "scaleIO", "storageos");
 
     /** Pods, attachments and slices: what names its node itself. */
     private final Map<ResourceKey, Direct> direct = new HashMap<>();

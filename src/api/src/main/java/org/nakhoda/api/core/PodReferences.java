@@ -21,6 +21,7 @@ public record PodReferences(
             List.of("secret", "secretName"),
             List.of("azureFile", "secretName"),
             List.of("cephfs", "secretRef"),
+            List.of("cinder", "secretRef"),
             List.of("flexVolume", "secretRef"),
             List.of("iscsi", "secretRef"),
             List.of("rbd", "secretRef"),

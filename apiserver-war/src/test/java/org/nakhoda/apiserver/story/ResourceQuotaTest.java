@@ -289,4 +289,57 @@ class ResourceQuotaTest {
         assertThat(used("q", "pods")).isEqualTo("1");
         assertThat(used("q", "services")).isEqualTo("0");
     }
+
+    @Test
+    void a_pod_cannot_move_into_a_scope_whose_quota_is_used_up() {
+        quota("short", "hard: {pods: 1}, scopes: [Terminating]");
+        quota("long", "hard: {pods: 2}, scopes: [NotTerminating]");
+        pod("one", container("")).expect(201);
+        pod("two", container("")).expect(201);
+
+        admin.merge(root + "pods/one", "{spec: {activeDeadlineSeconds: 900}}").expect(200);
+        admin.merge(root + "pods/two", "{spec: {activeDeadlineSeconds: 900}}")
+                .refused(403, "Forbidden", "exceeded quota: short");
+
+        admin.merge(root + "pods/one", "{spec: {activeDeadlineSeconds: 800}}").expect(200);
+        assertThat(used("short", "pods")).isEqualTo("1");
+        eventuallyUsed("long", "pods", "1");
+    }
+
+    @Test
+    void devices_count_whether_a_pod_or_a_claim_requests_them() {
+        String deviceClass = root.split("/", -1)[4];
+        String named = "requests.example.com/" + deviceClass;
+        String implicit = "deviceclass.resource.kubernetes.io/" + deviceClass;
+        String claims = root.replace("/api/v1", "/apis/resource.k8s.io/v1") + "resourceclaims";
+        String claim = "{metadata: {name: %s}, spec: {devices: {requests: [{name: r, exactly: {deviceClassName: "
+                + deviceClass + ", count: %d}}]}}}";
+        admin.post(
+                        "/apis/resource.k8s.io/v1/deviceclasses",
+                        "{metadata: {name: " + deviceClass + "}, spec: {extendedResourceName: example.com/"
+                                + deviceClass + "}}")
+                .expect(201);
+        quota("named", "hard: {" + named + ": 3}");
+        quota("implicit", "hard: {requests." + implicit + ": 9}");
+
+        pod("large", container("limits: {" + implicit + ": 10}")).refused(403, "Forbidden", "exceeded quota: implicit");
+        admin.post(claims, claim.formatted("large", 4)).refused(403, "Forbidden", "exceeded quota: named");
+
+        // the claim that the scheduler creates for a pod is not charged again, but a second one is
+        String uid = pod("p", container("limits: {example.com/" + deviceClass + ": 2}"))
+                .expect(201)
+                .at("/metadata/uid")
+                .asString();
+        String ofPod = ", annotations: {resource.kubernetes.io/extended-resource-claim: 'true'}, ownerReferences:"
+                + " [{apiVersion: v1, kind: Pod, name: p, controller: true, uid: " + uid + "}]";
+        admin.post(claims, claim.formatted("second" + ofPod, 2)).expect(201);
+        admin.post(claims, claim.formatted("first" + ofPod, 2)).refused(403, "Forbidden", "exceeded quota: named");
+        admin.post(claims, claim.formatted("plain", 1)).expect(201);
+        assertThat(used("named", named)).isEqualTo("3");
+
+        admin.delete(claims + "/plain").expect(200);
+        eventuallyUsed("named", named, "2");
+        eventuallyUsed("implicit", "requests." + implicit, "2");
+        admin.delete("/apis/resource.k8s.io/v1/deviceclasses/" + deviceClass).expect(200);
+    }
 }

@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -35,6 +36,8 @@ import org.nakhoda.controllers.discovery.ServedResource;
  * Objects of other kinds than pods, services and claims are followed only while some quota counts their kind.
  */
 final class Replenishment implements Feed<ObjectName>, AutoCloseable {
+    private static final Set<String> ALWAYS_FOLLOWED = Set.of("pods", "services", "persistentvolumeclaims");
+
     private final ReentrantLock followedLock = new ReentrantLock();
     private final Informer<ResourceQuota> quotas;
     private final Informer<Pod> pods;
@@ -132,6 +135,9 @@ final class Replenishment implements Feed<ObjectName>, AutoCloseable {
 
     /** Begins to follow the objects of a kind; may be repeated. */
     void follow(ServedResource resource) {
+        if (resource.group().isEmpty() && ALWAYS_FOLLOWED.contains(resource.plural())) {
+            return;
+        }
         followedLock.lock();
         try {
             if (!closed) {

@@ -9,7 +9,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import org.nakhoda.api.json.Json;
-import org.nakhoda.api.meta.GroupResource;
 import org.nakhoda.api.quantity.Quantity;
 import org.nakhoda.api.quantity.ResourceList;
 import org.nakhoda.api.quota.Measures;
@@ -72,9 +71,7 @@ public final class ResourceQuotaController implements Reconciler<ObjectName>, Au
         JsonNode tree = Json.parse(client.getKubernetesSerialization().asJson(present));
         Quota quota = Quota.wanted(tree);
         List<ServedResource> resources = count.served(quota);
-        resources.stream()
-                .filter(resource -> Measures.plain(new GroupResource(resource.group(), resource.plural())))
-                .forEach(replenishment::follow);
+        resources.forEach(replenishment::follow);
         boolean current =
                 quota.hard().equals(Quota.of(tree).hard()) && quota.used().equals(used(quota, key, resources));
         if (!current) {

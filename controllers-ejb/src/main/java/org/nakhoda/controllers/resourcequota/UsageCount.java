@@ -15,6 +15,7 @@ import org.nakhoda.api.quantity.ResourceList;
 import org.nakhoda.api.quota.Measure;
 import org.nakhoda.api.quota.Measures;
 import org.nakhoda.api.quota.Quota;
+import org.nakhoda.api.quota.RelatedObjects;
 import org.nakhoda.client.write.RawObjects;
 import org.nakhoda.controllers.discovery.Discovery;
 import org.nakhoda.controllers.discovery.ServedResource;
@@ -56,11 +57,12 @@ final class UsageCount {
 
     /** What a namespace uses of what the quota bounds; zero is said where nothing is used. */
     ResourceList of(Quota quota, String namespace, List<ServedResource> resources, Instant now) {
+        RelatedObjects related = new ApiRelatedObjects(objects);
         Map<String, Quantity> zeros = new HashMap<>();
         ResourceList used = ResourceList.EMPTY;
         for (ServedResource resource : resources) {
             GroupResource name = new GroupResource(resource.group(), resource.plural());
-            Measure measure = Measures.of(name);
+            Measure measure = Measures.of(name, related);
             quota.hard().names().stream().filter(measure::counts).forEach(bound -> zeros.put(bound, Quantity.ZERO));
             used = used.plus(
                     Measures.plain(name)

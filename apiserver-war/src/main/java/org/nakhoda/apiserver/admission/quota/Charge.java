@@ -11,6 +11,7 @@ import org.nakhoda.api.quantity.ResourceList;
 import org.nakhoda.api.quota.Measure;
 import org.nakhoda.api.quota.Measures;
 import org.nakhoda.api.quota.Quota;
+import org.nakhoda.api.quota.RelatedObjects;
 import org.nakhoda.apiserver.admission.AdmissionStep.AdmissionRequest;
 import tools.jackson.databind.JsonNode;
 
@@ -34,10 +35,10 @@ final class Charge {
         record Overtaken(String quota) implements Ruling {}
     }
 
-    Charge(AdmissionRequest request, Instant now) {
+    Charge(AdmissionRequest request, RelatedObjects related, Instant now) {
         this.request = request;
         this.now = now;
-        this.measure = Measures.of(request.type().resource());
+        this.measure = Measures.of(request.type().resource(), related);
         this.usage = measure.usage(request.object(), now);
     }
 

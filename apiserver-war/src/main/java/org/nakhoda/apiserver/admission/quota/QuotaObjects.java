@@ -1,23 +1,28 @@
 package org.nakhoda.apiserver.admission.quota;
 
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.nakhoda.api.backup.Origin;
 import org.nakhoda.api.catalogue.ResourceType;
 import org.nakhoda.api.catalogue.Tree;
 import org.nakhoda.api.json.Json;
 import org.nakhoda.api.meta.GroupResource;
+import org.nakhoda.api.meta.ResourceKey;
 import org.nakhoda.api.quota.Quota;
+import org.nakhoda.api.quota.RelatedObjects;
 import org.nakhoda.apiserver.representation.Encoding;
 import org.nakhoda.db.store.ClusterStore;
 import org.nakhoda.db.store.Outcome;
 import org.nakhoda.db.store.StoredObject;
 import org.nakhoda.db.store.Write;
+import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
-/** The quotas of a namespace as they are stored. */
-final class QuotaObjects {
+/** The quotas of a namespace, and the objects that usage depends on, as they are stored. */
+final class QuotaObjects implements RelatedObjects {
     private static final Origin ORIGIN = new Origin("system:apiserver", "resource-quota", Origin.NO_PARENT, false);
 
     static final GroupResource RESOURCE = GroupResource.core("resourcequotas");
@@ -52,5 +57,17 @@ final class QuotaObjects {
         Tree.child(changed, "status").set("used", quota.used().toJson());
         return store.commit(
                 new Write.Update(read.stored.key(), read.stored.revision(), Encoding.encode(type, changed), ORIGIN));
+    }
+
+    @Override
+    public Optional<JsonNode> get(GroupResource resource, String namespace, String name) {
+        return store.get(new ResourceKey(resource, namespace, name)).map(found -> Json.parse(found.json()));
+    }
+
+    @Override
+    public List<JsonNode> list(GroupResource resource, String namespace) {
+        return store.list(resource, namespace).objects().stream()
+                .map(found -> Json.parse(found.json()))
+                .toList();
     }
 }

@@ -61,7 +61,7 @@ public final class ResourceQuotaAdmission implements WriteHook {
     }
 
     private static boolean grows(AdmissionRequest request) {
-        return Measures.changes(request.type().resource(), request.subresource());
+        return Measures.changes(request.type().resource(), request.subresource(), request.object(), request.old());
     }
 
     @Override
@@ -76,7 +76,7 @@ public final class ResourceQuotaAdmission implements WriteHook {
             }
             return Reservation.NONE;
         }
-        Charge charge = new Charge(request, clock.instant());
+        Charge charge = new Charge(request, objects, clock.instant());
         NamespaceUsage usage = enter(namespace);
         boolean accepted = false;
         try {

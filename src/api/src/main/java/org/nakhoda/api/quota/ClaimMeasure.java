@@ -64,7 +64,7 @@ final class ClaimMeasure implements Measure {
     }
 
     @Override
-    public boolean changes(String subresource) {
+    public boolean changes(String subresource, JsonNode object, JsonNode old) {
         return subresource.isEmpty();
     }
 }

@@ -19,8 +19,8 @@ public interface Measure {
         return false;
     }
 
-    /** Whether a change of such an object, and not only its creation, can change what it uses. */
-    default boolean changes(String subresource) {
+    /** Whether this update can change what the object uses, or which quotas cover it. */
+    default boolean changes(String subresource, JsonNode object, JsonNode old) {
         return false;
     }
 

@@ -4,6 +4,7 @@ import java.util.LinkedHashSet;
 import java.util.Map;
 import java.util.Set;
 import org.nakhoda.api.meta.GroupResource;
+import tools.jackson.databind.JsonNode;
 
 /** The measures of all resources: a few have their own, all others count one for each object. */
 public final class Measures {
@@ -11,14 +12,17 @@ public final class Measures {
             PodMeasure.RESOURCE, new PodMeasure(),
             ServiceMeasure.RESOURCE, new ServiceMeasure(),
             ClaimMeasure.RESOURCE, new ClaimMeasure(),
-            DeviceMeasure.RESOURCE, new DeviceMeasure());
+            DeviceMeasure.RESOURCE, new DeviceMeasure(RelatedObjects.NONE));
     private static final Set<GroupResource> IGNORED =
             Set.of(GroupResource.core("events"), new GroupResource("events.k8s.io", "events"));
     private static final String COUNT = "count/";
 
     private Measures() {}
 
-    public static Measure of(GroupResource resource) {
+    public static Measure of(GroupResource resource, RelatedObjects related) {
+        if (resource.equals(DeviceMeasure.RESOURCE)) {
+            return new DeviceMeasure(related);
+        }
         Measure special = SPECIAL.get(resource);
         return special == null ? new ObjectCount(resource) : special;
     }
@@ -33,10 +37,10 @@ public final class Measures {
         return !SPECIAL.containsKey(resource);
     }
 
-    /** Whether a change of the resource, or of its subresource, can change what it uses. */
-    public static boolean changes(GroupResource resource, String subresource) {
+    /** @see Measure#changes */
+    public static boolean changes(GroupResource resource, String subresource, JsonNode object, JsonNode old) {
         Measure special = SPECIAL.get(resource);
-        return special != null && special.changes(subresource);
+        return special != null && special.changes(subresource, object, old);
     }
 
     /** The resources whose objects bounds of these names count. */

@@ -27,7 +27,8 @@ final class PodMeasure implements Measure {
     static final GroupResource RESOURCE = GroupResource.core("pods");
 
     private static final String COUNT = ObjectCount.nameOf(RESOURCE);
-    private static final String REQUESTS = "requests.";
+    static final String REQUESTS = "requests.";
+    static final String OF_DEVICE_CLASS = "deviceclass.resource.kubernetes.io/";
     private static final String LIMITS = "limits.";
     private static final List<String> COMPUTE = List.of("cpu", "memory", "ephemeral-storage");
     private static final Set<String> NAMES = Set.of(
@@ -51,13 +52,17 @@ final class PodMeasure implements Measure {
         return NAMES.contains(name)
                 || name.startsWith("hugepages-")
                 || name.startsWith("requests.hugepages-")
-                || name.startsWith(REQUESTS) && extended(name.substring(REQUESTS.length()));
+                || boundsExtendedResource(name);
     }
 
-    /** A resource of a vendor, such as {@code nvidia.com/gpu}. */
+    static boolean boundsExtendedResource(String bound) {
+        return bound.startsWith(REQUESTS) && extended(bound.substring(REQUESTS.length()));
+    }
+
+    /** A resource of a vendor, such as {@code nvidia.com/gpu}, or the devices of a DeviceClass. */
     private static boolean extended(String name) {
         int slash = name.indexOf('/');
-        return slash > 0 && !name.substring(0, slash).endsWith("kubernetes.io");
+        return slash > 0 && !name.substring(0, slash).endsWith("kubernetes.io") || name.startsWith(OF_DEVICE_CLASS);
     }
 
     @Override
@@ -112,16 +117,20 @@ final class PodMeasure implements Measure {
     }
 
     @Override
-    public boolean changes(String subresource) {
-        return subresource.equals("resize");
+    public boolean changes(String subresource, JsonNode pod, JsonNode old) {
+        return subresource.equals("resize") || subresource.isEmpty() && terminating(pod) != terminating(old);
+    }
+
+    private static boolean terminating(JsonNode pod) {
+        return Tree.number(pod.path("spec"), "activeDeadlineSeconds", -1) >= 0;
     }
 
     @Override
     public boolean inScope(Scope scope, JsonNode pod) {
         JsonNode spec = pod.path("spec");
         return switch (scope.name()) {
-            case Scope.TERMINATING -> Tree.number(spec, "activeDeadlineSeconds", -1) >= 0;
-            case Scope.NOT_TERMINATING -> Tree.number(spec, "activeDeadlineSeconds", -1) < 0;
+            case Scope.TERMINATING -> terminating(pod);
+            case Scope.NOT_TERMINATING -> !terminating(pod);
             case Scope.BEST_EFFORT -> bestEffort(spec);
             case Scope.NOT_BEST_EFFORT -> !bestEffort(spec);
             case Scope.PRIORITY_CLASS -> scope.selects(Tree.text(spec, "priorityClassName"));

@@ -51,7 +51,7 @@ final class ServiceMeasure implements Measure {
     }
 
     @Override
-    public boolean changes(String subresource) {
+    public boolean changes(String subresource, JsonNode object, JsonNode old) {
         return subresource.isEmpty();
     }
 }

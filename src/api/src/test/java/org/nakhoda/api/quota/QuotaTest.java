@@ -77,8 +77,10 @@ class QuotaTest {
                     - {name: b, exactly: {deviceClassName: nic, allocationMode: All}}
                     - {name: c, firstAvailable: [{deviceClassName: gpu, count: 1}, {deviceClassName: gpu, count: 4}]}
                 """))
-                .isEqualTo("count/resourceclaims.resource.k8s.io=1,gpu.deviceclass.resource.k8s.io/devices=6,"
-                        + "nic.deviceclass.resource.k8s.io/devices=32");
+                .isEqualTo(
+                        "count/resourceclaims.resource.k8s.io=1,gpu.deviceclass.resource.k8s.io/devices=6,"
+                                + "nic.deviceclass.resource.k8s.io/devices=32,"
+                                + "requests.deviceclass.resource.kubernetes.io/gpu=6,requests.deviceclass.resource.kubernetes.io/nic=32");
     }
 
     @Test
@@ -98,17 +100,19 @@ class QuotaTest {
 
         for (String name : new String[] {"gold", "silver"}) {
             assertThat(quota("{scopeName: VolumeAttributesClass, operator: In, values: [" + name + "]}")
-                            .covers(Measures.of(GroupResource.core("persistentvolumeclaims")), claim))
+                            .covers(
+                                    Measures.of(GroupResource.core("persistentvolumeclaims"), RelatedObjects.NONE),
+                                    claim))
                     .isTrue();
         }
         assertThat(quota("{scopeName: VolumeAttributesClass, operator: In, values: [iron]}")
-                        .covers(Measures.of(GroupResource.core("persistentvolumeclaims")), claim))
+                        .covers(Measures.of(GroupResource.core("persistentvolumeclaims"), RelatedObjects.NONE), claim))
                 .isFalse();
         assertThat(quota("{scopeName: PriorityClass, operator: DoesNotExist}")
-                        .covers(Measures.of(PODS), Yaml.parse("{}")))
+                        .covers(Measures.of(PODS, RelatedObjects.NONE), Yaml.parse("{}")))
                 .isTrue();
         assertThat(quota("{scopeName: BestEffort, operator: Exists}")
-                        .covers(Measures.of(GroupResource.core("services")), Yaml.parse("{}")))
+                        .covers(Measures.of(GroupResource.core("services"), RelatedObjects.NONE), Yaml.parse("{}")))
                 .isFalse();
     }
 
@@ -121,9 +125,10 @@ class QuotaTest {
     void containers_need_not_say_what_their_pod_says_for_them() {
         String containers = "containers: [{name: a}]";
 
-        assertThat(Measures.of(PODS).missing(Set.of("limits.cpu"), Yaml.parse("{spec: {" + containers + "}}")))
+        assertThat(Measures.of(PODS, RelatedObjects.NONE)
+                        .missing(Set.of("limits.cpu"), Yaml.parse("{spec: {" + containers + "}}")))
                 .contains("must specify limits.cpu for: a");
-        assertThat(Measures.of(PODS)
+        assertThat(Measures.of(PODS, RelatedObjects.NONE)
                         .missing(
                                 Set.of("limits.cpu"),
                                 Yaml.parse("{spec: {resources: {requests: {memory: 1Gi}}, " + containers + "}}")))
@@ -142,10 +147,13 @@ class QuotaTest {
                         GroupResource.core("secrets"),
                         new GroupResource("batch", "jobs"),
                         GroupResource.core("persistentvolumeclaims"));
-        assertThat(Measures.concerned(Set.of("requests.nvidia.com/gpu"))).containsExactly(PODS);
+        assertThat(Measures.concerned(Set.of("requests.nvidia.com/gpu")))
+                .containsExactlyInAnyOrder(PODS, DeviceMeasure.RESOURCE);
     }
 
     private static String usage(GroupResource resource, String object) {
-        return Measures.of(resource).usage(Yaml.parse(object), NOW).toString();
+        return Measures.of(resource, RelatedObjects.NONE)
+                .usage(Yaml.parse(object), NOW)
+                .toString();
     }
 }

@@ -8,6 +8,7 @@ import tools.jackson.databind.node.ObjectNode;
 
 /** What belongs to a request on its way through admission beside its objects. Used by one thread. */
 public final class AdmissionContext {
+    private final String verb;
     private final ObjectKind body;
     private final Supplier<ObjectNode> options;
     private final AuditTrail audit;
@@ -15,17 +16,24 @@ public final class AdmissionContext {
     private Map<String, String> annotations = Map.of();
 
     public AdmissionContext() {
-        this(null, () -> null, AuditTrail.NONE);
+        this("", null, () -> null, AuditTrail.NONE);
     }
 
     /**
+     * @param verb for which the request was authorized
      * @param body the kind of the object where it is not the resource's own; else null
      * @param options the CreateOptions, UpdateOptions or DeleteOptions of the request, made when somebody asks; null for none
      */
-    public AdmissionContext(ObjectKind body, Supplier<ObjectNode> options, AuditTrail audit) {
+    public AdmissionContext(String verb, ObjectKind body, Supplier<ObjectNode> options, AuditTrail audit) {
+        this.verb = verb;
         this.body = body;
         this.options = options;
         this.audit = audit;
+    }
+
+    /** Differs from the operation: a {@code patch} updates an object, or creates it. */
+    String verb() {
+        return verb;
     }
 
     ObjectKind body() {

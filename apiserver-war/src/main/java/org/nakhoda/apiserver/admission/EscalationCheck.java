@@ -1,7 +1,8 @@
 package org.nakhoda.apiserver.admission;
 
-import java.util.ArrayList;
 import java.util.List;
+import org.nakhoda.api.catalogue.Tree;
+import org.nakhoda.api.json.Json;
 import org.nakhoda.api.meta.GroupResource;
 import org.nakhoda.api.status.ApiException;
 import org.nakhoda.apiserver.authn.UserInfo;
@@ -10,6 +11,7 @@ import org.nakhoda.apiserver.authz.Authorizer.Attributes;
 import org.nakhoda.apiserver.authz.RbacAuthorizer;
 import org.nakhoda.apiserver.authz.RbacPolicy;
 import org.nakhoda.apiserver.authz.Rule;
+import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
@@ -42,7 +44,7 @@ public final class EscalationCheck implements AdmissionStep {
     public void validate(AdmissionRequest request) {
         GroupResource resource = request.type().resource();
         ObjectNode object = request.object();
-        if (request.user().groups().contains(UserInfo.GROUP_MASTERS)) {
+        if (request.user().groups().contains(UserInfo.GROUP_MASTERS) || changesOnlyGarbageCollection(request)) {
             return;
         }
         if (resource.equals(RbacPolicy.ROLES) || resource.equals(RbacPolicy.CLUSTER_ROLES)) {
@@ -52,33 +54,37 @@ public final class EscalationCheck implements AdmissionStep {
         }
     }
 
+    /** Any other change is checked, even with the same rules: a label can aggregate a role into another one. */
+    private static boolean changesOnlyGarbageCollection(AdmissionRequest request) {
+        return request.old() != null && Json.equal(checkedFields(request.object()), checkedFields(request.old()));
+    }
+
+    private static ObjectNode checkedFields(ObjectNode object) {
+        ObjectNode copy = object.deepCopy();
+        Tree.child(copy, "metadata")
+                .remove(List.of("finalizers", "managedFields", "ownerReferences", "resourceVersion"));
+        return copy;
+    }
+
     private void checkRole(AdmissionRequest request, GroupResource resource, ObjectNode role) {
-        if (request.old() != null
-                && role.path("rules").equals(request.old().path("rules"))
-                && role.path("aggregationRule").equals(request.old().path("aggregationRule"))) {
+        // as for every verb, resourceNames match the name in the path, and a POST has none
+        String name = request.context().verb().equals("create") ? "" : request.name();
+        if (may(request, "escalate", resource.resource(), name)) {
             return;
         }
-        if (may(request, "escalate", resource.resource(), request.name())) {
-            return;
+        requireHeld(request, resource, Rule.listOf(role));
+        if ((aggregates(role) || aggregates(request.old()))
+                && !missing(request, Rule.EVERYTHING).isEmpty()) {
+            throw ApiException.forbidden(
+                    resource, request.name(), "must have cluster-admin privileges to use the aggregationRule");
         }
-        List<Rule> asked = new ArrayList<>(Rule.listOf(role));
-        if (role.path("aggregationRule").isObject()) {
-            asked.add(new Rule(
-                    java.util.Set.of("*"),
-                    java.util.Set.of("*"),
-                    java.util.Set.of("*"),
-                    java.util.Set.of(),
-                    java.util.Set.of()));
-        }
-        requireHeld(request, resource, asked);
+    }
+
+    private static boolean aggregates(JsonNode role) {
+        return role != null && role.path("aggregationRule").isObject();
     }
 
     private void checkBinding(AdmissionRequest request, GroupResource resource, ObjectNode binding) {
-        if (request.old() != null
-                && binding.path("roleRef").equals(request.old().path("roleRef"))
-                && binding.path("subjects").equals(request.old().path("subjects"))) {
-            return;
-        }
         String kind = binding.path("roleRef").path("kind").asString("");
         String role = binding.path("roleRef").path("name").asString("");
         if (may(request, "bind", kind.equals("ClusterRole") ? "clusterroles" : "roles", role)) {
@@ -107,10 +113,13 @@ public final class EscalationCheck implements AdmissionStep {
                 .allowed();
     }
 
-    private void requireHeld(AdmissionRequest request, GroupResource resource, List<Rule> asked) {
+    private List<Rule> missing(AdmissionRequest request, List<Rule> asked) {
         List<Rule> held = rbac.policy().rulesOf(request.user(), request.namespace());
-        List<Rule> missing =
-                asked.stream().filter(rule -> !rule.coveredBy(held)).toList();
+        return asked.stream().filter(rule -> !rule.coveredBy(held)).toList();
+    }
+
+    private void requireHeld(AdmissionRequest request, GroupResource resource, List<Rule> asked) {
+        List<Rule> missing = missing(request, asked);
         if (missing.isEmpty()) {
             return;
         }

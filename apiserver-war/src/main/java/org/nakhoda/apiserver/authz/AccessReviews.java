@@ -22,8 +22,6 @@ import tools.jackson.databind.node.ObjectNode;
  */
 public final class AccessReviews {
     public static final String GROUP = "authorization.k8s.io";
-    private static final Rule EVERYTHING = new Rule(Set.of("*"), Set.of("*"), Set.of("*"), Set.of(), Set.of());
-    private static final Rule EVERY_PATH = new Rule(Set.of("*"), Set.of(), Set.of(), Set.of(), Set.of("*"));
 
     private final Authorizer authorizer;
     private final RbacAuthorizer rbac;
@@ -189,8 +187,7 @@ public final class AccessReviews {
         }
         List<Rule> rules = new ArrayList<>(rbac.policy().rulesOf(caller, namespace));
         if (caller.groups().contains(UserInfo.GROUP_MASTERS)) {
-            rules.add(EVERYTHING);
-            rules.add(EVERY_PATH);
+            rules.addAll(Rule.EVERYTHING);
         }
         ArrayNode resources = status.putArray("resourceRules");
         ArrayNode paths = status.putArray("nonResourceRules");

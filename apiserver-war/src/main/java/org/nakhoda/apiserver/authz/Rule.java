@@ -1,9 +1,13 @@
 package org.nakhoda.apiserver.authz;
 
 import java.util.ArrayList;
+import java.util.BitSet;
+import java.util.Collections;
+import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.function.BiPredicate;
 import org.nakhoda.api.json.Json;
 import org.nakhoda.apiserver.authz.Authorizer.Attributes;
 import tools.jackson.databind.JsonNode;
@@ -17,6 +21,11 @@ public record Rule(
         Set<String> resourceNames,
         Set<String> nonResourceUrls) {
     private static final String ALL = "*";
+
+    /** The rules of {@code cluster-admin}. */
+    public static final List<Rule> EVERYTHING = List.of(
+            new Rule(Set.of(ALL), Set.of(ALL), Set.of(ALL), Set.of(), Set.of()),
+            new Rule(Set.of(ALL), Set.of(), Set.of(), Set.of(), Set.of(ALL)));
 
     public static Rule of(JsonNode rule) {
         return new Rule(
@@ -37,7 +46,8 @@ public record Rule(
     private static Set<String> strings(JsonNode rule, String field) {
         Set<String> found = new LinkedHashSet<>();
         rule.path(field).forEach(element -> found.add(element.asString("")));
-        return Set.copyOf(found);
+        // not Set.copyOf, which takes quadratic time for names that a tenant chose to have one hash code
+        return Collections.unmodifiableSet(found);
     }
 
     public boolean permits(Attributes asked) {
@@ -77,52 +87,55 @@ public record Rule(
         return set.contains(value) || set.contains(ALL);
     }
 
-    /** Whether {@code owned} together grant everything that this rule grants. */
+    /**
+     * Whether {@code owned} together grant everything that this rule grants: each combination of verb, group, resource and name,
+     * and of verb and URL, by one of them. A tenant can write a rule with billions of combinations, so they are not listed.
+     * Values that the same owned rules grant are equivalent, and only those sets of rules are combined.
+     */
     public boolean coveredBy(List<Rule> owned) {
-        return parts().stream().allMatch(part -> owned.stream().anyMatch(rule -> rule.coversPart(part)));
+        Set<BitSet> byVerb = granting(owned, verbs, (rule, verb) -> matches(rule.verbs, verb));
+        Set<BitSet> byGroup = granting(owned, apiGroups, (rule, group) -> matches(rule.apiGroups, group));
+        Set<BitSet> byResource = granting(owned, resources, Rule::coversResource);
+        Set<BitSet> byName = resourceNames.isEmpty()
+                ? granting(owned, Set.of(ALL), (rule, any) -> rule.resourceNames.isEmpty())
+                : granting(
+                        owned,
+                        resourceNames,
+                        (rule, name) -> rule.resourceNames.isEmpty() || rule.resourceNames.contains(name));
+        Set<BitSet> byUrl = granting(owned, nonResourceUrls, Rule::permitsPath);
+        return intersections(intersections(intersections(byVerb, byGroup), byResource), byName).stream()
+                        .noneMatch(BitSet::isEmpty)
+                && intersections(byVerb, byUrl).stream().noneMatch(BitSet::isEmpty);
     }
 
-    /** This rule taken apart into rules of one verb, group, resource and name, or one verb and URL each. */
-    private List<Rule> parts() {
-        List<Rule> parts = new ArrayList<>();
-        for (String verb : verbs) {
-            Set<String> one = Set.of(verb);
-            for (String group : apiGroups) {
-                for (String resource : resources) {
-                    if (resourceNames.isEmpty()) {
-                        parts.add(new Rule(one, Set.of(group), Set.of(resource), Set.of(), Set.of()));
-                    }
-                    for (String name : resourceNames) {
-                        parts.add(new Rule(one, Set.of(group), Set.of(resource), Set.of(name), Set.of()));
-                    }
-                }
+    /** For each value, the indexes of the rules that grant it. */
+    private static Set<BitSet> granting(List<Rule> owned, Set<String> values, BiPredicate<Rule, String> grants) {
+        Set<BitSet> distinct = new HashSet<>();
+        for (String value : values) {
+            BitSet rules = new BitSet();
+            for (int i = 0; i < owned.size(); i++) {
+                rules.set(i, grants.test(owned.get(i), value));
             }
-            for (String url : nonResourceUrls) {
-                parts.add(new Rule(one, Set.of(), Set.of(), Set.of(), Set.of(url)));
+            distinct.add(rules);
+        }
+        return distinct;
+    }
+
+    private static Set<BitSet> intersections(Set<BitSet> left, Set<BitSet> right) {
+        Set<BitSet> distinct = new HashSet<>();
+        for (BitSet one : left) {
+            for (BitSet other : right) {
+                BitSet both = (BitSet) one.clone();
+                both.and(other);
+                distinct.add(both);
             }
         }
-        return parts;
+        return distinct;
     }
 
-    private boolean coversPart(Rule part) {
-        if (!matches(verbs, only(part.verbs))) {
-            return false;
-        }
-        if (!part.nonResourceUrls.isEmpty()) {
-            return permitsPath(only(part.nonResourceUrls));
-        }
-        String[] resource = only(part.resources).split("/", 2);
-        boolean anySubresourceOfAll = resource.length == 2 && resource[0].equals(ALL);
-        return matches(apiGroups, only(part.apiGroups))
-                && (anySubresourceOfAll
-                        ? resources.contains(ALL) || resources.contains(only(part.resources))
-                        : permitsResource(resource[0], resource.length == 2 ? resource[1] : ""))
-                && (resourceNames.isEmpty()
-                        || resourceNames.containsAll(part.resourceNames) && !part.resourceNames.isEmpty());
-    }
-
-    private static String only(Set<String> set) {
-        return set.iterator().next();
+    private boolean coversResource(String resource) {
+        int slash = resource.indexOf('/');
+        return matches(resources, resource) || slash >= 0 && resources.contains(ALL + resource.substring(slash));
     }
 
     /** As it stands in a role or a rules review; empty sets are left out. */

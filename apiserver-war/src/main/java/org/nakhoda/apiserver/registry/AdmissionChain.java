@@ -33,7 +33,8 @@ final class AdmissionChain implements Asking {
                 object,
                 old,
                 call.options().dryRun(),
-                new AdmissionContext(null, () -> call.options().object(operation), call.audit()));
+                new AdmissionContext(
+                        call.target().verb(), null, () -> call.options().object(operation), call.audit()));
     }
 
     /** Of a subresource whose body is of a kind of its own. */
@@ -46,7 +47,8 @@ final class AdmissionChain implements Asking {
                 object,
                 old,
                 call.options().dryRun(),
-                new AdmissionContext(body, () -> call.options().object(operation), call.audit()));
+                new AdmissionContext(
+                        call.target().verb(), body, () -> call.options().object(operation), call.audit()));
     }
 
     static AdmissionRequest deletion(Call call, ObjectNode old, DeleteOptions options) {
@@ -57,7 +59,7 @@ final class AdmissionChain implements Asking {
                 null,
                 old,
                 options.dryRun(),
-                new AdmissionContext(null, options::object, call.audit()));
+                new AdmissionContext(call.target().verb(), null, options::object, call.audit()));
     }
 
     private static AdmissionRequest request(

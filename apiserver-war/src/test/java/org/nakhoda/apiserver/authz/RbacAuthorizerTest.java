@@ -12,11 +12,14 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.nakhoda.api.json.Json;
+import org.nakhoda.api.json.Yaml;
 import org.nakhoda.apiserver.authn.UserInfo;
 import org.nakhoda.apiserver.authz.Authorizer.Attributes;
 import org.nakhoda.apiserver.memory.MemoryStore;
@@ -257,5 +260,40 @@ class RbacAuthorizerTest {
 
     private static ObjectNode json(String text) {
         return (ObjectNode) Json.parse(text.replace('\'', '"'));
+    }
+
+    @Test
+    void aRuleWithATrillionCombinationsIsCheckedWithoutListingThem() {
+        Set<String> many = IntStream.range(0, 1000).mapToObj(i -> "v" + i).collect(Collectors.toSet());
+        Rule huge = new Rule(many, many, many, many, Set.of());
+
+        assertThat(huge.coveredBy(Rule.EVERYTHING)).isTrue();
+        assertThat(huge.coveredBy(List.of(new Rule(many, many, many, Set.of("v1"), Set.of()))))
+                .isFalse();
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            resources: [pods]      | resources: [pods/exec]  | false
+            resources: ['*/exec']  | resources: [pods/exec]  | true
+            resources: ['*/exec']  | resources: ['*/exec']   | true
+            resources: ['*/exec']  | resources: [pods]       | false
+            resources: [pods/exec] | resources: ['*/exec']   | false
+            resources: ['pods/*']  | resources: [pods/exec]  | false
+            resources: [pods]      | resources: ['*']        | false
+            resources: [pods], resourceNames: [a]   | resources: [pods]                        | false
+            resources: [pods], resourceNames: ['*'] | resources: [pods]                        | false
+            resources: [pods], resourceNames: [a]   | resources: [pods], resourceNames: [a, b] | false
+            resources: [pods]                       | resources: [pods], resourceNames: [a]    | true
+            resources: ['*']         | nonResourceURLs: [/a]     | false
+            nonResourceURLs: ['/a*'] | nonResourceURLs: ['/a/*'] | true
+            nonResourceURLs: [/a]    | nonResourceURLs: ['/a*']  | false
+            """)
+    void whatARuleCovers(String held, String wanted, boolean covered) {
+        String rule = "{verbs: [get], apiGroups: [''], %s}";
+
+        assertThat(Rule.of(Yaml.parse(rule.formatted(wanted)))
+                        .coveredBy(List.of(Rule.of(Yaml.parse(rule.formatted(held))))))
+                .isEqualTo(covered);
     }
 }

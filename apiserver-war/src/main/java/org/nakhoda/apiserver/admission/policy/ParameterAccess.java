@@ -23,6 +23,10 @@ public final class ParameterAccess implements AdmissionStep {
     private static final String GROUP = "admissionregistration.k8s.io";
     private static final Set<String> POLICIES = Set.of("validatingadmissionpolicies", "mutatingadmissionpolicies");
 
+    /** A policy that has no paramKind, or does not exist, can get any kind later. */
+    private static final JsonNode ANY_KIND =
+            Json.object().put("apiVersion", "*/*").put("kind", "*");
+
     private final ClusterStore store;
     private final Catalogue catalogue;
     private final Authorizer authorizer;
@@ -59,7 +63,9 @@ public final class ParameterAccess implements AdmissionStep {
                                 + " must have \"get\" permission on all objects of the referenced paramKind (kind="
                                 + Tree.text(kind, "kind") + ", apiVersion=" + Tree.text(kind, "apiVersion") + ")");
             }
-        } else if (spec.path("paramRef").isObject() && !spec.equals(before)) {
+        } else if (spec.path("paramRef").isObject()
+                && !(spec.path("paramRef").equals(before.path("paramRef"))
+                        && spec.path("policyName").equals(before.path("policyName")))) {
             binding(request, spec);
         }
     }
@@ -69,10 +75,8 @@ public final class ParameterAccess implements AdmissionStep {
         JsonNode kind = store.get(
                         new ResourceKey(new GroupResource(GROUP, policies), "", Tree.text(spec, "policyName")))
                 .map(policy -> Json.parse(policy.json()).path("spec").path("paramKind"))
-                .orElse(null);
-        if (kind == null || !kind.isObject()) {
-            return;
-        }
+                .filter(JsonNode::isObject)
+                .orElse(ANY_KIND);
         JsonNode reference = spec.path("paramRef");
         String name = Tree.text(reference, "name");
         String verb = name.isEmpty() ? "list" : "get";

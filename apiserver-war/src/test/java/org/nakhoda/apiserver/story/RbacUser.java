@@ -1,0 +1,57 @@
+package org.nakhoda.apiserver.story;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.util.Map;
+import java.util.Set;
+import org.nakhoda.apiserver.authn.UserInfo;
+
+/** A user in a new namespace, with only the permissions that a test grants. */
+final class RbacUser {
+    static final String RBAC = "/apis/rbac.authorization.k8s.io/v1/";
+
+    final String namespace = RunningApi.namespace();
+    final Client client =
+            RunningApi.client(new UserInfo(namespace, "", Set.of(UserInfo.GROUP_AUTHENTICATED), Map.of()));
+
+    private int grants;
+
+    /** Grants RBAC rules in the tenant's namespace. */
+    void grant(String... rules) {
+        grant(RBAC + "namespaces/" + namespace + "/role", "Role", rules);
+    }
+
+    private void grant(String prefix, String kind, String... rules) {
+        String name = namespace + "-grant-" + ++grants;
+        Client admin = RunningApi.admin();
+        admin.post(prefix + "s", "{metadata: {name: " + name + "}, rules: [" + String.join(", ", rules) + "]}")
+                .expect(201);
+        admin.post(prefix + "bindings", """
+                metadata: {name: %1$s}
+                roleRef: {apiGroup: rbac.authorization.k8s.io, kind: %2$s, name: %1$s}
+                subjects: [{apiGroup: rbac.authorization.k8s.io, kind: User, name: %3$s}]
+                """.formatted(name, kind, namespace)).expect(201);
+    }
+
+    void grantClusterWide(String... rules) {
+        grant(RBAC + "clusterrole", "ClusterRole", rules);
+    }
+
+    /** Each argument is the inside of a YAML list. */
+    static String rule(String groups, String resources, String verbs) {
+        return rule(groups, resources, verbs, "");
+    }
+
+    static String rule(String groups, String resources, String verbs, String names) {
+        return "{apiGroups: [%s], resources: [%s], verbs: [%s], resourceNames: [%s]}"
+                .formatted(groups, resources, verbs, names);
+    }
+
+    Client.Answer apply(String uri, String yaml) {
+        return client.send(
+                "PATCH",
+                uri + "?fieldManager=tenant&force=true",
+                Map.of("content-type", "application/apply-patch+yaml"),
+                yaml.getBytes(UTF_8));
+    }
+}

@@ -5,12 +5,15 @@ import com.nimbusds.jose.JWSAlgorithm;
 import com.nimbusds.jose.crypto.RSASSAVerifier;
 import com.nimbusds.jwt.JWTClaimsSet;
 import com.nimbusds.jwt.SignedJWT;
+import java.nio.charset.StandardCharsets;
+import java.security.MessageDigest;
 import java.security.interfaces.RSAPublicKey;
 import java.text.ParseException;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Base64;
 import java.util.Collections;
 import java.util.Date;
 import java.util.LinkedHashMap;
@@ -29,6 +32,7 @@ import org.nakhoda.db.store.ClusterStore;
 import org.nakhoda.db.store.StoredObject;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import tools.jackson.databind.JsonNode;
 
 /**
  * Takes the caller from a service-account token: a JWT that this cluster signed (RS256, nothing else). What a signature
@@ -41,8 +45,11 @@ public final class ServiceAccountTokenAuthenticator implements Authenticator {
     /** How far the clocks of those who sign and those who verify may be apart. */
     static final Duration LEEWAY = Duration.ofSeconds(10);
 
-    /** How long a pod that is being deleted may still use its token after its grace period. */
-    private static final Duration DELETED_POD_LEEWAY = Duration.ofSeconds(60);
+    /** How long a token stays valid after the deletionTimestamp of its account or of the object that it is bound to. */
+    private static final Duration DELETION_LEEWAY = Duration.ofSeconds(60);
+
+    /** The lifetime of the tokens that the token controller writes into Secrets. */
+    private static final Duration STORED_LIFETIME = Duration.ofSeconds(1L << 32);
 
     private static final int CACHE_LIMIT = 4096;
     private static final String EXTRA = "authentication.kubernetes.io/";
@@ -133,10 +140,24 @@ public final class ServiceAccountTokenAuthenticator implements Authenticator {
         for (Bound bound : claims.bound()) {
             StoredObject object = requireLive(bound, now);
             if (bound.claim().equals("secret")) {
+                if (Duration.between(claims.notBefore(), claims.expires()).equals(STORED_LIFETIME)) {
+                    requireStored(token, object);
+                }
                 secrets.accept(object);
             }
         }
         return new Verified(claims.user(), meant);
+    }
+
+    /** Like Kubernetes' legacy tokens, the token of a service account's Secret is valid only while the Secret holds it. */
+    private static void requireStored(String token, StoredObject secret) {
+        JsonNode tree = Json.parse(secret.json());
+        byte[] stored = tree.path("data").path("token").asString("").getBytes(StandardCharsets.UTF_8);
+        if (tree.path("type").asString("").equals("kubernetes.io/service-account-token")
+                && !MessageDigest.isEqual(stored, Base64.getEncoder().encode(token.getBytes(StandardCharsets.UTF_8)))) {
+            throw refused("the token is no longer the one in its secret "
+                    + secret.key().name());
+        }
     }
 
     private Claims read(String token) {
@@ -204,22 +225,23 @@ public final class ServiceAccountTokenAuthenticator implements Authenticator {
             throw refused("the token's " + bound.claim() + " " + bound.key().name()
                     + " has been deleted; another of that name has taken its place");
         }
-        if (bound.claim().equals("pod") && pastItsDeletion(object, now)) {
-            throw refused("the token's pod " + bound.key().name() + " is being deleted and its time is over");
+        if (pastItsDeletion(object, now)) {
+            throw refused("the token's " + bound.claim() + " " + bound.key().name()
+                    + " is being deleted and its time is over");
         }
         return object;
     }
 
-    /** Looks for the text first: almost no pod is being deleted, and parsing each for every request would be waste. */
-    private static boolean pastItsDeletion(StoredObject pod, Instant now) {
-        if (!new String(pod.json(), java.nio.charset.StandardCharsets.ISO_8859_1).contains("\"deletionTimestamp\"")) {
+    /** Looks for the text first: almost no object is being deleted, and parsing each for every request would be waste. */
+    private static boolean pastItsDeletion(StoredObject object, Instant now) {
+        if (!new String(object.json(), StandardCharsets.ISO_8859_1).contains("\"deletionTimestamp\"")) {
             return false;
         }
-        String deletion = Json.parse(pod.json())
+        String deletion = Json.parse(object.json())
                 .path("metadata")
                 .path("deletionTimestamp")
                 .asString("");
-        return !deletion.isEmpty() && now.isAfter(Instant.parse(deletion).plus(DELETED_POD_LEEWAY));
+        return !deletion.isEmpty() && now.isAfter(Instant.parse(deletion).plus(DELETION_LEEWAY));
     }
 
     /**

@@ -1,12 +1,12 @@
 package org.nakhoda.apiserver.authz;
 
-import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Locale;
 import java.util.Set;
+import java.util.regex.Pattern;
 import org.nakhoda.api.meta.GroupResource;
 import org.nakhoda.api.status.ApiException;
+import org.nakhoda.api.validation.Names;
 import org.nakhoda.apiserver.authn.UserInfo;
 import org.nakhoda.apiserver.authz.Authorizer.Attributes;
 import org.nakhoda.apiserver.authz.ImpersonationMode.Account;
@@ -14,6 +14,8 @@ import org.nakhoda.apiserver.authz.ImpersonationMode.Account;
 /** Lets a caller act as somebody else, if the authorizer allows that. */
 public final class Impersonator {
     private static final String AUTHENTICATION = "authentication.k8s.io";
+
+    private static final Pattern EXTRA_PATH = Pattern.compile("[a-z0-9/._~%!$&'()*+,;=:-]+");
 
     private final Authorizer authorizer;
 
@@ -99,16 +101,22 @@ public final class Impersonator {
 
     private void requireExtra(UserInfo wanted, UserInfo caller, ImpersonationMode mode) {
         wanted.extra().forEach((key, values) -> {
-            List<String> all = new ArrayList<>(values);
-            all.forEach(value -> {
-                Attributes asked = attributes(caller, mode, AUTHENTICATION, "userextras", key, "", value);
-                if (mode.constrained()
-                        && (key.isEmpty() || value.isEmpty() || !key.equals(key.toLowerCase(Locale.ROOT)))) {
-                    throw forbidden(asked, "impersonating an empty key or value in extra is not allowed");
-                }
-                require(asked);
-            });
+            if (mode.constrained() && !isWellFormedExtra(key, values)) {
+                throw forbidden(
+                        attributes(caller, mode, AUTHENTICATION, "userextras", key, "", ""),
+                        "an extra needs a lowercase key such as example.com/key, and values that are not empty");
+            }
+            values.forEach(value -> require(attributes(caller, mode, AUTHENTICATION, "userextras", key, "", value)));
         });
+    }
+
+    private static boolean isWellFormedExtra(String key, List<String> values) {
+        int slash = key.indexOf('/');
+        return slash > 0
+                && Names.subdomain(key.substring(0, slash)) == null
+                && EXTRA_PATH.matcher(key.substring(slash + 1)).matches()
+                && !values.isEmpty()
+                && values.stream().noneMatch(String::isEmpty);
     }
 
     private void require(Attributes asked) {

@@ -52,6 +52,7 @@ public final class TokenRequests {
     public ObjectNode issue(String namespace, String name, ObjectNode request, UserInfo caller) {
         StoredObject account = store.get(new ResourceKey(SERVICE_ACCOUNTS, namespace, name))
                 .orElseThrow(() -> ApiException.notFound(SERVICE_ACCOUNTS, name));
+        requireSameAccount(request.path("metadata"), account);
         JsonNode spec = request.path("spec");
         long seconds = seconds(spec, name);
         Optional<String> node = NodeIdentity.of(caller);
@@ -71,6 +72,36 @@ public final class TokenRequests {
                 clock.instant().truncatedTo(ChronoUnit.SECONDS),
                 Duration.ofSeconds(seconds));
         return answer(namespace, name, spec, grant);
+    }
+
+    /** A client can name the account's UID, so that it gets no token for another account of that name. */
+    private static void requireSameAccount(JsonNode metadata, StoredObject account) {
+        String name = account.key().name();
+        FieldErrors errors = new FieldErrors();
+        if (contradicts(metadata, "name", name)) {
+            errors.invalid("metadata.name", metadata.path("name"), "must match the service account name if specified");
+        }
+        if (contradicts(metadata, "namespace", account.key().namespace())) {
+            errors.invalid(
+                    "metadata.namespace",
+                    metadata.path("namespace"),
+                    "must match the service account namespace if specified");
+        }
+        if (!errors.isEmpty()) {
+            throw ApiException.invalid("authentication.k8s.io", "TokenRequest", name, errors.causes());
+        }
+        if (contradicts(metadata, "uid", account.uid())) {
+            throw ApiException.conflict(
+                    new GroupResource("authentication.k8s.io", "TokenRequest"),
+                    name,
+                    "the UID in the token request (" + metadata.path("uid").asString("")
+                            + ") does not match the UID of the service account (" + account.uid() + ")");
+        }
+    }
+
+    private static boolean contradicts(JsonNode metadata, String field, String actual) {
+        String stated = metadata.path(field).asString("");
+        return !stated.isEmpty() && !stated.equals(actual);
     }
 
     private static long seconds(JsonNode spec, String name) {
@@ -93,6 +124,11 @@ public final class TokenRequests {
             return Map.of();
         }
         String kind = reference.path("kind").asString("");
+        String apiVersion = reference.path("apiVersion").asString("");
+        if (apiVersion.indexOf('/') > 0) {
+            throw ApiException.badRequest("cannot bind token to object of type " + apiVersion + ", Kind=" + kind
+                    + "; spec.boundObjectRef.apiVersion must be v1");
+        }
         GroupResource resource =
                 switch (kind) {
                     case "Pod" -> GroupResource.core("pods");

@@ -22,6 +22,8 @@ import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.nakhoda.api.json.Json;
 import org.nakhoda.api.status.ApiException;
 import org.nakhoda.api.status.Reason;
@@ -155,6 +157,33 @@ class TokensTest {
 
         clock.now = clock.now.plusSeconds(61);
         refused(token, "is being deleted");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"serviceaccounts, shop, till, ", "secrets, shop, key, Secret", "nodes, '', host, Node"})
+    void aFinalizerDoesNotKeepTheTokensOfADeletedObjectValid(
+            String resource, String namespace, String name, String kind) {
+        String object = "{'metadata':{'namespace':'" + namespace + "','name':'" + name + "','uid':'sa-1'%s}}";
+        store.put("", resource, object.formatted(""));
+        String token = token(kind == null ? "{}" : "{'boundObjectRef':{'kind':'" + kind + "','name':'" + name + "'}}");
+        store.put("", resource, object.formatted(",'deletionTimestamp':'" + clock.now + "'"));
+        assertThat(authenticate(token)).isNotNull();
+
+        clock.now = clock.now.plusSeconds(61);
+        refused(token, "is being deleted");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
+            {'metadata':{'name':'other'}}       | must match the service account name
+            {'metadata':{'namespace':'other'}}  | must match the service account namespace
+            {'metadata':{'uid':'former'}}       | does not match the UID of the service account
+            {'spec':{'boundObjectRef':{'apiVersion':'example.com/v1','kind':'Pod','name':'web'}}} | cannot bind token
+            {'spec':{'boundObjectRef':{'kind':'Pod','name':'web','uid':'former'}}} | does not match the UID in record
+            """)
+    void aRequestForAnotherObjectGetsNoToken(String request, String message) {
+        assertThatThrownBy(() -> requests.issue("shop", "till", json(request), ADMIN))
+                .hasMessageContaining(message);
     }
 
     @Test

@@ -188,4 +188,22 @@ class ImpersonationTest {
             }
         }
     }
+
+    @Test
+    void constrained_impersonation_takes_neither_the_masters_group_nor_malformed_extras() {
+        allow(
+                "[{apiGroups: ['*'], resources: ['*'], verbs: ['impersonate:user-info', 'impersonate-on:user-info:create']}]");
+
+        as(new UserInfo("jane", "", Set.of(), Map.of("example.com/rank", List.of("mate"))), "POST", WHO_AM_I, "{}")
+                .expect(201);
+        as(user("jane", UserInfo.GROUP_MASTERS), "POST", WHO_AM_I, "{}").refused(403, "Forbidden");
+        for (Map<String, List<String>> extra : List.of(
+                Map.of("rank", List.of("mate")),
+                Map.of("example.com/Rank", List.of("mate")),
+                Map.of("example.com/rank", List.of("")),
+                Map.of("example.com/rank", List.<String>of()))) {
+            as(new UserInfo("jane", "", Set.of(), extra), "POST", WHO_AM_I, "{}")
+                    .refused(403, "Forbidden");
+        }
+    }
 }

@@ -112,4 +112,22 @@ class SecretTokensTest {
             client.close();
         }
     }
+
+    @Test
+    void replacing_the_token_in_a_secret_revokes_the_former_one() {
+        token("rotated");
+        String token = api.post(
+                        core + "/serviceaccounts/robot/token",
+                        "{spec: {expirationSeconds: 4294967296, boundObjectRef: {apiVersion: v1, kind: Secret, name: rotated}}}")
+                .expect(201)
+                .at("/status/token")
+                .asString();
+        api.merge(core + "/secrets/rotated", "{stringData: {token: " + token + "}}")
+                .expect(200);
+        assertThat(isGood(token)).isTrue();
+
+        api.merge(core + "/secrets/rotated", "{data: {token: null}}").expect(200);
+
+        assertThat(isGood(token)).isFalse();
+    }
 }

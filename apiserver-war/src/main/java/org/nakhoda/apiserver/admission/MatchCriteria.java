@@ -140,7 +140,9 @@ public record MatchCriteria(
                     .orElse(Map.of()));
         }
         if (request.type().resource().equals(NAMESPACES)) {
-            return namespaces.matches(labels(request.object() == null ? request.old() : request.object()));
+            // as in Kubernetes, the new labels count only in a write to the Namespace itself
+            boolean written = request.object() != null && request.subresource().isEmpty();
+            return namespaces.matches(labels(written ? request.object() : request.old()));
         }
         return true;
     }

@@ -12,6 +12,7 @@ import tools.jackson.databind.JsonNode;
 /** Labels a pod with its node's zone and region as soon as it has a node, so that it can learn where it runs. */
 public final class PodTopologyLabels implements AdmissionStep {
     private static final GroupResource PODS = GroupResource.core("pods");
+    private static final GroupResource BINDINGS = GroupResource.core("bindings");
     private static final GroupResource NODES = GroupResource.core("nodes");
     private static final List<String> LABELS = List.of("topology.kubernetes.io/region", "topology.kubernetes.io/zone");
 
@@ -28,9 +29,10 @@ public final class PodTopologyLabels implements AdmissionStep {
 
     @Override
     public boolean handles(AdmissionRequest request) {
-        return request.type().resource().equals(PODS)
-                && request.operation() == Operation.CREATE
-                && (request.subresource().isEmpty() || binds(request));
+        return request.operation() == Operation.CREATE
+                && (request.type().resource().equals(PODS)
+                                && request.subresource().isEmpty()
+                        || binds(request));
     }
 
     @Override
@@ -53,7 +55,9 @@ public final class PodTopologyLabels implements AdmissionStep {
 
     /** The object is a Binding then, whose labels the pod gets. */
     private static boolean binds(AdmissionRequest request) {
-        return request.subresource().equals("binding");
+        return request.type().resource().equals(BINDINGS)
+                || request.type().resource().equals(PODS)
+                        && request.subresource().equals("binding");
     }
 
     /** A mirror looks like what it shows. */

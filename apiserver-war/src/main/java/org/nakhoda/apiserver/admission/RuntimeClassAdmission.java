@@ -89,9 +89,12 @@ public final class RuntimeClassAdmission implements AdmissionStep {
     public void validate(AdmissionRequest request) {
         JsonNode spec = request.object().path("spec");
         boolean named = !Tree.text(spec, "runtimeClassName").isEmpty();
-        boolean defined =
-                named && runtimeClass(request).path(OVERHEAD).path("podFixed").size() > 0;
-        if (spec.path(OVERHEAD).size() > 0 && !defined) {
+        ResourceList defined =
+                named ? ResourceList.of(runtimeClass(request).path(OVERHEAD).path("podFixed")) : ResourceList.EMPTY;
+        if (!defined.isEmpty() && !defined.equals(ResourceList.of(spec.path(OVERHEAD)))) {
+            throw rejected(request, "Pod's Overhead doesn't match RuntimeClass's defined Overhead");
+        }
+        if (spec.path(OVERHEAD).size() > 0 && defined.isEmpty()) {
             throw rejected(request, "Pod Overhead set without corresponding RuntimeClass defined Overhead");
         }
     }

@@ -37,7 +37,7 @@ final class Binding {
         if (!name.isEmpty() && !name.equals(call.name())) {
             throw ApiException.badRequest("name in URL does not match name in Binding object");
         }
-        return bind(call, binding);
+        return bind(call, call, binding);
     }
 
     /** {@code bindings}: the binding's own name is the pod's. */
@@ -57,7 +57,10 @@ final class Binding {
                 target.namespace(),
                 name,
                 target.rest());
-        return bind(call.about(type("Pod"), pod), binding);
+        return bind(
+                call.about(call.type(), target.object(target.namespace(), name)),
+                call.about(type("Pod"), pod),
+                binding);
     }
 
     private ResourceType type(String kind) {
@@ -66,10 +69,11 @@ final class Binding {
                 .orElseThrow(() -> new IllegalStateException("the catalogue has no v1 " + kind));
     }
 
-    private ApiResponse bind(Call call, ObjectNode binding) {
+    /** @param sent the resource that the client named, which is what admission sees */
+    private ApiResponse bind(Call sent, Call call, ObjectNode binding) {
         ObjectMetadata.requireOwnNamespace(binding, call);
         AdmissionRequest asked =
-                AdmissionChain.request(Operation.CREATE, call, ObjectKind.of(type("Binding")), binding, null);
+                AdmissionChain.request(Operation.CREATE, sent, ObjectKind.of(type("Binding")), binding, null);
         admission.mutate(asked);
         String node = binding.path("target").path("name").asString("");
         String targetKind = binding.path("target").path("kind").asString("");

@@ -10,7 +10,6 @@ import org.nakhoda.api.catalogue.Tree;
 import org.nakhoda.api.patch.Patch;
 import org.nakhoda.api.validation.FieldErrors;
 import org.nakhoda.api.validation.FieldPath;
-import org.nakhoda.apiserver.registry.Update.Part;
 import org.nakhoda.apiserver.request.ApiResponse;
 import org.nakhoda.apiserver.request.Refusals;
 import tools.jackson.databind.JsonNode;
@@ -39,18 +38,19 @@ final class EphemeralContainers {
             case "get" -> get.handle(call);
             case "update" -> {
                 ObjectNode body = Bodies.object(call);
-                yield written(call, current -> with(call, current, body));
+                yield written(call, current -> body);
             }
             case "patch" -> {
                 Patch patch = Patching.read(call, call.type());
-                yield written(call, current -> with(call, current, Patching.apply(call, patch, current, call.type())));
+                yield written(call, current -> Patching.apply(call, patch, current, call.type()));
             }
             default -> throw Refusals.methodNotAllowed();
         };
     }
 
-    private ApiResponse written(Call call, Update.Change change) {
-        return Responses.object(call, 200, update.update(call, Part.SERVER, change));
+    private ApiResponse written(Call call, Update.Change wanted) {
+        return Responses.object(
+                call, 200, update.updateFields(call, wanted, (current, sent) -> with(call, current, sent)));
     }
 
     private static ObjectNode with(Call call, ObjectNode current, ObjectNode wanted) {
@@ -67,6 +67,9 @@ final class EphemeralContainers {
         strategy.setDefaults(pod);
         strategy.prepareForUpdate(pod, current);
         Validation.check(call.type(), call.name(), errors -> {
+            if (current.path("metadata").path("annotations").has("kubernetes.io/config.mirror")) {
+                errors.forbidden(FieldPath.of("spec").child(LIST), "static pods do not support ephemeral containers");
+            }
             strategy.validate(pod, errors);
             validate(pod.path("spec"), current.path("spec"), errors);
         });

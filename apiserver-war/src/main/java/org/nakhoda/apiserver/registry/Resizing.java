@@ -3,7 +3,6 @@ package org.nakhoda.apiserver.registry;
 import org.nakhoda.api.catalogue.Strategy;
 import org.nakhoda.api.core.PodResize;
 import org.nakhoda.api.patch.Patch;
-import org.nakhoda.apiserver.registry.Update.Part;
 import org.nakhoda.apiserver.request.ApiResponse;
 import org.nakhoda.apiserver.request.Refusals;
 import tools.jackson.databind.node.ObjectNode;
@@ -23,18 +22,19 @@ final class Resizing {
             case "get" -> get.handle(call);
             case "update" -> {
                 ObjectNode body = Bodies.object(call);
-                yield written(call, current -> with(call, current, body));
+                yield written(call, current -> body);
             }
             case "patch" -> {
                 Patch patch = Patching.read(call, call.type());
-                yield written(call, current -> with(call, current, Patching.apply(call, patch, current, call.type())));
+                yield written(call, current -> Patching.apply(call, patch, current, call.type()));
             }
             default -> throw Refusals.methodNotAllowed();
         };
     }
 
-    private ApiResponse written(Call call, Update.Change change) {
-        return Responses.object(call, 200, update.update(call, Part.SERVER, change));
+    private ApiResponse written(Call call, Update.Change wanted) {
+        return Responses.object(
+                call, 200, update.updateFields(call, wanted, (current, sent) -> with(call, current, sent)));
     }
 
     private static ObjectNode with(Call call, ObjectNode current, ObjectNode wanted) {

@@ -135,7 +135,8 @@ final class Scaling {
 
     private static ObjectNode part(Call call, ObjectNode scale) {
         ObjectNode part = Json.object();
-        part.set("metadata", scale.get("metadata"));
+        // only identity and preconditions: permission to scale does not cover labels, finalizers or owners
+        part.set("metadata", ObjectMetadata.of(scale).retain("name", "namespace", "uid", "resourceVersion"));
         JsonNode replicas = scale.path("spec").path("replicas");
         if (!replicas.isMissingNode()) {
             String pointer = call.type().scale().specReplicas();

@@ -3,6 +3,7 @@ package org.nakhoda.apiserver.registry;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BinaryOperator;
 import java.util.function.Consumer;
 import org.nakhoda.api.catalogue.Conversion;
 import org.nakhoda.api.catalogue.Strategy;
@@ -72,6 +73,31 @@ final class Update {
                 turns.areTakenAt(call.key()) ? Optional.empty() : attempt(1, call, part, change, asking);
         return atOnce.or(() -> turns.take(call.key(), () -> attempt(ATTEMPTS, call, part, change, asking)))
                 .orElseThrow(() -> ApiException.conflict(call.resource(), call.name(), MODIFIED));
+    }
+
+    /**
+     * Writes a subresource that takes only some fields from what a client sends. What admission makes of the object passes the same
+     * filter, so that a webhook cannot store other fields, or invalid ones.
+     *
+     * @param take builds and validates the new state, given the current one and the one that is wanted
+     */
+    byte[] updateFields(Call call, Change wanted, BinaryOperator<ObjectNode> take) {
+        return update(call, Part.SERVER, current -> take.apply(current, wanted.apply(current)), new Asking() {
+            @Override
+            public void mutate(AdmissionRequest write) {
+                ObjectNode before = write.object().deepCopy();
+                admission.mutate(write);
+                if (!before.equals(write.object())) {
+                    ObjectNode taken = take.apply(write.old(), write.object().deepCopy());
+                    write.object().removeAll().setAll(taken);
+                }
+            }
+
+            @Override
+            public void validate(AdmissionRequest write) {
+                admission.validate(write);
+            }
+        });
     }
 
     /** @return empty if another writer was quicker each time */

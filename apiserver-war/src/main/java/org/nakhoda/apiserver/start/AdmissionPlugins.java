@@ -21,6 +21,7 @@ import org.nakhoda.apiserver.admission.PersistentVolumeClaimResize;
 import org.nakhoda.apiserver.admission.PodResizeValidator;
 import org.nakhoda.apiserver.admission.PodTopologyLabels;
 import org.nakhoda.apiserver.admission.PriorityAdmission;
+import org.nakhoda.apiserver.admission.ResourceClaimStatusAuthorization;
 import org.nakhoda.apiserver.admission.RuntimeClassAdmission;
 import org.nakhoda.apiserver.admission.ServiceAccountAdmission;
 import org.nakhoda.apiserver.admission.StorageObjectInUseProtection;
@@ -89,6 +90,7 @@ final class AdmissionPlugins {
                 new ExpressionRules(),
                 new DeviceSelectors(),
                 new AdministratorDevices(store),
+                new ResourceClaimStatusAuthorization(authorizer),
                 new ParameterAccess(store, catalogue, authorizer),
                 new MutatingAdmissionPolicy(store, catalogue, authorizer, observer, clock),
                 new MutatingAdmissionWebhook(store, catalogue, authorizer, hooks, clock),

@@ -179,4 +179,41 @@ class PodAdmissionTest {
             admin.delete(classes + "/" + namespace).expect(200);
         }
     }
+
+    /** CVE-2023-2728 and CVE-2024-3177. */
+    @Test
+    void mountable_secrets_are_enforced_for_env_from_and_for_ephemeral_containers() {
+        admin.post(
+                        root + "serviceaccounts",
+                        "{metadata: {name: strict, annotations: {kubernetes.io/enforce-mountable-secrets: 'true'}}}")
+                .expect(201);
+        String strict = ", serviceAccountName: strict";
+        pod("p", strict).expect(201);
+
+        for (String use : new String[] {
+            "envFrom: [{secretRef: {name: x}}]", "env: [{name: E, valueFrom: {secretKeyRef: {name: x, key: k}}}]"
+        }) {
+            String containers = "[{name: b, image: i, " + use + "}]";
+            admin.post(root + "pods", "{metadata: {name: q}, spec: {containers: " + containers + strict + "}}")
+                    .refused(403, "Forbidden", "does not reference that secret");
+            pod("q", strict + ", initContainers: " + containers)
+                    .refused(403, "Forbidden", "does not reference that secret");
+            admin.strategic(root + "pods/p/ephemeralcontainers", "{spec: {ephemeralContainers: " + containers + "}}")
+                    .refused(403, "Forbidden", "does not reference that secret");
+        }
+    }
+
+    @Test
+    void user_namespaces_exclude_the_host_network_and_block_devices_and_are_required_for_an_unmasked_proc() {
+        String unmasked = ", initContainers: [{name: b, image: i, securityContext: {procMount: Unmasked}}]";
+
+        pod("p", unmasked).refused(422, "Invalid", "`hostUsers` must be false to use `Unmasked`");
+        pod("p", ", hostUsers: false, hostNetwork: true").refused(422, "Invalid", "spec.hostNetwork");
+        pod(
+                        "p",
+                        ", hostUsers: false, volumes: [{name: v, persistentVolumeClaim: {claimName: c}}], initContainers:"
+                                + " [{name: b, image: i, volumeDevices: [{name: v, devicePath: /dev/v}]}]")
+                .refused(422, "Invalid", "volumeDevices");
+        pod("p", ", hostUsers: false" + unmasked).expect(201);
+    }
 }

@@ -382,4 +382,75 @@ class WebhookRequestsTest {
             assertThat(named.asked().get(0).host()).isEqualTo(name + ":" + named.port());
         }
     }
+
+    @Test
+    void a_binding_posted_to_the_bindings_resource_is_shown_as_that_resource() {
+        pod("a");
+        configure(VALIDATING, "bindings", "", "/a");
+        server.at("/a", "{allowed: false, status: {message: not there}}");
+
+        admin.post(url("bindings"), "{metadata: {name: a}, target: {kind: Node, name: node-1}}")
+                .refused(400, "", "not there");
+    }
+
+    @Test
+    void a_namespace_does_not_escape_a_hook_by_changing_its_labels_through_a_subresource() {
+        String path = "/api/v1/namespaces/" + namespace;
+        admin.merge(path, "{metadata: {labels: {guarded: " + namespace + "}}}").expect(200);
+        configure(VALIDATING, "namespaces/status", "", "/a");
+        admin.patch(
+                        made.get(0),
+                        "[{op: replace, path: /webhooks/0/namespaceSelector, value: {matchLabels: {guarded: "
+                                + namespace + "}}}]")
+                .expect(200);
+        server.at("/a", "{allowed: false, status: {message: guarded}}");
+
+        admin.merge(path + "/status", "{metadata: {labels: {guarded: null}}}").refused(400, "", "guarded");
+    }
+
+    /** CVE-2021-25735: the old object had some of the new values. */
+    @Test
+    void a_hook_sees_the_stored_node_as_the_old_object() {
+        String node = "/api/v1/nodes/" + namespace;
+        made.add(node);
+        admin.post("/api/v1/nodes", "{metadata: {name: " + namespace + ", labels: {a: old}}}")
+                .expect(201);
+        configure(
+                VALIDATING,
+                "nodes/*",
+                "matchConditions: [{name: own, expression: \"request.name == '" + namespace
+                        + "' && has(object.metadata.annotations) && 'changed' in object.metadata.annotations\"}]",
+                "/a");
+
+        for (String subresource : List.of("", "/status")) {
+            admin.merge(
+                            node + subresource + "?dryRun=All",
+                            "{metadata: {labels: {a: new}, annotations: {changed: x}}, spec: {providerID: new}, status: {phase: Running}}")
+                    .expect(200);
+        }
+
+        assertThat(server.askedAt("/a")).hasSize(2).allSatisfy(review -> {
+            assertThat(review.at("/object/metadata/labels/a").asString()).isEqualTo("new");
+            assertThat(review.at("/oldObject/metadata/labels/a").asString()).isEqualTo("old");
+            assertThat(review.at("/oldObject/spec").has("providerID")).isFalse();
+            assertThat(review.at("/oldObject/status").has("phase")).isFalse();
+        });
+    }
+
+    @Test
+    void a_hook_on_a_subresource_changes_only_the_fields_of_that_subresource() {
+        pod("a");
+        configure(MUTATING, "pods/ephemeralcontainers", "", "/a");
+        server.at("/a", HookServer.patch("""
+                [{"op": "add", "path": "/spec/hostPID", "value": true},
+                 {"op": "replace", "path": "/spec/ephemeralContainers/0/image", "value": "mirrored"}]
+                """));
+
+        JsonNode pod = admin.strategic(
+                        url("pods/a/ephemeralcontainers"), "{spec: {ephemeralContainers: [{name: e, image: i}]}}")
+                .expect(200);
+
+        assertThat(pod.at("/spec/ephemeralContainers/0/image").asString()).isEqualTo("mirrored");
+        assertThat(pod.at("/spec/hostPID").asBoolean(false)).isFalse();
+    }
 }

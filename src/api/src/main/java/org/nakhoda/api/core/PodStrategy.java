@@ -12,6 +12,8 @@ import tools.jackson.databind.node.ObjectNode;
 
 /** What is special about pods. */
 final class PodStrategy extends ObjectStrategy {
+    private static final String MIRROR = "kubernetes.io/config.mirror";
+
     PodStrategy() {
         super(Shape.SPEC_AND_STATUS);
     }
@@ -100,6 +102,13 @@ final class PodStrategy extends ObjectStrategy {
         super.validateCreate(pod, errors);
         JsonNode spec = pod.path("spec");
         FieldPath path = FieldPath.of("spec");
+        JsonNode mirror = pod.path("metadata").path("annotations").path(MIRROR);
+        if (!mirror.isMissingNode() && Tree.text(spec, "nodeName").isEmpty()) {
+            errors.invalid(
+                    FieldPath.of("metadata").child("annotations").key(MIRROR),
+                    mirror,
+                    "must set spec.nodeName if mirror pod annotation is set");
+        }
         if (!Tree.isEmpty(spec.path("ephemeralContainers"))) {
             errors.forbidden(path.child("ephemeralContainers"), "cannot be set on create");
         }

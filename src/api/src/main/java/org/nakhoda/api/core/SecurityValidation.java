@@ -70,15 +70,35 @@ final class SecurityValidation {
         Values.oneOf(context, "supplementalGroupsPolicy", List.of("Merge", "Strict"), at, errors);
         Values.oneOf(context, "seLinuxChangePolicy", List.of("MountOption", "Recursive"), at, errors);
         profiles(context, at, errors);
-        if (spec.path("hostUsers").isBoolean() && !Tree.flag(spec, "hostUsers")) {
-            for (String shared : List.of("hostPID", "hostIPC")) {
-                if (Tree.flag(spec, shared)) {
-                    errors.forbidden(path.child(shared), "when `hostUsers` is false");
-                }
-            }
-        }
+        userNamespace(spec, path, errors);
         if (spec.path("os").isObject()) {
             operatingSystem(spec, path, errors);
+        }
+    }
+
+    /** A user namespace cannot be combined with the node's namespaces or block devices, and only it makes an unmasked /proc safe. */
+    private static void userNamespace(JsonNode spec, FieldPath path, FieldErrors errors) {
+        boolean hostUsers = spec.path("hostUsers").asBoolean(true);
+        for (String shared : List.of("hostNetwork", "hostPID", "hostIPC")) {
+            if (!hostUsers && Tree.flag(spec, shared)) {
+                errors.forbidden(path.child(shared), "when `hostUsers` is false");
+            }
+        }
+        for (String list : PodDefaults.CONTAINER_LISTS) {
+            int index = 0;
+            for (ObjectNode container : Tree.objects(spec, list)) {
+                if (!hostUsers && !Tree.isEmpty(container.path("volumeDevices"))) {
+                    errors.forbidden(path.child(list).index(index).child("volumeDevices"), "when `hostUsers` is false");
+                }
+                if (hostUsers
+                        && Tree.text(container, "securityContext", "procMount").equals("Unmasked")) {
+                    errors.invalid(
+                            path.child(list).index(index).child("securityContext", "procMount"),
+                            "Unmasked",
+                            "`hostUsers` must be false to use `Unmasked`");
+                }
+                index++;
+            }
         }
     }
 

@@ -12,6 +12,7 @@ import org.nakhoda.api.catalogue.Subresource;
 import org.nakhoda.api.meta.GroupResource;
 import org.nakhoda.api.meta.ResourceKey;
 import org.nakhoda.api.status.ApiException;
+import org.nakhoda.api.status.Reason;
 import org.nakhoda.apiserver.admission.AdmissionStep;
 import org.nakhoda.apiserver.admission.WriteHook;
 import org.nakhoda.apiserver.authz.Authorizer;
@@ -26,6 +27,7 @@ import org.nakhoda.apiserver.request.ResourcePath;
 import org.nakhoda.apiserver.request.ResourceRequests;
 import org.nakhoda.apiserver.request.SubresourceHandler;
 import org.nakhoda.apiserver.watch.ReadBarrier;
+import org.nakhoda.apiserver.watch.WatchGuard;
 import org.nakhoda.apiserver.watch.Watches;
 import org.nakhoda.db.store.ClusterStore;
 
@@ -203,13 +205,10 @@ public final class Registry implements ResourceRequests {
             throw collectionVerb ? Refusals.methodNotAllowed() : Refusals.noSuchPath();
         }
         return switch (verb) {
-            case "get" -> get.handle(call);
-            case "list" -> list.handle(call);
+            case "get" -> read(call, guard -> get.handle(call));
+            case "list" -> read(call, guard -> list.handle(call));
             case "watch" ->
-                Responses.warned(
-                        call,
-                        watches.handle(
-                                call.request(), target, call.type(), past.guard(call.request(), target, call.type())));
+                read(call, guard -> Responses.warned(call, watches.handle(call.request(), target, call.type(), guard)));
             case "create" -> call.type().exposure() == Exposure.REQUEST ? request(call) : create.handle(call);
             case "update" -> replace.handle(call, Part.MAIN);
             case "patch" -> patch.handle(call, Part.MAIN);
@@ -217,6 +216,18 @@ public final class Registry implements ResourceRequests {
             case "deletecollection" -> deleteCollection.handle(call);
             default -> throw Refusals.methodNotAllowed();
         };
+    }
+
+    /** A follower authorizes a read and then catches up with the leader. By then the namespace may be another team's. */
+    private ApiResponse read(Call call, Function<WatchGuard, ApiResponse> verb) {
+        WatchGuard guard = past.guard(call.request(), call.target(), call.type());
+        ApiResponse response = verb.apply(guard);
+        if (guard.isOutlived()) {
+            response.body().drop();
+            throw ApiException.tryAgain(
+                    Reason.SERVICE_UNAVAILABLE, "the namespace was recreated during the request; try again", 1, "");
+        }
+        return response;
     }
 
     /** What is asked and forgotten, and no handler answers. */
@@ -250,7 +261,7 @@ public final class Registry implements ResourceRequests {
 
     private ApiResponse status(Call call) {
         return switch (call.target().verb()) {
-            case "get" -> get.handle(call);
+            case "get" -> read(call, guard -> get.handle(call));
             case "update" -> replace.handle(call, Part.STATUS);
             case "patch" -> patch.handle(call, Part.STATUS);
             default -> throw Refusals.methodNotAllowed();

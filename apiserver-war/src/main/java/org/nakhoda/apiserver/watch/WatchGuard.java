@@ -2,7 +2,7 @@ package org.nakhoda.apiserver.watch;
 
 import org.nakhoda.api.meta.Revision;
 
-/** Limits one watch to the period that its caller's rights cover. */
+/** Limits one watch, or another read, to the period that its caller's rights cover. */
 public interface WatchGuard {
     /** @throws org.nakhoda.api.status.ApiException EXPIRED if the caller may not see what has happened since this revision */
     void requireAccessSince(Revision revision);

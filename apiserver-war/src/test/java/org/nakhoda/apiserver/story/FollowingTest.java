@@ -2,11 +2,14 @@ package org.nakhoda.apiserver.story;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.nakhoda.apiserver.authn.UserInfo;
 import org.nakhoda.apiserver.request.ApiResponse.FrameSource;
 import org.nakhoda.controllers.ControllerManager;
 
@@ -57,6 +60,38 @@ class FollowingTest {
         assertThat(view.join().text()).contains("\"m\"");
         get.join().expect(200);
         assertThat(list.join().text()).contains("\"m\"");
+    }
+
+    @Test
+    void a_right_that_a_lagging_follower_still_knows_does_not_reach_into_the_next_namespace() {
+        Client admin = leader.admin();
+        String namespace = "/api/v1/namespaces/reused";
+        String bindings = "/apis/rbac.authorization.k8s.io/v1/namespaces/reused/rolebindings";
+        admin.post("/api/v1/namespaces", "{metadata: {name: reused}}").expect(201);
+        admin.post(
+                        bindings,
+                        "{metadata: {name: b}, roleRef: {kind: ClusterRole, name: cluster-admin}, subjects: [{kind: User, name: former}]}")
+                .expect(201);
+        Client former = new Client(follower.server::handle, new UserInfo("former", "", Set.of(), Map.of()));
+        follower.admin().get(bindings + "/b").expect(200);
+        former.get(namespace + "/secrets").expect(200);
+
+        follower.store.hold(true);
+        admin.delete(bindings + "/b").expect(200);
+        admin.delete(namespace).expect(200);
+        admin.put(namespace + "/finalize", "{metadata: {name: reused}, spec: {finalizers: []}}")
+                .expect(200);
+        admin.post("/api/v1/namespaces", "{metadata: {name: reused}}").expect(201);
+        admin.post(namespace + "/secrets", "{metadata: {name: next}}").expect(201);
+        CompletableFuture<Client.Answer> list = new CompletableFuture<>();
+        Thread reader = new Thread(() -> list.complete(former.get(namespace + "/secrets")));
+        reader.start();
+        while (reader.getState() == Thread.State.RUNNABLE) {
+            Thread.onSpinWait();
+        }
+        follower.store.hold(false);
+
+        assertThat(list.join().status()).isIn(403, 503);
     }
 
     @Test

@@ -226,6 +226,8 @@
           </classpathDependencyExcludes>
           <systemPropertyVariables>
             <payara.micro.jar>${fish.payara.extras:payara-micro:jar}</payara.micro.jar>
+            <!-- As the launcher sets it. The JDK reads it when any test first uses an HTTP client, which may be before a server starts. -->
+            <jdk.httpclient.allowRestrictedHeaders>host</jdk.httpclient.allowRestrictedHeaders>
           </systemPropertyVariables>
         </configuration>
       </plugin>

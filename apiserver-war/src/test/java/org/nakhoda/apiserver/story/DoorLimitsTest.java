@@ -3,9 +3,12 @@ package org.nakhoda.apiserver.story;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.io.BufferedOutputStream;
 import java.io.IOException;
+import java.io.OutputStream;
 import java.time.Duration;
 import java.util.List;
+import java.util.function.IntFunction;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -112,6 +115,32 @@ class DoorLimitsTest {
                         for (int stream = 1; stream < 4_000_000; stream += 2) {
                             client.send(RawHttp2.HEADERS, RawHttp2.END_HEADERS, stream, head);
                             client.reset(stream);
+                        }
+                    })
+                    .isInstanceOf(IOException.class);
+        }
+        othersAreServed();
+    }
+
+    @Test
+    void pings_whose_acknowledgements_are_never_read_end_the_connection() throws Exception {
+        floodEndsTheConnection(stream -> RawHttp2.frame(RawHttp2.PING, 0, 0, new byte[8]));
+    }
+
+    @Test
+    void invalid_requests_that_the_server_has_to_reset_end_the_connection() throws Exception {
+        // GET https without a path, out of HPACK's static table
+        byte[] head = {(byte) 0x82, (byte) 0x87};
+        floodEndsTheConnection(stream -> RawHttp2.frame(RawHttp2.HEADERS, RawHttp2.END_HEADERS, stream, head));
+    }
+
+    private void floodEndsTheConnection(IntFunction<byte[]> frameOfStream) throws Exception {
+        door = new RunningDoor();
+        try (RawHttp2 client = door.http2(1000)) {
+            assertThatThrownBy(() -> {
+                        OutputStream out = new BufferedOutputStream(client.raw.socket.getOutputStream());
+                        for (int stream = 1; stream < 8_000_000; stream += 2) {
+                            out.write(frameOfStream.apply(stream));
                         }
                     })
                     .isInstanceOf(IOException.class);

@@ -51,6 +51,23 @@ final class HookServer implements AutoCloseable {
                 exchange.getResponseBody().write(answer);
             }
         });
+        server.createContext("/redirect", exchange -> {
+            try (exchange) {
+                exchange.getRequestBody().readAllBytes();
+                exchange.getResponseHeaders().set("Location", "/target");
+                exchange.sendResponseHeaders(307, -1);
+            }
+        });
+        server.createContext("/endless", exchange -> {
+            try (exchange) {
+                exchange.getRequestBody().readAllBytes();
+                exchange.sendResponseHeaders(200, 0);
+                byte[] mebibyte = new byte[1 << 20];
+                for (int i = 0; i < 64; i++) {
+                    exchange.getResponseBody().write(mebibyte);
+                }
+            }
+        });
         server.start();
     }
 

@@ -343,6 +343,21 @@ class WebhookRequestsTest {
     }
 
     @Test
+    void a_redirect_of_a_hook_is_not_followed() {
+        configure(VALIDATING, "configmaps", "", "/redirect");
+
+        admin.post(url("configmaps"), "{metadata: {name: a}}").refused(500, "InternalError", "307");
+        assertThat(server.askedAt("/target")).isEmpty();
+    }
+
+    @Test
+    void a_response_of_a_hook_has_a_size_limit() {
+        configure(VALIDATING, "configmaps", "", "/endless");
+
+        admin.post(url("configmaps"), "{metadata: {name: a}}").refused(500, "InternalError", "longer than");
+    }
+
+    @Test
     void hooks_are_not_asked_about_hooks_and_policies() {
         configure(VALIDATING, "*", "", "/a");
         admin.patch(

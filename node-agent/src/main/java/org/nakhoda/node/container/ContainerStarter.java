@@ -14,6 +14,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ExecutorService;
+import org.nakhoda.node.budget.HeapBudget;
 import org.nakhoda.node.cri.Cri;
 import org.nakhoda.node.cri.CriException;
 import org.nakhoda.node.cri.v1.ContainerConfig;
@@ -26,6 +27,7 @@ import org.nakhoda.node.log.LogLinks;
 
 /** Brings one container from nothing to running: image, configuration, creation, start, and the hook after the start. */
 public final class ContainerStarter {
+    private final HeapBudget budget = new HeapBudget(16 << 20);
     private final Cri cri;
     private final ImagePuller images;
     private final ContainerConfigs configs;
@@ -100,8 +102,15 @@ public final class ContainerStarter {
         });
         Image own = volumes.remove("");
         String id;
-        try {
+        try (HeapBudget.Lease lease = budget.lease()) {
             ContainerConfig config = configure(inputs.with(own), volumes);
+            if (!lease.growTo(config.getSerializedSize())) {
+                throw failed(
+                        pod,
+                        container,
+                        StartException.config(
+                                "the node is starting other containers with large variables; this one will be retried"));
+            }
             id = create(pod, container, place, config);
             runIn(pod, container, id);
             links.add(

@@ -19,6 +19,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
+import org.nakhoda.node.budget.HeapBudget;
 import org.nakhoda.node.objects.ClusterObjects;
 import org.nakhoda.node.runtime.PodIdentity;
 import org.nakhoda.node.spec.FieldValues;
@@ -31,20 +32,23 @@ final class ClusterContent {
     private static final long DEFAULT_TOKEN_SECONDS = 3600;
 
     private final ClusterObjects objects;
+    private final HeapBudget.Lease lease;
 
-    ClusterContent(ClusterObjects objects) {
+    /** @param lease for one volume, until it is written */
+    ClusterContent(ClusterObjects objects, HeapBudget.Lease lease) {
+        this.lease = lease;
         this.objects = objects;
     }
 
     Payload of(Pod pod, ConfigMapVolumeSource source) throws VolumeException {
-        Payload payload = new Payload();
+        Payload payload = new Payload(lease);
         addConfigMap(
                 payload, pod, source.getName(), source.getItems(), source.getOptional(), mode(source.getDefaultMode()));
         return payload;
     }
 
     Payload of(Pod pod, SecretVolumeSource source) throws VolumeException {
-        Payload payload = new Payload();
+        Payload payload = new Payload(lease);
         addSecret(
                 payload,
                 pod,
@@ -57,13 +61,13 @@ final class ClusterContent {
 
     Payload of(Pod pod, FieldValues.Placement placement, List<DownwardAPIVolumeFile> items, Integer defaultMode)
             throws VolumeException {
-        Payload payload = new Payload();
+        Payload payload = new Payload(lease);
         addDownward(payload, pod, placement, items, mode(defaultMode));
         return payload;
     }
 
     Payload of(Pod pod, FieldValues.Placement placement, ProjectedVolumeSource source) throws VolumeException {
-        Payload payload = new Payload();
+        Payload payload = new Payload(lease);
         int mode = mode(source.getDefaultMode());
         for (VolumeProjection part : source.getSources()) {
             ConfigMapProjection configMap = part.getConfigMap();

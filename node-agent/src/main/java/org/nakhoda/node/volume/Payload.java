@@ -3,6 +3,7 @@ package org.nakhoda.node.volume;
 import java.util.Arrays;
 import java.util.Map;
 import java.util.TreeMap;
+import org.nakhoda.node.budget.HeapBudget;
 
 /** The files of a volume whose content comes from the cluster, by path below the volume. */
 public final class Payload {
@@ -12,7 +13,12 @@ public final class Payload {
     private static final int FILE_OVERHEAD = 256;
 
     private final Map<String, Content> files = new TreeMap<>();
+    private final HeapBudget.Lease lease;
     private long size;
+
+    public Payload(HeapBudget.Lease lease) {
+        this.lease = lease;
+    }
 
     /**
      * @param mode permission bits
@@ -47,6 +53,9 @@ public final class Payload {
         size += content.bytes.length + (replaced == null ? FILE_OVERHEAD + path.length() : -replaced.bytes.length);
         if (size > MAX_MIB << 20) {
             throw new VolumeException("its files have more than " + MAX_MIB + " MiB; split it into several volumes");
+        }
+        if (!lease.growTo(size)) {
+            throw new VolumeException("the node is writing other large volumes; this one will be retried");
         }
     }
 

@@ -12,6 +12,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
+import org.nakhoda.node.budget.HeapBudget;
 import org.nakhoda.node.objects.ClusterObjects;
 import org.nakhoda.node.spec.FieldValues;
 import org.nakhoda.node.spec.PodSpecs;
@@ -23,7 +24,7 @@ import org.nakhoda.node.spec.PodSpecs;
 public final class Volumes {
     private final PodFiles files;
     private final ClusterObjects objects;
-    private final ClusterContent content;
+    private final HeapBudget budget = new HeapBudget(48 << 20);
     private final ClaimedVolumes claimed;
     private final DriverVolumes drivers;
 
@@ -32,7 +33,7 @@ public final class Volumes {
         this.drivers = drivers;
         this.files = files;
         this.objects = objects;
-        this.content = new ClusterContent(objects);
+
         this.claimed = new ClaimedVolumes(files, objects, node);
     }
 
@@ -46,8 +47,8 @@ public final class Volumes {
             if (volume.getImage() != null) {
                 continue; // the runtime mounts it
             }
-            try {
-                paths.put(volume.getName(), prepare(pod, placement, volume));
+            try (HeapBudget.Lease lease = budget.lease()) {
+                paths.put(volume.getName(), prepare(pod, placement, volume, new ClusterContent(objects, lease)));
             } catch (KubernetesClientException e) {
                 // what was written before serves on while the API server cannot be asked
                 paths.put(volume.getName(), existing(pod, volume.getName(), e));
@@ -71,7 +72,8 @@ public final class Volumes {
                         failure));
     }
 
-    private Path prepare(Pod pod, FieldValues.Placement placement, Volume volume) throws IOException, VolumeException {
+    private Path prepare(Pod pod, FieldValues.Placement placement, Volume volume, ClusterContent content)
+            throws IOException, VolumeException {
         String uid = pod.getMetadata().getUid();
         Optional<Long> group = PodSpecs.fsGroup(pod);
         if (volume.getEmptyDir() != null) {

@@ -10,13 +10,14 @@ import java.nio.file.Path;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.nakhoda.node.budget.HeapBudget;
 
 class AtomicWriterTest {
     @TempDir
     private Path volume;
 
     private static Payload payload(String... pathsAndTexts) throws VolumeException {
-        Payload payload = new Payload();
+        Payload payload = new Payload(new HeapBudget(Integer.MAX_VALUE).lease());
         for (int i = 0; i < pathsAndTexts.length; i += 2) {
             byte[] bytes = pathsAndTexts[i + 1].getBytes(StandardCharsets.UTF_8);
             payload.add(pathsAndTexts[i], new Payload.Content(bytes, 0640, null));
@@ -96,7 +97,7 @@ class AtomicWriterTest {
 
     @Test
     void oneObjectCannotBeProjectedWithoutLimit() {
-        Payload payload = new Payload();
+        Payload payload = new Payload(new HeapBudget(Integer.MAX_VALUE).lease());
         Payload.Content mebibyte = new Payload.Content(new byte[1 << 20], 0644, null);
 
         assertThatThrownBy(() -> {

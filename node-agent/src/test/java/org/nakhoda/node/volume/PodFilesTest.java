@@ -12,6 +12,7 @@ import java.util.function.BiFunction;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.nakhoda.client.host.Command;
+import org.nakhoda.node.budget.HeapBudget;
 import org.nakhoda.node.spec.RandomText;
 
 class PodFilesTest {
@@ -74,7 +75,8 @@ class PodFilesTest {
         RandomText.forAll(VolumeException.class, text -> {
             String path = text.next().replace("\u00e9", "e");
 
-            new Payload().add(path, new Payload.Content(new byte[0], 0644, null));
+            new Payload(new HeapBudget(Integer.MAX_VALUE).lease())
+                    .add(path, new Payload.Content(new byte[0], 0644, null));
 
             assertThat(data.resolve(path).normalize().toString()).isEqualTo(data + "/" + path);
         });

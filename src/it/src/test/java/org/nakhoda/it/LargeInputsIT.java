@@ -119,7 +119,7 @@ class LargeInputsIT {
     }
 
     @Test
-    void a_volume_that_projects_half_a_gibibyte() {
+    void twelve_volumes_that_each_project_half_a_gibibyte() {
         kubectl.withInput(
                         "{\"apiVersion\": \"v1\", \"kind\": \"ConfigMap\", \"metadata\": {\"name\": \"large\"}, \"data\": {\"key\": \"%s\"}}"
                                 .formatted("x".repeat(1_000_000)),
@@ -132,10 +132,19 @@ class LargeInputsIT {
         String sources = IntStream.range(0, 540)
                 .mapToObj(i -> "{configMap: {name: large, items: [{key: key, path: copy-" + i + "}]}}")
                 .collect(Collectors.joining(", "));
-        run("projected", "Never", IDLE, "  volumes: [{name: v, projected: {sources: [" + sources + "]}}]\n");
+        // Twelve at once, so that the sum is too large even if each stops at its own limit.
+        kubectl.apply(IntStream.range(0, 12)
+                .mapToObj(i -> Manifests.pod(
+                                namespace,
+                                "projected-" + i,
+                                "Never",
+                                IDLE,
+                                "  volumes: [{name: v, projected: {sources: [" + sources + "]}}]\n")
+                        .replace("metadata:\n", "metadata:\n  labels: {app: projected}\n"))
+                .collect(Collectors.joining("---\n")));
 
-        eventually(() -> assertThat(events("projected")).contains("more than 32 MiB"));
-        kubectl.ok("-n %s delete pod projected", namespace);
+        eventually(() -> assertThat(events("projected-11")).contains("more than 32 MiB"));
+        kubectl.ok("-n %s delete pod -l app=projected", namespace);
     }
 
     @Test

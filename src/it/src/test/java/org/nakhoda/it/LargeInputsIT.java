@@ -91,10 +91,11 @@ class LargeInputsIT {
     }
 
     @Test
-    void ten_probes_that_each_print_thirty_two_mebibytes() {
+    void ten_probes_that_each_print_fifteen_mebibytes() {
+        // containerd sends no response above 16 MiB.
         String probe =
                 "    readinessProbe: {timeoutSeconds: 100, periodSeconds: 100, exec: {command: [sh, -c, 'until test -e /v/go; do sleep 1; done;"
-                        + " dd if=/dev/zero bs=1M count=16; dd if=/dev/zero bs=1M count=16 >&2']}}\n    volumeMounts: [{name: v, mountPath: /v}]\n";
+                        + " dd if=/dev/zero bs=1M count=8; dd if=/dev/zero bs=1M count=7 >&2']}}\n    volumeMounts: [{name: v, mountPath: /v}]\n";
         StringBuilder more = new StringBuilder(probe);
         for (int i = 1; i < 10; i++) {
             more.append("  - name: c%d\n    image: %s\n    command: [sh, -c, '%s']\n%s"

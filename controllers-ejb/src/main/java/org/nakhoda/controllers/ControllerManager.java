@@ -160,7 +160,7 @@ public final class ControllerManager implements AutoCloseable {
         ControllerContext context = new ControllerContext(
                 shared, account -> clientFor(ACCOUNTS + account), executor, clock, observer, facts);
         List<ControllerRunner<?>> all = new ArrayList<>();
-        facts.signer().ifPresent(authority -> all.add(SigningController.runner(context, authority)));
+        facts.signer().ifPresent(authority -> all.addAll(SigningController.runners(context, authority)));
         if (!signingAlone) {
             addOthersLocked(all, context);
         }

@@ -10,6 +10,7 @@ import java.util.UUID;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import org.nakhoda.api.masters.MasterKind;
 import org.nakhoda.api.settings.Settings;
 import org.nakhoda.db.identity.MasterIdentity;
 import org.nakhoda.db.masters.Consensus;
@@ -247,7 +248,8 @@ final class StoreMasters implements MasterAccess {
                     store.epoch().orElse(0L),
                     Optional.empty(),
                     Optional.empty(),
-                    store.epoch().isPresent() ? Optional.empty() : Optional.of("its store takes no writes")));
+                    store.epoch().isPresent() ? Optional.empty() : Optional.of("its store takes no writes"),
+                    MasterKind.FEATURE_LEVEL));
         }
 
         @Override

@@ -192,11 +192,13 @@ final class NodeAgent implements AutoCloseable {
         Node node = machine.register();
         keepCertificates(
                 client,
-                new CertificateKeeper.Kept(NodeCertificate.CLIENT, known, List.of(), identity::changed),
+                new CertificateKeeper.Kept(
+                        NodeCertificate.CLIENT, known, List.of(), CertificateKeeper.Issuer.ANY, identity::changed),
                 new CertificateKeeper.Kept(
                         NodeCertificate.SERVING,
                         serving,
                         List.of(settings.nodeName(), settings.nodeAddress()),
+                        new ApiRequests(client)::kubeletCa,
                         server::renewed));
         new ApiPods(podInformer, workers).start();
         machine.follow(nodes);

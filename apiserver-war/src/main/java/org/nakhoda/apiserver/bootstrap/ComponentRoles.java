@@ -11,6 +11,7 @@ import org.nakhoda.api.masters.MasterKind;
 import org.nakhoda.api.metrics.MetricsKinds;
 import org.nakhoda.api.networking.NetworkPodKind;
 import org.nakhoda.api.scheduling.WhatIfKind;
+import org.nakhoda.client.pki.KubeletCa;
 import tools.jackson.databind.node.ObjectNode;
 
 /** What the cluster's own parts may do beyond what Kubernetes' default roles grant to its parts of the same names. */
@@ -62,6 +63,9 @@ final class ComponentRoles {
                         .build(),
                 role("kube-system", "nakhoda:worker-settings")
                         .allowNamed("core", "configmaps", ClusterObjects.WORKER_SETTINGS, "get")
+                        .build(),
+                role(KubeletCa.CONFIG_MAP_NAMESPACE, "nakhoda:kubelet-ca-reader")
+                        .allowNamed("core", "configmaps", KubeletCa.CONFIG_MAP, "get")
                         .build(),
                 leaderLocking("kube-controller-manager"),
                 leaderLocking("kube-scheduler"));
@@ -180,6 +184,11 @@ final class ComponentRoles {
                         "nakhoda:worker-certificate-approval",
                         "system:certificates.k8s.io:certificatesigningrequests:nodeclient",
                         WORKERS_TO_BE),
+                binding(
+                        KubeletCa.CONFIG_MAP_NAMESPACE,
+                        "nakhoda:kubelet-ca-reader",
+                        "nakhoda:kubelet-ca-reader",
+                        nodes),
                 binding("kube-system", "nakhoda:worker-settings", "nakhoda:worker-settings", WORKERS_TO_BE),
                 clusterBinding("nakhoda:kube-scheduler", "nakhoda:kube-scheduler", scheduler),
                 clusterBinding("nakhoda:kube-controller-manager", "nakhoda:kube-controller-manager", controllerManager),

@@ -111,6 +111,8 @@ final class ControllerRoles {
                         .allow("core", "pods", "delete get list watch")
                         .allow("coordination.k8s.io", "leases", READ),
                 of("certificate-controller")
+                        .allow("nakhoda.org", "masters", "list")
+                        .allow("networking.k8s.io", "servicecidrs", "list")
                         .allow("certificates.k8s.io", "certificatesigningrequests", "delete get list watch")
                         .allow(
                                 "certificates.k8s.io",

@@ -1,64 +1,109 @@
 package org.nakhoda.apiserver.proxy;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import java.io.IOException;
-import java.net.Socket;
 import java.net.http.HttpClient;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
+import java.util.ArrayDeque;
+import java.util.Deque;
 import java.util.concurrent.Executor;
 import javax.net.ssl.KeyManager;
 import javax.net.ssl.SSLContext;
+import javax.net.ssl.TrustManager;
+import javax.net.ssl.X509ExtendedTrustManager;
 import org.nakhoda.client.connect.HttpClients;
+import org.nakhoda.client.pki.KubeletCa;
 
 /**
- * Connects to agents with the API server's kubelet-client certificate. An agent must show a certificate of the cluster's
- * CA for the address that was dialled.
+ * Connects to agents with the API server's kubelet-client certificate. An agent must show a certificate for the address and the node
+ * that were dialled. It comes from the kubelet CA or, if the agent has not replaced that of an earlier release, from the cluster CA.
  */
 public final class AgentDialer {
-    private final Dialer dialer;
-    private final HttpClient http;
+    private static final int MAX_POOLS = 8;
 
-    private AgentDialer(SSLContext tls, Executor executor) {
-        this.dialer = Dialer.tls(tls, demanded -> demanded.setEndpointIdentificationAlgorithm("HTTPS"));
-        this.http = HttpClients.build(HttpClient.newBuilder()
-                .sslContext(tls)
-                .executor(executor)
-                .version(HttpClient.Version.HTTP_1_1)
-                .connectTimeout(Dialer.TIMEOUT));
+    private final KeyManager identity;
+    private final X509ExtendedTrustManager authorities;
+    private final Executor executor;
+    private final Object poolsLock = new Object();
+
+    /** There is more than one only after several nodes have had the same host and port. The oldest comes first. */
+    @GuardedBy("poolsLock")
+    private final Deque<Pool> pools = new ArrayDeque<>();
+
+    /** Connections and TLS sessions that were all verified by the same bindings. */
+    private record Pool(AgentTrust trust, HttpClient http, Dialer dialer) {}
+
+    private AgentDialer(KeyManager identity, X509ExtendedTrustManager authorities, Executor executor) {
+        this.identity = identity;
+        this.authorities = authorities;
+        this.executor = executor;
     }
 
     /**
-     * @param pki holds ca.crt, apiserver-kubelet-client.crt and apiserver-kubelet-client.key
+     * @param pki holds ca.crt, kubelet-ca.crt, apiserver-kubelet-client.crt and apiserver-kubelet-client.key
      * @throws IOException if a file cannot be read or is not what it is named after
      */
     public static AgentDialer load(Path pki, Executor executor) throws IOException {
+        Path kubeletCa = pki.resolve(KubeletCa.FILE);
+        String trusted = Files.readString(pki.resolve("ca.crt")) + "\n"
+                + (Files.exists(kubeletCa) ? Files.readString(kubeletCa) : "");
         try {
-            SSLContext tls = SSLContext.getInstance("TLS");
-            tls.init(
-                    new KeyManager[] {
-                        ClientIdentity.load(
-                                pki.resolve("apiserver-kubelet-client.crt"),
-                                pki.resolve("apiserver-kubelet-client.key"))
-                    },
-                    ClientIdentity.trusting(Files.readAllBytes(pki.resolve("ca.crt"))),
-                    null);
-            return new AgentDialer(tls, executor);
+            return new AgentDialer(
+                    ClientIdentity.load(
+                            pki.resolve("apiserver-kubelet-client.crt"), pki.resolve("apiserver-kubelet-client.key")),
+                    (X509ExtendedTrustManager) ClientIdentity.trusting(trusted.getBytes(StandardCharsets.UTF_8))[0],
+                    executor);
         } catch (GeneralSecurityException e) {
             throw new IOException("the certificates for reaching node agents in " + pki + " cannot be used: " + e, e);
         }
     }
 
-    HttpClient http() {
-        return http;
+    /** A client for requests to this agent only. */
+    HttpClient http(Agent agent) {
+        return pool(agent).http();
     }
 
-    Dialer dialer() {
-        return dialer;
+    /** A dialer for connections to this agent only. */
+    Dialer dialer(Agent agent) {
+        return pool(agent).dialer();
     }
 
-    /** A connection whose handshake is done. */
-    Socket dial(Agent agent) throws IOException {
-        return dialer.dial(agent.host(), agent.port());
+    private Pool pool(Agent agent) {
+        synchronized (poolsLock) {
+            for (Pool pool : pools) {
+                if (pool.trust().bind(agent)) {
+                    return pool;
+                }
+            }
+            if (pools.size() == MAX_POOLS) {
+                pools.removeFirst(); // its open requests go on; the client ends when it is garbage collected
+            }
+            Pool pool = newPool();
+            pool.trust().bind(agent);
+            pools.addLast(pool);
+            return pool;
+        }
+    }
+
+    private Pool newPool() {
+        AgentTrust trust = new AgentTrust(authorities);
+        SSLContext tls;
+        try {
+            tls = SSLContext.getInstance("TLS");
+            tls.init(new KeyManager[] {identity}, new TrustManager[] {trust}, null);
+        } catch (GeneralSecurityException e) {
+            throw new IllegalStateException("every Java runtime has TLS", e);
+        }
+        return new Pool(
+                trust,
+                HttpClients.build(HttpClient.newBuilder()
+                        .sslContext(tls)
+                        .executor(executor)
+                        .version(HttpClient.Version.HTTP_1_1)
+                        .connectTimeout(Dialer.TIMEOUT)),
+                Dialer.tls(tls, demanded -> demanded.setEndpointIdentificationAlgorithm("HTTPS")));
     }
 }

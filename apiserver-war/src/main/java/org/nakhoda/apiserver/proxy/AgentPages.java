@@ -71,7 +71,7 @@ final class AgentPages {
     private <T> HttpResponse<T> send(Agent agent, String pathAndQuery, HttpResponse.BodyHandler<T> handler) {
         URI uri = agent.uri(pathAndQuery);
         try {
-            return dialer.http().send(HttpRequest.newBuilder(uri).GET().build(), handler);
+            return dialer.http(agent).send(HttpRequest.newBuilder(uri).GET().build(), handler);
         } catch (IOException e) {
             throw agent.unreachable(e);
         } catch (InterruptedException e) {

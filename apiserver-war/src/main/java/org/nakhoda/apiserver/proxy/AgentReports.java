@@ -31,14 +31,15 @@ public final class AgentReports {
      */
     public CompletableFuture<String> read(String node, String path, Duration limit) {
         HttpRequest request;
+        Agent agent;
         try {
-            Agent agent = locator.locate(node);
+            agent = locator.locate(node);
 
             request = HttpRequest.newBuilder(agent.uri(path)).build();
         } catch (ApiException | IllegalArgumentException e) {
             return CompletableFuture.failedFuture(e);
         }
-        CompletableFuture<HttpResponse<String>> answer = dialer.http()
+        CompletableFuture<HttpResponse<String>> answer = dialer.http(agent)
                 .sendAsync(
                         request,
                         head -> new BoundedBody<>(

@@ -36,8 +36,8 @@ final class NodeProxy {
         if (toAgent) {
             return Relay.passage(
                     request,
-                    dialer.http(),
-                    dialer.dialer(),
+                    dialer.http(agent),
+                    dialer.dialer(agent),
                     "https",
                     List.of(new Endpoint(agent.host(), agent.port())),
                     rest);

@@ -45,8 +45,8 @@ public final class PodStreams {
         String path = kind.agentPath(pod, request);
         Agent agent = locator.locate(pod.node());
         Passage passage = new Passage(
-                dialer.http(),
-                dialer.dialer(),
+                dialer.http(agent),
+                dialer.dialer(agent),
                 "https",
                 List.of(new Endpoint(agent.host(), agent.port())),
                 path,

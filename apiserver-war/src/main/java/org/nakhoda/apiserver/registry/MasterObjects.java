@@ -125,7 +125,8 @@ public final class MasterObjects implements SubresourceHandler {
                 .put("role", role(master.role()))
                 .put("primary", master.primary())
                 .put("synchronous", master.synchronous())
-                .put("epoch", master.epoch());
+                .put("epoch", master.epoch())
+                .put("featureLevel", master.featureLevel());
         master.lagBytes().ifPresent(bytes -> status.put("lagBytes", bytes));
         master.lastContact().ifPresent(ago -> status.put("lastContactSeconds", ago.toMillis() / 1000.0));
         master.trouble().ifPresent(words -> status.put("trouble", words));

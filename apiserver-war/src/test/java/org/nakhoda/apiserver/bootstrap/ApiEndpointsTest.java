@@ -128,7 +128,8 @@ class ApiEndpointsTest {
                 1,
                 Optional.empty(),
                 Optional.ofNullable(contact),
-                Optional.ofNullable(trouble));
+                Optional.ofNullable(trouble),
+                0);
     }
 
     private void masters(MasterStatus... statuses) {

@@ -2,13 +2,16 @@ package org.nakhoda.apiserver.memory;
 
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import org.nakhoda.api.masters.MasterKind;
 import org.nakhoda.db.masters.Delegate;
 import org.nakhoda.db.masters.Delegated;
 import org.nakhoda.db.masters.MasterStatus;
@@ -21,6 +24,7 @@ import org.nakhoda.db.peer.Delegations;
 /** Masters who agree on whatever a test says. One object is shared by all; each has its own {@link #seenBy view}. */
 public final class MemoryMasters {
     private final Map<String, Member> members = new TreeMap<>();
+    private final Set<String> outdated = new HashSet<>();
     private final Map<String, String> troubles = new TreeMap<>();
     private final List<Consumer<Masters.Happening>> observers = new CopyOnWriteArrayList<>();
     private final Map<String, Delegate> delegates = new TreeMap<>();
@@ -30,6 +34,12 @@ public final class MemoryMasters {
 
     public synchronized void add(Member member) {
         members.put(member.name(), member);
+    }
+
+    /** These masters run a release that reports no feature level; the others run this one. */
+    public synchronized void outdated(Set<String> names) {
+        outdated.clear();
+        outdated.addAll(names);
     }
 
     /** Null for nobody. */
@@ -68,7 +78,8 @@ public final class MemoryMasters {
                     7,
                     leads ? Optional.empty() : Optional.of(4096L),
                     leads ? Optional.empty() : Optional.of(Duration.ofMillis(250)),
-                    Optional.ofNullable(troubles.get(member.name()))));
+                    Optional.ofNullable(troubles.get(member.name())),
+                    outdated.contains(member.name()) ? 0 : MasterKind.FEATURE_LEVEL));
         }
         return statuses;
     }

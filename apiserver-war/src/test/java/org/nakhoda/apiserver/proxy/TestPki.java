@@ -39,7 +39,7 @@ public final class TestPki {
         save(none, store);
         change(keys -> {
             keys.authority("ca", "CN=test-ca", "");
-            keys.signed("agent", "CN=system:node:n1,O=system:nodes", "ca", "ip:127.0.0.1");
+            keys.authority("kubelet-ca", "CN=test-kubelet-ca", "");
             keys.signed("client", "CN=kube-apiserver-kubelet-client", "ca", "", KeyPurposeId.id_kp_clientAuth);
             keys.authority("front-ca", "CN=test-front-proxy-ca", "");
             keys.signed("front", "CN=front-proxy-client", "front-ca", "", KeyPurposeId.id_kp_clientAuth);
@@ -54,6 +54,10 @@ public final class TestPki {
                 directory.resolve("apiserver-kubelet-client.key"),
                 "PRIVATE KEY",
                 all.getKey("client", PASSWORD).getEncoded());
+        pem(
+                directory.resolve("kubelet-ca.crt"),
+                "CERTIFICATE",
+                all.getCertificate("kubelet-ca").getEncoded());
         frontProxy(directory);
     }
 
@@ -156,8 +160,15 @@ public final class TestPki {
         return tls("user");
     }
 
-    public SSLContext agentTls() throws GeneralSecurityException, IOException {
-        return tls("agent");
+    /** The agent of a node on loopback. */
+    public SSLContext agentTls(String node) throws GeneralSecurityException, IOException {
+        return agentTls("CN=system:node:" + node + ",O=system:nodes", "kubelet-ca");
+    }
+
+    public SSLContext agentTls(String subject, String authority) throws GeneralSecurityException, IOException {
+        String alias = "agent" + UUID.randomUUID();
+        change(keys -> keys.signed(alias, subject, authority, "ip:127.0.0.1"));
+        return tls(alias);
     }
 
     /** A server with a new certificate for these names, such as {@code dns:localhost,ip:127.0.0.1}. */

@@ -29,7 +29,7 @@ final class MeasuringAgent implements AutoCloseable {
 
     MeasuringAgent() throws IOException, GeneralSecurityException {
         server = HttpsServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
-        SSLContext tls = SeveralMasters.serverTls("ip:127.0.0.1");
+        SSLContext tls = SeveralMasters.agentTls("w1");
         server.setHttpsConfigurator(new HttpsConfigurator(tls) {
             @Override
             public void configure(HttpsParameters parameters) {

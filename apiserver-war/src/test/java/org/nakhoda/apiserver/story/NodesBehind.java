@@ -17,13 +17,13 @@ final class NodesBehind implements AutoCloseable {
     final String namespace = RunningApi.namespace();
 
     /** Of node and pod {@code echo}. Nobody answers for {@code gone}. */
-    final EchoAgent agent = new EchoAgent(door.pki.agentTls());
+    final EchoAgent agent = new EchoAgent(door.pki.agentTls("echo"));
 
     /** Of node and pod {@code web}; without an answer of its own. */
     final HttpsServer web = HttpsServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
 
     NodesBehind() throws IOException, GeneralSecurityException {
-        web.setHttpsConfigurator(new HttpsConfigurator(door.pki.agentTls()));
+        web.setHttpsConfigurator(new HttpsConfigurator(door.pki.agentTls("web")));
         web.setExecutor(RunningApi.executor());
         web.start();
         node("echo", agent.port());

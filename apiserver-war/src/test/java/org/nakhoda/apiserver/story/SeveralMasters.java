@@ -188,6 +188,12 @@ final class SeveralMasters implements AutoCloseable {
         }
     }
 
+    static SSLContext agentTls(String node) throws IOException, GeneralSecurityException {
+        synchronized (Keys.ALL) {
+            return Keys.ALL.pki.agentTls(node);
+        }
+    }
+
     /** All keys of this JVM's masters: making one takes longer than anything else here. */
     private static final class Keys {
         static final Keys ALL = new Keys();

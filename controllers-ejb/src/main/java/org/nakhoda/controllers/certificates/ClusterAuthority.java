@@ -40,6 +40,7 @@ import org.nakhoda.api.x509.AlternativeNames;
 import org.nakhoda.api.x509.CertificateRequest;
 import org.nakhoda.api.x509.Pem;
 import org.nakhoda.api.x509.Subject;
+import org.nakhoda.client.pki.KubeletCa;
 
 /** The cluster's certificate authority, with its key. Only the API server's process has it. */
 public final class ClusterAuthority {
@@ -86,6 +87,20 @@ public final class ClusterAuthority {
     public static ClusterAuthority load(Path certificate, Path key) throws IOException, GeneralSecurityException {
         return new ClusterAuthority(
                 Pem.certificate(Files.readString(certificate)), Pem.privateKey(Files.readString(key)));
+    }
+
+    /** The CA for agents' serving certificates that belongs to this one. */
+    ClusterAuthority kubeletCa() {
+        try {
+            KubeletCa derived = KubeletCa.derive(certificate, key);
+            return new ClusterAuthority(derived.certificate(), derived.key());
+        } catch (GeneralSecurityException e) {
+            throw new IllegalStateException("cannot derive the kubelet CA from a key that was loaded", e);
+        }
+    }
+
+    X509Certificate certificate() {
+        return certificate;
     }
 
     /**

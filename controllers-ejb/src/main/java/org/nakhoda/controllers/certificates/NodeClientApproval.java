@@ -1,10 +1,12 @@
 package org.nakhoda.controllers.certificates;
 
+import io.fabric8.kubernetes.api.model.Node;
 import io.fabric8.kubernetes.api.model.authorization.v1.SubjectAccessReview;
 import io.fabric8.kubernetes.api.model.authorization.v1.SubjectAccessReviewBuilder;
 import io.fabric8.kubernetes.api.model.certificates.v1.CertificateSigningRequest;
 import io.fabric8.kubernetes.api.model.certificates.v1.CertificateSigningRequestSpec;
 import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.readiness.Readiness;
 import java.security.cert.CertificateParsingException;
 import java.time.InstantSource;
 import java.util.HashSet;
@@ -22,28 +24,35 @@ import org.nakhoda.controllers.ControllerContext;
 /**
  * Approves nodes' requests for their own client certificate, if whoever asks may have that: {@code create} on
  * {@code certificatesigningrequests/selfnodeclient} for a node that renews its certificate, on {@code .../nodeclient} for a
- * machine that becomes a node. All other requests are left to people.
+ * machine that becomes a node. Unlike in Kubernetes, the latter does not cover the name of a master or of a node that is ready, so
+ * that a join token cannot take over their identity. All other requests are left to people.
  */
 public final class NodeClientApproval implements Reconciler<ObjectName> {
     private final Lister<CertificateSigningRequest> requests;
+    private final Lister<Node> nodes;
     private final KubernetesClient client;
+    private final ApiLocations locations;
     private final RequestStatuses statuses;
+    private final PendingRequests pending;
     private final InstantSource clock;
 
     private NodeClientApproval(
-            Lister<CertificateSigningRequest> requests, KubernetesClient client, InstantSource clock) {
+            Lister<CertificateSigningRequest> requests, Lister<Node> nodes, ControllerContext context) {
         this.requests = requests;
-        this.client = client;
+        this.nodes = nodes;
+        this.client = context.clientFor(SigningController.ACCOUNT);
+        this.locations = new ApiLocations(client);
         this.statuses = new RequestStatuses(client);
-        this.clock = clock;
+        this.pending = new PendingRequests(context, client);
+        this.clock = context.clock();
     }
 
     public static ControllerRunner<ObjectName> runner(ControllerContext context) {
         Informer<CertificateSigningRequest> requests = context.informers().of(CertificateSigningRequest.class);
-        return context.runner(
-                        "certificate-approval",
-                        new NodeClientApproval(requests, context.clientFor(SigningController.ACCOUNT), context.clock()))
+        Informer<Node> nodes = context.informers().of(Node.class);
+        return context.runner("certificate-approval", new NodeClientApproval(requests, nodes, context))
                 .fedBy(Feed.of(requests))
+                .fedBy(Feed.lookedUp(nodes))
                 .build();
     }
 
@@ -67,6 +76,15 @@ public final class NodeClientApproval implements Reconciler<ObjectName> {
         if (wanted.subject().commonName().equals(spec.getUsername()) && mayHave(spec, "selfnodeclient")) {
             approve(request, "Approved: a node renews its own client certificate.");
         } else if (mayHave(spec, "nodeclient")) {
+            String node = wanted.subject().nodeName().orElseThrow();
+            if (locations.masters().stream().anyMatch(master -> master.name().equals(node))) {
+                return pending.keep(request, node + " is the name of a master");
+            }
+            if (nodes.get(ObjectName.clusterScoped(node))
+                    .filter(Readiness::isNodeReady)
+                    .isPresent()) {
+                return pending.keep(request, "the node " + node + " exists and is ready");
+            }
             approve(request, "Approved: the sender may have client certificates of nodes.");
         }
         return Result.done();

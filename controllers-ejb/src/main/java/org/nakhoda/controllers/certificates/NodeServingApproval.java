@@ -1,19 +1,15 @@
 package org.nakhoda.controllers.certificates;
 
 import io.fabric8.kubernetes.api.model.Node;
-import io.fabric8.kubernetes.api.model.NodeAddress;
 import io.fabric8.kubernetes.api.model.certificates.v1.CertificateSigningRequest;
 import io.fabric8.kubernetes.api.model.certificates.v1.CertificateSigningRequestSpec;
-import java.security.GeneralSecurityException;
-import java.time.Duration;
-import java.time.Instant;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import java.security.cert.CertificateParsingException;
 import java.time.InstantSource;
 import java.util.HashSet;
-import java.util.List;
 import java.util.Optional;
-import java.util.Set;
-import java.util.stream.Collectors;
 import org.nakhoda.api.x509.CertificateRequest;
+import org.nakhoda.api.x509.Subject;
 import org.nakhoda.client.informer.Informer;
 import org.nakhoda.client.informer.Lister;
 import org.nakhoda.client.queue.ObjectName;
@@ -24,39 +20,32 @@ import org.nakhoda.client.reconcile.Result;
 import org.nakhoda.controllers.ControllerContext;
 
 /**
- * Approves a node's request for the certificate of its agent, if the node asks for itself and for no names but the addresses
- * that its Node has. Kubernetes leaves this to people or to a further controller; without it nobody could read a new node's logs.
+ * Approves a node's request for the certificate of its agent, if the node asks for itself and {@link ServingNames} has no objection.
+ * Kubernetes leaves this to people or to a further controller; without it nobody could read a new node's logs.
  */
 public final class NodeServingApproval implements Reconciler<ObjectName> {
-    private static final String NODE_USER = "system:node:";
-    private static final Duration SHORTEST = Duration.ofSeconds(1);
-
     private final Lister<CertificateSigningRequest> requests;
     private final Lister<Node> nodes;
+    private final ApiLocations locations;
     private final RequestStatuses statuses;
+    private final PendingRequests pending;
     private final InstantSource clock;
 
     private NodeServingApproval(
-            Lister<CertificateSigningRequest> requests,
-            Lister<Node> nodes,
-            RequestStatuses statuses,
-            InstantSource clock) {
+            Lister<CertificateSigningRequest> requests, Lister<Node> nodes, ControllerContext context) {
+        KubernetesClient client = context.clientFor(SigningController.ACCOUNT);
         this.requests = requests;
         this.nodes = nodes;
-        this.statuses = statuses;
-        this.clock = clock;
+        this.locations = new ApiLocations(client);
+        this.statuses = new RequestStatuses(client);
+        this.pending = new PendingRequests(context, client);
+        this.clock = context.clock();
     }
 
     public static ControllerRunner<ObjectName> runner(ControllerContext context) {
         Informer<CertificateSigningRequest> requests = context.informers().of(CertificateSigningRequest.class);
         Informer<Node> nodes = context.informers().of(Node.class);
-        return context.runner(
-                        "certificate-serving-approval",
-                        new NodeServingApproval(
-                                requests,
-                                nodes,
-                                new RequestStatuses(context.clientFor(SigningController.ACCOUNT)),
-                                context.clock()))
+        return context.runner("certificate-serving-approval", new NodeServingApproval(requests, nodes, context))
                 .fedBy(Feed.of(requests))
                 .fedBy(Feed.lookedUp(nodes))
                 .build();
@@ -70,45 +59,29 @@ public final class NodeServingApproval implements Reconciler<ObjectName> {
         }
         CertificateSigningRequest request = found.get();
         CertificateSigningRequestSpec spec = request.getSpec();
-        Set<String> names;
+        CertificateRequest wanted;
         try {
-            CertificateRequest wanted = CertificateRequest.parse(spec.getRequest());
-            if (Signer.NODE_SERVING
-                            .refusal(wanted, new HashSet<>(spec.getUsages()))
-                            .isPresent()
-                    || !wanted.subject().commonName().equals(spec.getUsername())) {
-                return Result.done();
-            }
-            names = new HashSet<>(wanted.names().dns());
-            wanted.names().addresses().forEach(address -> names.add(address.toString()));
-        } catch (GeneralSecurityException e) {
-            return Result.done(); // people see it, and may deny it
+            wanted = CertificateRequest.parse(spec.getRequest());
+        } catch (CertificateParsingException e) {
+            return Result.done(); // stored by an earlier release; people see it, and may deny it
         }
-        String node = spec.getUsername().substring(NODE_USER.length());
-        if (addresses(nodes.get(ObjectName.clusterScoped(node))).containsAll(names)) {
-            statuses.add(
-                    request,
-                    "approval",
-                    "Approved",
-                    "AutoApproved",
-                    "Approved: a node asks for a certificate for its own addresses.",
-                    clock.instant());
+        if (Signer.NODE_SERVING.refusal(wanted, new HashSet<>(spec.getUsages())).isPresent()
+                || !wanted.subject().commonName().equals(spec.getUsername())
+                || !spec.getGroups().contains(Subject.NODES)) {
             return Result.done();
         }
-        // what the node has just said of its addresses may not be known here yet
-        return Result.after(later(request));
-    }
-
-    private static Set<String> addresses(Optional<Node> node) {
-        List<NodeAddress> addresses =
-                node.map(Node::getStatus).map(status -> status.getAddresses()).orElse(List.of());
-        return addresses.stream().map(NodeAddress::getAddress).collect(Collectors.toSet());
-    }
-
-    /** As long again as the request is old: soon at first, and seldom when it is for people to decide. */
-    private Duration later(CertificateSigningRequest request) {
-        Instant made = Instant.parse(request.getMetadata().getCreationTimestamp());
-        Duration age = Duration.between(made, clock.instant());
-        return age.compareTo(SHORTEST) < 0 ? SHORTEST : age;
+        Optional<String> objection = new ServingNames(nodes.all(), locations.masters(), locations.serviceRanges())
+                .objection(wanted.subject().nodeName().orElseThrow(), wanted.names());
+        if (objection.isPresent()) {
+            return pending.keep(request, objection.get());
+        }
+        statuses.add(
+                request,
+                "approval",
+                "Approved",
+                "AutoApproved",
+                "Approved: a node asks for a certificate for its own addresses.",
+                clock.instant());
+        return Result.done();
     }
 }

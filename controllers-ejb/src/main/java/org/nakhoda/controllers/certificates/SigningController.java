@@ -10,6 +10,7 @@ import java.time.Duration;
 import java.time.InstantSource;
 import java.util.Base64;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import org.nakhoda.api.x509.CertificateRequest;
@@ -30,27 +31,39 @@ public final class SigningController implements Reconciler<ObjectName> {
     private final Lister<CertificateSigningRequest> requests;
     private final RequestStatuses statuses;
     private final ClusterAuthority authority;
+    private final KubeletCaPublisher kubeletCa;
     private final InstantSource clock;
 
     private SigningController(
             Lister<CertificateSigningRequest> requests,
             RequestStatuses statuses,
             ClusterAuthority authority,
+            KubeletCaPublisher kubeletCa,
             InstantSource clock) {
         this.requests = requests;
         this.statuses = statuses;
         this.authority = authority;
+        this.kubeletCa = kubeletCa;
         this.clock = clock;
     }
 
-    public static ControllerRunner<ObjectName> runner(ControllerContext context, ClusterAuthority authority) {
+    /** The signer, and the publisher of the CA for agents' serving certificates. */
+    public static List<ControllerRunner<ObjectName>> runners(ControllerContext context, ClusterAuthority authority) {
         Informer<CertificateSigningRequest> requests = context.informers().of(CertificateSigningRequest.class);
-        return context.runner(
-                        "certificate-signing",
-                        new SigningController(
-                                requests, new RequestStatuses(context.clientFor(ACCOUNT)), authority, context.clock()))
-                .fedBy(Feed.of(requests))
-                .build();
+        KubeletCaPublisher kubeletCa = new KubeletCaPublisher(context, authority.kubeletCa());
+        return List.of(
+                context.runner(
+                                "certificate-signing",
+                                new SigningController(
+                                        requests,
+                                        new RequestStatuses(context.clientFor(ACCOUNT)),
+                                        authority,
+                                        kubeletCa,
+                                        context.clock()))
+                        .fedBy(Feed.of(requests))
+                        .fedBy(Feed.lookedUp(kubeletCa.configMaps()))
+                        .build(),
+                kubeletCa.runner(context));
     }
 
     @Override
@@ -81,8 +94,9 @@ public final class SigningController implements Reconciler<ObjectName> {
         }
         Integer seconds = spec.getExpirationSeconds();
         Duration lifetime = seconds == null ? Duration.ofDays(365) : Duration.ofSeconds(seconds);
-        X509Certificate issued =
-                authority.sign(signer.get().subject(wanted), wanted, usages, lifetime, clock.instant());
+        ClusterAuthority issuer =
+                signer.get() == Signer.NODE_SERVING ? kubeletCa.inUse().orElse(authority) : authority;
+        X509Certificate issued = issuer.sign(signer.get().subject(wanted), wanted, usages, lifetime, clock.instant());
         String pem = Pem.encode(Pem.CERTIFICATE, issued.getEncoded());
         statuses.signed(request, Base64.getEncoder().encodeToString(pem.getBytes(StandardCharsets.US_ASCII)));
         return Result.done();

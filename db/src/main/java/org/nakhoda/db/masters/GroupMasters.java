@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import org.nakhoda.api.masters.MasterKind;
 import org.nakhoda.db.masters.MastersException.Reason;
 import org.nakhoda.db.peer.Question;
 import tools.jackson.databind.JsonNode;
@@ -70,7 +71,10 @@ final class GroupMasters implements Masters {
                     leads ? roster.epoch() : view.map(MemberView::followedEpoch).orElse(0L),
                     tenure.flatMap(t -> t.lag(name)).filter(lag -> !leads),
                     tenure.flatMap(t -> t.silence(name)).filter(silence -> !leads),
-                    self ? ownTrouble() : trouble(tenure, view)));
+                    self ? ownTrouble() : trouble(tenure, view),
+                    self
+                            ? MasterKind.FEATURE_LEVEL
+                            : view.map(MemberView::featureLevel).orElse(0)));
         }
         return all;
     }

@@ -8,6 +8,7 @@ import java.util.Optional;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.nakhoda.api.json.Json;
+import org.nakhoda.api.masters.MasterKind;
 import org.nakhoda.api.meta.Revision;
 import org.nakhoda.db.history.Damage;
 import org.nakhoda.db.history.ObjectRange;
@@ -162,7 +163,8 @@ final class GroupService implements PeerService {
                         keeper.streaming(),
                         keeper.complete() && lack.isEmpty(),
                         store.feed().state().revision().value(),
-                        lack.or(() -> trouble))
+                        lack.or(() -> trouble),
+                        MasterKind.FEATURE_LEVEL)
                 .json();
     }
 

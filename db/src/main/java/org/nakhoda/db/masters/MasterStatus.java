@@ -10,6 +10,7 @@ import java.util.Optional;
  * @param lagBytes how much of the write-ahead log it has still to receive; empty for the primary, and if it does not stream
  * @param lastContact how long ago the leader heard of it; empty for the leader, and if it never did
  * @param trouble in words, empty if there is none
+ * @param featureLevel of the release that it runs; 0 if it has reported none
  */
 public record MasterStatus(
         Member member,
@@ -19,7 +20,8 @@ public record MasterStatus(
         long epoch,
         Optional<Long> lagBytes,
         Optional<Duration> lastContact,
-        Optional<String> trouble) {
+        Optional<String> trouble,
+        int featureLevel) {
     /** What a master is among the others. */
     public enum Role {
         LEADER,

@@ -12,15 +12,23 @@ import tools.jackson.databind.node.ObjectNode;
  * @param complete whether its copy is whole, and it has the keys to read it
  * @param revision up to where its readers see
  * @param trouble in words
+ * @param featureLevel of the release that it runs
  */
-record MemberView(long followedEpoch, boolean streaming, boolean complete, long revision, Optional<String> trouble) {
+record MemberView(
+        long followedEpoch,
+        boolean streaming,
+        boolean complete,
+        long revision,
+        Optional<String> trouble,
+        int featureLevel) {
     static MemberView of(ObjectNode json) {
         return new MemberView(
                 json.path("followedEpoch").asLong(0),
                 json.path("streaming").asBoolean(false),
                 json.path("complete").asBoolean(false),
                 json.path("revision").asLong(0),
-                Optional.of(json.path("trouble").asString("")).filter(text -> !text.isEmpty()));
+                Optional.of(json.path("trouble").asString("")).filter(text -> !text.isEmpty()),
+                json.path("featureLevel").asInt(0));
     }
 
     ObjectNode json() {
@@ -29,6 +37,7 @@ record MemberView(long followedEpoch, boolean streaming, boolean complete, long 
                 .put("streaming", streaming)
                 .put("complete", complete)
                 .put("revision", revision)
+                .put("featureLevel", featureLevel)
                 .put("trouble", trouble.orElse(""));
     }
 }

@@ -16,7 +16,8 @@ final class StatusJson {
         json.put("role", status.role().name())
                 .put("primary", status.primary())
                 .put("synchronous", status.synchronous())
-                .put("epoch", status.epoch());
+                .put("epoch", status.epoch())
+                .put("featureLevel", status.featureLevel());
         status.lagBytes().ifPresent(lag -> json.put("lagBytes", lag));
         status.lastContact().ifPresent(contact -> json.put("lastContactMillis", contact.toMillis()));
         status.trouble().ifPresent(trouble -> json.put("trouble", trouble));
@@ -35,6 +36,7 @@ final class StatusJson {
                         ? Optional.of(
                                 Duration.ofMillis(json.path("lastContactMillis").asLong()))
                         : Optional.empty(),
-                json.has("trouble") ? Optional.of(json.path("trouble").asString("")) : Optional.empty());
+                json.has("trouble") ? Optional.of(json.path("trouble").asString("")) : Optional.empty(),
+                json.path("featureLevel").asInt(0));
     }
 }

@@ -29,7 +29,7 @@ class MembershipPlanTest {
     @Test
     void aMemberThatFollowsAnEarlierEpochIsPointedToThisOne() {
         Cluster cluster = new Cluster("a", "b").voting("a", "b").confirming("a", "b");
-        cluster.views.put("b", new MemberView(EPOCH - 1, true, true, 0, Optional.empty()));
+        cluster.views.put("b", new MemberView(EPOCH - 1, true, true, 0, Optional.empty(), 0));
 
         assertThat(cluster.plan()).containsExactly(new Step.Follow(member("b")));
     }
@@ -54,7 +54,7 @@ class MembershipPlanTest {
         assertThat(cluster.plan()).isEmpty();
 
         cluster.near.add("b");
-        cluster.views.put("b", new MemberView(EPOCH, true, false, 0, Optional.empty()));
+        cluster.views.put("b", new MemberView(EPOCH, true, false, 0, Optional.empty(), 0));
         assertThat(cluster.plan()).isEmpty();
     }
 
@@ -120,7 +120,7 @@ class MembershipPlanTest {
         void enter(String name) {
             members.put(name, member(name));
             near.add(name);
-            views.put(name, new MemberView(EPOCH, true, true, 0, Optional.empty()));
+            views.put(name, new MemberView(EPOCH, true, true, 0, Optional.empty(), 0));
         }
 
         Cluster voting(String... names) {

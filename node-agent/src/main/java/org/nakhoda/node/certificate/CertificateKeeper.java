@@ -19,8 +19,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Looks after the node's certificates: one that is missing, is not for the node's present address or nears its end is asked for
- * anew, with a new key. While that does not succeed the old one stays in use.
+ * Looks after the node's certificates: one that is missing, is not for the node's present address, is not from the CA that should have signed
+ * it or nears its end is asked for anew, with a new key. While that does not succeed the old one stays in use.
  */
 public final class CertificateKeeper implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(CertificateKeeper.class);
@@ -44,8 +44,17 @@ public final class CertificateKeeper implements AutoCloseable {
         void renewed() throws IOException;
     }
 
+    /** Finds the CA that should have signed a certificate. */
+    public interface Issuer {
+        /** Accepts whichever CA has signed. */
+        Issuer ANY = Optional::empty;
+
+        /** @return empty if any will do */
+        Optional<X509Certificate> expected() throws IOException, GeneralSecurityException;
+    }
+
     /** @param names under which the node is reached; none for a client's certificate */
-    public record Kept(NodeCertificate kind, CertificateFiles files, List<String> names, User user) {}
+    public record Kept(NodeCertificate kind, CertificateFiles files, List<String> names, Issuer issuer, User user) {}
 
     public CertificateKeeper(String node, List<Kept> all, CertificateOrder.Requests requests, InstantSource clock) {
         this.node = node;
@@ -92,7 +101,9 @@ public final class CertificateKeeper implements AutoCloseable {
             present.ifPresent(atStart -> inUse.putIfAbsent(kept.kind(), atStart));
             if (present.isPresent() && serves(present.get(), kept)) {
                 take(kept, present.get());
-                return true;
+                if (isSignedBy(kept.issuer().expected(), present.get())) {
+                    return true;
+                }
             }
             kept.files()
                     .replace(
@@ -126,6 +137,17 @@ public final class CertificateKeeper implements AutoCloseable {
     private boolean serves(X509Certificate certificate, Kept kept) {
         Instant now = clock.instant();
         return now.isBefore(Renewal.of(certificate, node)) && Renewal.names(certificate, kept.names());
+    }
+
+    private static boolean isSignedBy(Optional<X509Certificate> issuer, X509Certificate certificate) {
+        try {
+            if (issuer.isPresent()) {
+                certificate.verify(issuer.get().getPublicKey());
+            }
+            return true;
+        } catch (GeneralSecurityException e) {
+            return false;
+        }
     }
 
     @Override

@@ -48,6 +48,7 @@ class CertificateKeeperTest {
     private Instant now = Instant.now();
     private final InstantSource clock = () -> now;
     private SmallAuthority authority;
+    private Optional<X509Certificate> published = Optional.empty();
     private int told;
 
     @BeforeEach
@@ -64,6 +65,7 @@ class CertificateKeeperTest {
                 NodeCertificate.SERVING,
                 new CertificateFiles(folder, "kubelet"),
                 List.of("worker-1", address),
+                () -> published,
                 () -> told++);
     }
 
@@ -87,6 +89,21 @@ class CertificateKeeperTest {
         now = now.plus(SmallAuthority.LIFE.multipliedBy(22).dividedBy(100));
         assertThat(keeper().attend(serving("10.0.0.7"))).isTrue();
         assertThat(serial()).isNotEqualTo(first);
+        assertThat(told).isEqualTo(2);
+    }
+
+    @Test
+    void aCertificateOfTheClusterCaIsReplacedOnceTheKubeletCaIsPublished() throws Exception {
+        keeper().attend(serving("10.0.0.7"));
+        authority = new SmallAuthority(clock);
+        keeper().attend(serving("10.0.0.7"));
+        assertThat(told).isEqualTo(1);
+
+        published = Optional.of(authority.certificate);
+        keeper().attend(serving("10.0.0.7"));
+        keeper().attend(serving("10.0.0.7"));
+
+        serving("10.0.0.7").files().current().orElseThrow().verify(authority.certificate.getPublicKey());
         assertThat(told).isEqualTo(2);
     }
 
@@ -138,7 +155,8 @@ class CertificateKeeperTest {
         HttpsServer server = serverThatTellsTheClientsSerial();
         ClientIdentity identity = new ClientIdentity();
         CertificateFiles files = new CertificateFiles(folder, "kubelet-client");
-        Kept client = new Kept(NodeCertificate.CLIENT, files, List.of(), identity::changed);
+        Kept client =
+                new Kept(NodeCertificate.CLIENT, files, List.of(), CertificateKeeper.Issuer.ANY, identity::changed);
         // both ends of the connection have the machine's clock: the first certificate is an old one
         Instant today = now;
         now = today.minus(Duration.ofDays(95));

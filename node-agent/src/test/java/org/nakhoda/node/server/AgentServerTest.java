@@ -13,6 +13,7 @@ import io.netty.handler.codec.http.DefaultFullHttpRequest;
 import io.netty.handler.codec.http.HttpMethod;
 import io.netty.handler.codec.http.HttpVersion;
 import io.netty.handler.ssl.util.SelfSignedCertificate;
+import java.math.BigInteger;
 import java.net.Socket;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -21,7 +22,10 @@ import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.security.KeyPair;
+import java.security.KeyPairGenerator;
 import java.security.KeyStore;
+import java.security.cert.X509Certificate;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -30,10 +34,16 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import javax.net.ssl.KeyManager;
+import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLHandshakeException;
 import javax.net.ssl.SSLSocket;
 import javax.net.ssl.TrustManagerFactory;
+import org.bouncycastle.asn1.x500.X500Name;
+import org.bouncycastle.cert.jcajce.JcaX509CertificateConverter;
+import org.bouncycastle.cert.jcajce.JcaX509v3CertificateBuilder;
+import org.bouncycastle.operator.jcajce.JcaContentSignerBuilder;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -135,25 +145,54 @@ class AgentServerTest {
         executor.shutdownNow();
     }
 
+    private HttpResponse<String> get(String path, String token) throws Exception {
+        return get(path, token, null);
+    }
+
+    /** A client certificate of the CA that the server trusts. */
+    private KeyManager[] client(String subject) throws Exception {
+        KeyPair keys = KeyPairGenerator.getInstance("EC").generateKeyPair();
+        X509Certificate issuer = certificate.cert();
+        X509Certificate signed = new JcaX509CertificateConverter()
+                .getCertificate(new JcaX509v3CertificateBuilder(
+                                issuer,
+                                BigInteger.TWO,
+                                issuer.getNotBefore(),
+                                issuer.getNotAfter(),
+                                new X500Name(subject),
+                                keys.getPublic())
+                        .build(new JcaContentSignerBuilder(issuer.getSigAlgName()).build(certificate.key())));
+        KeyStore store = KeyStore.getInstance("PKCS12");
+        store.load(null, null);
+        store.setKeyEntry("client", keys.getPrivate(), new char[0], new X509Certificate[] {signed});
+        KeyManagerFactory factory = KeyManagerFactory.getInstance(KeyManagerFactory.getDefaultAlgorithm());
+        factory.init(store, new char[0]);
+        return factory.getKeyManagers();
+    }
+
     private SSLContext tls() throws Exception {
+        return tls(null);
+    }
+
+    private SSLContext tls(KeyManager[] client) throws Exception {
         KeyStore trusted = KeyStore.getInstance("PKCS12");
         trusted.load(null, null);
         trusted.setCertificateEntry("agent", certificate.cert());
         TrustManagerFactory trust = TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
         trust.init(trusted);
         SSLContext tls = SSLContext.getInstance("TLS");
-        tls.init(null, trust.getTrustManagers(), null);
+        tls.init(client, trust.getTrustManagers(), null);
         return tls;
     }
 
-    private HttpResponse<String> get(String path, String token) throws Exception {
+    private HttpResponse<String> get(String path, String token, KeyManager[] client) throws Exception {
         HttpRequest.Builder request = HttpRequest.newBuilder(URI.create("https://localhost:" + port + path));
         if (!token.isEmpty()) {
             request.header("Authorization", "Bearer " + token);
         }
         return HttpClient.newBuilder()
                 .version(HttpClient.Version.HTTP_1_1)
-                .sslContext(tls())
+                .sslContext(tls(client))
                 .build()
                 .send(request.build(), HttpResponse.BodyHandlers.ofString());
     }
@@ -166,6 +205,16 @@ class AgentServerTest {
         assertThat(probes.body()).contains("process_start_time_seconds ");
         assertThat(get("/pods", "good").statusCode()).isEqualTo(403);
         assertThat(get("/exec/shop/cart/web?command=id", "good").statusCode()).isEqualTo(401);
+    }
+
+    @Test
+    void aCertificateWithASecondCommonNameIsNotTheApiServers() throws Exception {
+        String apiServer = "CN=kube-apiserver-kubelet-client";
+
+        assertThat(get("/metrics/probes", "", client(apiServer)).statusCode()).isEqualTo(200);
+        assertThat(get("/metrics/probes", "", client("O=system:nodes,CN=system:node:w," + apiServer))
+                        .statusCode())
+                .isEqualTo(401);
     }
 
     @Test

@@ -21,6 +21,12 @@ public final class MasterKind {
     public static final String TRANSFER = "transfer";
     public static final GroupResource RESOURCE = new GroupResource(GROUP, "masters");
 
+    /** From this feature level on, a master trusts the kubelet CA. Releases that report no level have level 0. */
+    public static final int LEVEL_KUBELET_CA = 1;
+
+    /** The feature level of this release. A change that older masters cannot follow waits until all masters report its level. */
+    public static final int FEATURE_LEVEL = LEVEL_KUBELET_CA;
+
     private MasterKind() {}
 
     public static ResourceType declare() {
@@ -72,6 +78,9 @@ public final class MasterKind {
         fields.put("epoch", OwnSchema.integer("The leadership that it leads or follows; 0 if it does neither yet."));
         fields.put("lagBytes", OwnSchema.integer("How much of the database's log it has still to receive."));
         fields.put("lastContactSeconds", OwnSchema.number("How long ago the leader heard of it."));
+        fields.put(
+                "featureLevel",
+                OwnSchema.integer("Grows with releases that change how masters cooperate; 0 if unknown."));
         fields.put("trouble", OwnSchema.text("What is wrong with it."));
         return fields;
     }

@@ -10,13 +10,16 @@ import java.time.Clock;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
 import java.util.concurrent.FutureTask;
+import java.util.stream.Stream;
 import javax.security.auth.x500.X500Principal;
 import org.nakhoda.api.settings.Settings;
 import org.nakhoda.api.x509.Pem;
+import org.nakhoda.api.x509.Subject;
 import org.nakhoda.client.host.PrivateFiles;
 
 /**
@@ -28,12 +31,12 @@ import org.nakhoda.client.host.PrivateFiles;
  * certified by {@code front-proxy-ca} may speak for anybody: it signs the certificate alone by which servers that extend the
  * API know that a request, with its caller's name in a header, came through the API server; the cluster's own servers do not
  * trust it. Who is certified by {@code masters-ca} is a master, with all that masters do among themselves, and no user.
+ * Agents' serving certificates come from the {@link KubeletCa}, which is derived from the first.
  */
 public final class ClusterPki {
     static final List<String> AUTHORITIES = List.of("ca", "masters-ca", "front-proxy-ca");
 
-    /** What a master's name begins with in its certificate. */
-    private static final String MASTER = "nakhoda:master:";
+    private static final String SERVING = "kubelet";
 
     private final Path directory;
     private final Clock clock;
@@ -100,7 +103,7 @@ public final class ClusterPki {
         }
         CertificateAuthority.Issued masters = authority("masters-ca", "nakhoda-masters-ca", made);
         ensure(
-                Identity.peer("master", MASTER + settings.nodeName(), SubjectNames.ofNode(settings)),
+                Identity.peer("master", Subject.MASTER_PREFIX + settings.nodeName(), SubjectNames.ofNode(settings)),
                 masters,
                 needed,
                 made);
@@ -126,11 +129,51 @@ public final class ClusterPki {
         CertificateAuthority.Issued authority = load("ca");
         String name = "system:node:" + settings.nodeName();
         ensure(Identity.client("kubelet-client", name, "system:nodes"), authority, needed, made);
-        ensure(
-                Identity.server("kubelet", name, Optional.of("system:nodes"), SubjectNames.ofNode(settings)),
-                authority,
-                needed,
-                made);
+        X509Certificate kubeletCa = kubeletCa(authority, made);
+        List<String> names = Stream.of(settings.nodeName(), settings.nodeAddress())
+                .distinct()
+                .toList();
+        if (Files.exists(certificateFile(SERVING))
+                && Files.exists(keyFile(SERVING))
+                && !Files.exists(unfinished(SERVING))) {
+            X509Certificate present = load(SERVING).certificate();
+            Set<String> stated = SubjectNames.of(present);
+            Identity identity = serving(name, List.copyOf(stated));
+            // one of the cluster CA stays until the agent replaces it: during an upgrade, other masters trust no other
+            if (stated.containsAll(names)
+                    && (serves(present, identity, kubeletCa, needed)
+                            || serves(present, identity, authority.certificate(), needed))) {
+                return;
+            }
+        }
+        KubeletCa signer = KubeletCa.derive(authority.certificate(), authority.key());
+        store(
+                SERVING,
+                new CertificateAuthority(signer.certificate(), signer.key())
+                        .issue(serving(name, names), clock.instant()));
+        made.add(SERVING);
+    }
+
+    private static Identity serving(String user, List<String> names) {
+        return Identity.server(SERVING, user, Optional.of(Subject.NODES), names);
+    }
+
+    /** Derives the certificate only if the file is missing or belongs to another cluster CA, because that slows a start down. */
+    private X509Certificate kubeletCa(CertificateAuthority.Issued authority, List<String> made)
+            throws IOException, GeneralSecurityException {
+        Path file = directory.resolve(KubeletCa.FILE);
+        if (Files.exists(file)) {
+            X509Certificate present = Pem.certificate(Files.readString(file));
+            if (present.getSerialNumber().equals(authority.certificate().getSerialNumber())
+                    && present.getNotAfter().compareTo(authority.certificate().getNotAfter()) == 0) {
+                return present;
+            }
+        }
+        X509Certificate derived =
+                KubeletCa.derive(authority.certificate(), authority.key()).certificate();
+        PrivateFiles.write(file, Pem.encode(Pem.CERTIFICATE, derived.getEncoded()));
+        made.add("kubelet-ca");
+        return derived;
     }
 
     private static List<Identity> clients() {

@@ -26,6 +26,7 @@ import java.time.temporal.ChronoUnit;
 import java.util.Date;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 import javax.security.auth.x500.X500Principal;
@@ -44,11 +45,51 @@ class ClusterPkiTest {
     void everyCertificateChainsToTheClustersAuthority() throws Exception {
         prepare(NOW, "10.0.0.5");
 
-        for (String name : List.of(
-                "admin", "apiserver-kubelet-client", "kubelet-client", "kubelet", "scheduler", "controller-manager")) {
+        for (String name :
+                List.of("admin", "apiserver-kubelet-client", "kubelet-client", "scheduler", "controller-manager")) {
             assertThatCode(() -> validate(certificate(name))).as(name).doesNotThrowAnyException();
         }
         assertThatCode(() -> validate(apiServerCertificate())).doesNotThrowAnyException();
+    }
+
+    @Test
+    void theAgentsCertificateIsNotTrustedByApiClients() throws Exception {
+        prepare(NOW, "10.0.0.5");
+
+        assertThatThrownBy(() -> validate(certificate("kubelet"))).isInstanceOf(GeneralSecurityException.class);
+        certificate("kubelet").verify(certificate("kubelet-ca").getPublicKey());
+        assertThat(SubjectNames.of(certificate("kubelet"))).containsExactlyInAnyOrder("node-1", "10.0.0.5");
+    }
+
+    @Test
+    void everyMasterDerivesTheSameKubeletCa() throws Exception {
+        prepare(NOW, "10.0.0.5");
+        X509Certificate first = certificate("kubelet-ca");
+        Files.delete(directory.resolve("kubelet-ca.crt"));
+
+        assertThat(prepare(NOW.plusSeconds(1000), "10.0.0.5")).containsExactly("kubelet-ca");
+
+        assertThat(certificate("kubelet-ca")).isEqualTo(first);
+        first.verify(first.getPublicKey());
+        assertThat(first.getPublicKey()).isNotEqualTo(certificate("ca").getPublicKey());
+    }
+
+    @Test
+    void anAgentsCertificateOfAnEarlierReleaseIsLeftToTheAgent() throws Exception {
+        prepare(NOW, "10.0.0.5");
+        var old = new CertificateAuthority(
+                        certificate("ca"), Pem.privateKey(Files.readString(directory.resolve("ca.key"))))
+                .issue(
+                        Identity.server(
+                                "kubelet",
+                                "system:node:node-1",
+                                Optional.of("system:nodes"),
+                                List.of("localhost", "node-1", "127.0.0.1", "10.0.0.5")),
+                        NOW);
+        Files.writeString(directory.resolve("kubelet.crt"), old.certificatePem());
+        Files.writeString(directory.resolve("kubelet.key"), old.keyPem());
+
+        assertThat(prepare(NOW, "10.0.0.5")).isEmpty();
     }
 
     @Test

@@ -51,7 +51,7 @@ class ExpiryTest {
 
         assertThat(warnings(3280)).isEmpty();
         assertThat(warnings(3290))
-                .hasSize(3)
+                .hasSize(4)
                 .first()
                 .asString()
                 .contains("the authority " + directory.resolve("ca.crt") + " ends on 2036-10-29");

@@ -133,6 +133,20 @@ class ArchitectureTest {
     }
 
     @Test
+    void only_one_package_parses_subjects_certificate_requests_and_pem() {
+        noClasses()
+                .that(notIn("org.nakhoda.api.x509"))
+                .should()
+                .dependOnClassesThat()
+                .haveNameMatching("javax\\.naming\\.ldap\\..*|.*\\.(CertificateFactory|PEMParser|PemReader|IETFUtils)")
+                .orShould()
+                .callMethod("org.bouncycastle.pkcs.PKCS10CertificationRequest", "getSubject")
+                .orShould()
+                .callMethod("javax.security.auth.x500.X500Principal", "getName")
+                .check(ALL);
+    }
+
+    @Test
     void what_decides_is_pure_java() {
         noClasses()
                 .that()

@@ -1,8 +1,10 @@
 package org.nakhoda.it.fuzz;
 
 import java.nio.charset.StandardCharsets;
+import java.security.cert.CertificateParsingException;
 import java.text.ParseException;
 import java.util.Arrays;
+import java.util.Base64;
 import java.util.List;
 import java.util.function.Consumer;
 import org.nakhoda.api.apiextensions.PrinterPath;
@@ -27,6 +29,8 @@ import org.nakhoda.api.selector.FieldSelector;
 import org.nakhoda.api.selector.InvalidSelectorException;
 import org.nakhoda.api.selector.LabelSelector;
 import org.nakhoda.api.status.ApiException;
+import org.nakhoda.api.x509.CertificateRequest;
+import org.nakhoda.api.x509.Pem;
 import org.nakhoda.node.container.EnvFile;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JsonNode;
@@ -52,7 +56,8 @@ public final class ParserTarget {
             ParserTarget::patches,
             ParserTarget::printerPath,
             ParserTarget::encryption,
-            ParserTarget::envFile);
+            ParserTarget::envFile,
+            ParserTarget::certificateRequest);
 
     private ParserTarget() {}
 
@@ -70,6 +75,16 @@ public final class ParserTarget {
     private static void same(Object written, Object read, Object value) {
         if (!read.equals(value)) {
             throw new AssertionError(value + " is written as " + written + " and read as " + read);
+        }
+    }
+
+    private static void certificateRequest(byte[] input) {
+        for (String pem : List.of(text(input), Pem.encode("CERTIFICATE REQUEST", input))) {
+            try {
+                CertificateRequest.parse(Base64.getEncoder().encodeToString(pem.getBytes(StandardCharsets.UTF_8)));
+            } catch (CertificateParsingException e) {
+                // rejected in its own way
+            }
         }
     }
 

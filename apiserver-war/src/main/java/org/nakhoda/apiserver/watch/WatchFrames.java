@@ -12,6 +12,7 @@ import org.nakhoda.api.meta.Revision;
 import org.nakhoda.api.status.ApiException;
 import org.nakhoda.apiserver.request.ApiResponse.FrameSource;
 import org.nakhoda.db.store.Listing;
+import org.nakhoda.db.store.StoreEvent;
 import org.nakhoda.db.store.StoredObject;
 import org.nakhoda.db.store.WatchStream;
 
@@ -149,21 +150,30 @@ final class WatchFrames implements FrameSource {
         }
     }
 
+    /** Drains no more than a piece at a time: what is held here while the client does not read is in no budget. */
     private void drain(ByteArrayOutputStream out) {
-        if (batch == null) {
-            batch = stream.drain(BATCH);
-            written = 0;
-        }
-        if (!batch.events().isEmpty() && frames.areOutdated()) {
-            ended = true;
-            return;
-        }
-        while (out.size() < PIECE_BYTES && written < batch.events().size()) {
-            frames.change(batch.events().get(written++), out);
-        }
-        if (written == batch.events().size()) {
-            finish(batch, out);
-            batch = null;
+        int seen = 0;
+        while (!ended && seen < BATCH && out.size() < PIECE_BYTES) {
+            if (batch == null) {
+                batch = stream.drain(BATCH - seen, PIECE_BYTES);
+                written = 0;
+            }
+            List<StoreEvent> events = batch.events();
+            if (!events.isEmpty() && frames.areOutdated()) {
+                ended = true;
+                return;
+            }
+            while (out.size() < PIECE_BYTES && written < events.size()) {
+                frames.change(events.get(written++), out);
+            }
+            if (written == events.size()) {
+                finish(batch, out);
+                batch = null;
+            }
+            if (events.isEmpty()) {
+                return;
+            }
+            seen += events.size();
         }
     }
 

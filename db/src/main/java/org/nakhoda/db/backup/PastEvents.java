@@ -27,15 +27,22 @@ import org.nakhoda.db.schema.SchemaMigration;
  * the old end alone, so what is read is history without a hole.
  */
 final class PastEvents implements AutoCloseable {
-    /** Objects have a few kilobytes, and at most a megabyte or two. */
+
     private static final int PAGE = 64;
 
     private static final Duration PATIENCE = Duration.ofSeconds(10);
     private static final Duration POLL = Duration.ofMillis(20);
 
+    /** A page ends with the event that reaches this size. */
+    private static final int PAGE_BYTES = 2 << 20;
+
     private static final String SQL = "select revision, kind, api_group, resource, namespace, name, uid,"
             + " previous_revision, at, document, previous_document, " + EventTable.ORIGIN
-            + " from TABLE e where revision <= ? order by revision desc limit " + PAGE;
+            + " from (select *, sum(octet_length(document) + coalesce(octet_length(previous_document), 0))"
+            + " over (order by revision desc rows between unbounded preceding and 1 preceding) as bytes_before"
+            + " from (select * from TABLE e where revision <= ? order by revision desc limit " + PAGE
+            + ") newest) sized"
+            + " where coalesce(bytes_before, 0) < " + PAGE_BYTES + " order by revision desc";
 
     private final Connection connection;
     private final Revision newest;

@@ -2,6 +2,7 @@ package org.nakhoda.db.history;
 
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -20,11 +21,17 @@ import org.nakhoda.db.watch.EventHistory;
 
 /** Events as PostgreSQL keeps them, each with its predecessor where that is retained. */
 public final class EventReader implements EventHistory {
-    private static final String WITH_PREDECESSOR =
-            "select e, p from Event e left join Event p on p.revision = e.previousRevision ";
+    private static final String WITH_PREDECESSOR = "from Event e left join Event p on p.revision = e.previousRevision ";
+    private static final String SIZES =
+            "select e.revision, octet_length(e.document) + coalesce(octet_length(p.document), 0) ";
 
     /** How many revisions one statement looks through: the writer waits for it when it makes or drops a partition. */
     private static final long SCANNED = 50_000;
+
+    /** A page ends with the event that reaches this size, predecessors included. */
+    private static final long PAGE_BYTES = 1 << 20;
+
+    private static final int PAGE_EVENTS = 2000;
 
     private final Database database;
     private final ObjectIndexer indexer;
@@ -39,26 +46,48 @@ public final class EventReader implements EventHistory {
     @Override
     public Page read(GroupResource resource, String namespace, Revision after, Revision last, int max) {
         Revision upTo = new Revision(Math.min(last.value(), after.value() + SCANNED));
-        try (StatelessSession session = database.open()) {
-            String inNamespace = namespace.isEmpty() ? "" : "and e.namespace = :namespace ";
-            SelectionQuery<Object[]> query = session.createSelectionQuery(
-                            WITH_PREDECESSOR + "where e.revision > :after and e.revision <= :upTo"
-                                    + " and e.apiGroup = :apiGroup and e.resource = :resource " + inNamespace
-                                    + "order by e.revision",
-                            Object[].class)
-                    .setParameter("after", after.value())
-                    .setParameter("upTo", upTo.value())
-                    .setParameter("apiGroup", resource.group())
-                    .setParameter("resource", resource.resource())
-                    .setMaxResults(max);
-            if (!namespace.isEmpty()) {
-                query.setParameter("namespace", namespace);
-            }
-            List<StoreEvent> events = events(query);
-            Revision scannedTo =
-                    events.size() < max ? upTo : events.get(events.size() - 1).revision();
-            return new Page(events, scannedTo);
+        Map<String, Object> parameters =
+                new HashMap<>(Map.of("apiGroup", resource.group(), "resource", resource.resource()));
+        String where = "and e.apiGroup = :apiGroup and e.resource = :resource ";
+        if (!namespace.isEmpty()) {
+            where += "and e.namespace = :namespace ";
+            parameters.put("namespace", namespace);
         }
+        try (StatelessSession session = database.open()) {
+            return page(session, where, parameters, after, upTo, max);
+        }
+    }
+
+    /** Reads the sizes first, which PostgreSQL knows without reading the documents. */
+    private Page page(
+            StatelessSession session,
+            String where,
+            Map<String, Object> parameters,
+            Revision after,
+            Revision upTo,
+            int max) {
+        String from =
+                WITH_PREDECESSOR + "where e.revision > :after and e.revision <= :upTo " + where + "order by e.revision";
+        List<Object[]> sizes = session.createSelectionQuery(SIZES + from, Object[].class)
+                .setProperties(parameters)
+                .setParameter("after", after.value())
+                .setParameter("upTo", upTo.value())
+                .setMaxResults(max)
+                .getResultList();
+        if (sizes.isEmpty()) {
+            return new Page(List.of(), upTo);
+        }
+        int count = 0;
+        long bytes = 0;
+        while (count < sizes.size() && bytes < PAGE_BYTES) {
+            bytes += ((Number) sizes.get(count++)[1]).longValue();
+        }
+        long last = (Long) sizes.get(count - 1)[0];
+        List<StoreEvent> events = events(session.createSelectionQuery("select e, p " + from, Object[].class)
+                .setProperties(parameters)
+                .setParameter("after", (Long) sizes.get(0)[0] - 1)
+                .setParameter("upTo", last));
+        return new Page(events, count == sizes.size() && count < max ? upTo : new Revision(last));
     }
 
     /** The revision of the newest event; empty if there is none. */
@@ -68,11 +97,10 @@ public final class EventReader implements EventHistory {
                 .map(Revision::new);
     }
 
-    /** Every resource's events after a revision: what a writer that lost its connection may have missed. */
+    /** The next page of every resource's events: what a new or reconnected writer may have missed. Empty at the end. */
     public List<StoreEvent> after(StatelessSession session, Revision revision) {
-        return events(session.createSelectionQuery(
-                        WITH_PREDECESSOR + "where e.revision > :after order by e.revision", Object[].class)
-                .setParameter("after", revision.value()));
+        return page(session, "", Map.of(), revision, new Revision(Long.MAX_VALUE), PAGE_EVENTS)
+                .events();
     }
 
     private List<StoreEvent> events(SelectionQuery<Object[]> query) {

@@ -10,6 +10,7 @@ import javax.sql.DataSource;
 import org.nakhoda.api.meta.GroupResource;
 import org.nakhoda.api.meta.Revision;
 import org.nakhoda.db.schema.SchemaMigration;
+import org.nakhoda.db.store.CompactedException;
 import org.nakhoda.db.watch.EventHistory;
 
 /**
@@ -32,9 +33,20 @@ public final class ReplayedHistory implements EventHistory {
      * @throws IllegalStateException if the database does not get there in time
      */
     @Override
-    public Page read(GroupResource resource, String namespace, Revision after, Revision upTo, int max) {
+    public Page read(GroupResource resource, String namespace, Revision after, Revision upTo, int max)
+            throws CompactedException {
         awaitReplayed(upTo);
-        return history.read(resource, namespace, after, upTo, max);
+        Page page = history.read(resource, namespace, after, upTo, max);
+        // A follower's database can lose events before the leader's feed says so.
+        try (Connection connection = dataSource.getConnection()) {
+            Revision compactedTo = EventPartitions.compactedTo(connection);
+            if (compactedTo.isAfter(after)) {
+                throw new CompactedException(after, compactedTo);
+            }
+            return page;
+        } catch (SQLException e) {
+            throw new IllegalStateException("the database here cannot be read: " + e.getMessage(), e);
+        }
     }
 
     /**

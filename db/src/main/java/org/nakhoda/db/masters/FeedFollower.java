@@ -4,6 +4,7 @@ import com.google.errorprone.annotations.concurrent.GuardedBy;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
@@ -173,7 +174,9 @@ final class FeedFollower {
                 if (part instanceof Part.Changes changes) {
                     feed.publish(changes.events());
                 } else if (part instanceof Part.Objects objects && incoming != null) {
-                    incoming.addAll(objects.objects());
+                    for (StoredObject object : objects.objects()) {
+                        incoming.add(shared(object, feed.state().get(object.key())));
+                    }
                 } else if (part instanceof Part.Mark mark) {
                     ObjectNode content = mark.content();
                     switch (content.path("mark").asString("")) {
@@ -209,5 +212,14 @@ final class FeedFollower {
                 ClusterState.of(revision, objects),
                 new Revision(mark.path("compactedTo").asLong(0)));
         LOG.info("took over the whole state of {} objects at revision {}", objects.size(), revision);
+    }
+
+    /** Keeps the copy that is in memory already, so that replacing the state does not need the heap twice. */
+    private static StoredObject shared(StoredObject received, StoredObject held) {
+        return held != null
+                        && held.revision().equals(received.revision())
+                        && Arrays.equals(held.json(), received.json())
+                ? held
+                : received;
     }
 }

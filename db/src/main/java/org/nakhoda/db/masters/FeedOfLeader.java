@@ -42,7 +42,13 @@ final class FeedOfLeader {
     void send(Revision after, KeyUse keys) throws IOException, InterruptedException {
         out.mark(KeyUseJson.add(keys, mark("begin", feed.state().revision())));
         Revision sent = after;
+        Revision compactedTo = Revision.NONE;
         while (leads.getAsBoolean()) {
+            if (feed.compactedTo().isAfter(compactedTo)) {
+                // Under steady writes there is no other mark to carry this.
+                compactedTo = feed.compactedTo();
+                out.mark(mark("beat", sent));
+            }
             Optional<List<StoreEvent>> changes = feed.changesAfter(sent, EVENTS, BEAT);
             if (changes.isEmpty()) {
                 sent = sendState();

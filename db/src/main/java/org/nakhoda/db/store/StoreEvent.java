@@ -18,4 +18,9 @@ public record StoreEvent(Type type, StoredObject object, StoredObject previous, 
     public Revision revision() {
         return object.revision();
     }
+
+    /** Estimated heap use in bytes, including the previous state, which nothing else may hold any more. */
+    public long heapBytes() {
+        return object.heapBytes() + (previous == null ? 0 : previous.heapBytes());
+    }
 }

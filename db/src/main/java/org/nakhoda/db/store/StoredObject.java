@@ -17,4 +17,14 @@ public record StoredObject(
         Revision revision,
         byte[] json,
         Map<String, String> labels,
-        Map<String, String> fields) {}
+        Map<String, String> fields) {
+
+    /** Estimated heap use in bytes. Short labels take many times more room in a map than in the document. */
+    public long heapBytes() {
+        return heapBytes(json, labels, fields);
+    }
+
+    static long heapBytes(byte[] json, Map<String, String> labels, Map<String, String> fields) {
+        return json.length + 300L + 100L * labels.size() + 50L * fields.size();
+    }
+}

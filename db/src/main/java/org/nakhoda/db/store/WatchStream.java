@@ -14,6 +14,11 @@ public interface WatchStream extends AutoCloseable {
      */
     Batch drain(int max);
 
+    /** As {@link #drain(int)}, with at most {@code maxBytes} of {@link StoreEvent#heapBytes}, unless it is one event. */
+    default Batch drain(int max, long maxBytes) {
+        return drain(max);
+    }
+
     /**
      * Runs {@code signal} once as soon as there is something to drain, or the stream is closed. It is called without any
      * lock held, on a thread of the store, and must only hand over. Called at once if something is there already.

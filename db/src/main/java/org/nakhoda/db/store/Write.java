@@ -10,6 +10,8 @@ public sealed interface Write {
 
     Origin origin();
 
+    Document document();
+
     /** Holds if no object has this key. */
     record Create(ResourceKey key, Document document, Origin origin) implements Write {
         public Create(ResourceKey key, Document document) {
@@ -28,6 +30,11 @@ public sealed interface Write {
     record Delete(ResourceKey key, Revision expected, Document lastState, Origin origin) implements Write {
         public Delete(ResourceKey key, Revision expected, Document lastState) {
             this(key, expected, lastState, Origin.UNKNOWN);
+        }
+
+        @Override
+        public Document document() {
+            return lastState;
         }
     }
 }

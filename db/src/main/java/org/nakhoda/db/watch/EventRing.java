@@ -33,21 +33,15 @@ final class EventRing {
         }
         events[(head + size) % events.length] = event;
         size++;
-        bytes += bytes(event);
+        bytes += event.heapBytes();
         while (size > maxEvents || bytes > maxBytes) {
             StoreEvent oldest = events[head];
             events[head] = null;
             head = (head + 1) % events.length;
             size--;
-            bytes -= bytes(oldest);
+            bytes -= oldest.heapBytes();
             floor = oldest.revision();
         }
-    }
-
-    /** With the state before, which nobody else may hold any more. */
-    private static long bytes(StoreEvent event) {
-        return (long) event.object().json().length
-                + (event.previous() == null ? 0 : event.previous().json().length);
     }
 
     private void grow() {

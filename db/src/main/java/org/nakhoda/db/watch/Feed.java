@@ -3,6 +3,7 @@ package org.nakhoda.db.watch;
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
@@ -25,10 +26,16 @@ import org.slf4j.LoggerFactory;
  * <p>State, ring and watchers change under one lock, so a watcher that subscribes right after reading a revision misses
  * nothing. Readers of the state take no lock. Watchers that begin before the ring read the {@link EventHistory} on
  * the executor given, page by page as they drain, until the ring holds the rest.
+ *
+ * <p>Buffers share their events with the ring. What they hold beyond it, all together, is bounded by the ring's size once more:
+ * the watchers that have been idle longest are evicted.
  */
 public final class Feed implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(Feed.class);
     private static final int PAGE = 500;
+
+    /** Evicting a live watcher makes it list again, which is not worth less than this. */
+    private static final long LEAST_EVICTED_BYTES = 16 << 10;
 
     private final EventHistory history;
     private final Executor executor;
@@ -55,13 +62,20 @@ public final class Feed implements AutoCloseable {
     @GuardedBy("lock")
     private boolean closed;
 
+    /** Bytes published or replayed since the buffers were last measured: they cannot have grown by more. */
+    @GuardedBy("lock")
+    private long unmeasured;
+
+    @GuardedBy("lock")
+    private long evictions;
+
     private volatile ClusterState state;
     private volatile Revision published;
     private volatile Revision compactedTo;
 
     /**
      * @param compactedTo the history reaches back to right after this revision
-     * @param buffer how many events a watcher may be behind; with half of the ring's bytes at most
+     * @param buffer how many events a watcher may be behind; with the ring's bytes at most
      */
     public Feed(
             ClusterState state,
@@ -77,7 +91,7 @@ public final class Feed implements AutoCloseable {
         this.history = history;
         this.executor = executor;
         this.buffer = buffer;
-        this.bufferBytes = ringBytes / 2;
+        this.bufferBytes = ringBytes;
         this.ringEvents = ringEvents;
         this.ringBytes = ringBytes;
         this.ring = new EventRing(ringEvents, ringBytes, state.revision());
@@ -104,6 +118,7 @@ public final class Feed implements AutoCloseable {
             List<Subscription> ended = new ArrayList<>();
             for (StoreEvent event : events) {
                 ring.append(event);
+                unmeasured += event.heapBytes();
                 live.forEachOf(event, subscription -> {
                     subscription.offer(event).ifPresent(signals::add);
                     if (!subscription.open()) {
@@ -112,10 +127,60 @@ public final class Feed implements AutoCloseable {
                 });
             }
             ended.forEach(live::remove);
+            evictLocked(signals);
             published = next.revision();
             lock.notifyAll();
         }
         signals.forEach(Runnable::run);
+    }
+
+    @GuardedBy("lock")
+    private void evictLocked(List<Runnable> signals) {
+        if (unmeasured < ringBytes / 4) {
+            return;
+        }
+        unmeasured = 0;
+        List<Subscription.Holding> holdings = holdingsLocked();
+        long held = holdings.stream().mapToLong(Subscription.Holding::bytes).sum();
+        long now = System.nanoTime();
+        holdings.sort(Comparator.comparingLong(holding -> holding.idleSince() - now));
+        for (Subscription.Holding holding : holdings) {
+            if (held > ringBytes * 3 / 4 && (!holding.live() || holding.bytes() >= LEAST_EVICTED_BYTES)) {
+                held -= holding.bytes();
+                evictions++;
+                holding.subscription().evict().ifPresent(signals::add);
+                if (!holding.subscription().open()) {
+                    live.remove(holding.subscription());
+                }
+            }
+        }
+    }
+
+    @GuardedBy("lock")
+    private List<Subscription.Holding> holdingsLocked() {
+        List<Subscription> all = live.all();
+        all.addAll(catchingUp);
+        List<Subscription.Holding> holdings = new ArrayList<>();
+        for (Subscription subscription : all) {
+            subscription.holding(ring.floor()).ifPresent(holdings::add);
+        }
+        return holdings;
+    }
+
+    /** How many bytes the watchers' buffers hold beyond the ring. */
+    public long bufferedBytes() {
+        synchronized (lock) {
+            return holdingsLocked().stream()
+                    .mapToLong(Subscription.Holding::bytes)
+                    .sum();
+        }
+    }
+
+    /** How often a watcher's buffer was freed because all of them together held too much. */
+    public long evictions() {
+        synchronized (lock) {
+            return evictions;
+        }
     }
 
     /**
@@ -230,7 +295,7 @@ public final class Feed implements AutoCloseable {
     void catchUp(Subscription subscription) {
         Optional<Runnable> next;
         synchronized (lock) {
-            if (!catchingUp.contains(subscription) || reading.contains(subscription)) {
+            if (!catchingUp.contains(subscription) || reading.contains(subscription) || subscription.room() == 0) {
                 return;
             }
             if (ring.floor().isAfter(subscription.cursor())) {
@@ -256,13 +321,15 @@ public final class Feed implements AutoCloseable {
     private Optional<Runnable> fromRingLocked(Subscription subscription) {
         List<StoreEvent> past = new ArrayList<>();
         int room = subscription.room();
+        long roomBytes = subscription.roomBytes();
         Revision scannedTo = subscription.cursor();
         int index = ring.indexAfter(scannedTo);
-        for (; index < ring.size() && past.size() < room; index++) {
+        for (; index < ring.size() && past.size() < room && roomBytes > 0; index++) {
             StoreEvent event = ring.get(index);
             scannedTo = event.revision();
             if (subscription.wants(event)) {
                 past.add(event);
+                roomBytes -= event.heapBytes();
             }
         }
         Optional<Runnable> signal = subscription.append(past, scannedTo);
@@ -274,23 +341,32 @@ public final class Feed implements AutoCloseable {
         return signal;
     }
 
-    /** One page of the history; the next one follows when the watcher has room for it. */
+    /** One page of the history; the next one follows when the watcher has drained it. */
     private void readPast(Subscription subscription) {
-        boolean progress = false;
+        List<Runnable> signals = new ArrayList<>();
         try {
             int room = Math.min(PAGE, subscription.room());
-            if (room > 0) {
-                Revision after = subscription.cursor();
-                EventHistory.Page page =
-                        history.read(subscription.resource(), subscription.namespace(), after, published, room);
-                // compaction announces itself before it drops anything, so a page that lacks events is noticed here
-                if (compactedTo.isAfter(after)) {
-                    end(subscription, WatchStream.State.OVERRUN);
-                    return;
-                }
-                subscription.append(page.events(), page.scannedTo()).ifPresent(Runnable::run);
-                progress = true;
+            Revision after = subscription.cursor();
+            Revision floor;
+            synchronized (lock) {
+                floor = ring.floor();
             }
+            if (room > 0 && floor.isAfter(after)) {
+                EventHistory.Page page =
+                        history.read(subscription.resource(), subscription.namespace(), after, floor, room);
+                if (compactedTo.isAfter(after)) {
+                    throw new CompactedException(after, compactedTo);
+                }
+                synchronized (lock) {
+                    subscription.replay(after, page).ifPresent(signals::add);
+                    unmeasured += page.events().stream()
+                            .mapToLong(StoreEvent::heapBytes)
+                            .sum();
+                    evictLocked(signals);
+                }
+            }
+        } catch (CompactedException e) {
+            end(subscription, WatchStream.State.OVERRUN);
         } catch (RuntimeException e) {
             LOG.warn("the history of {} cannot be read; its watcher is closed", subscription.resource(), e);
             end(subscription, WatchStream.State.CLOSED);
@@ -299,9 +375,8 @@ public final class Feed implements AutoCloseable {
                 reading.remove(subscription);
             }
         }
-        if (progress && subscription.room() > 0) {
-            catchUp(subscription);
-        }
+        signals.forEach(Runnable::run);
+        catchUp(subscription);
     }
 
     private void end(Subscription subscription, WatchStream.State why) {

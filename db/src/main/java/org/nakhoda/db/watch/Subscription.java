@@ -16,6 +16,7 @@ import org.nakhoda.db.store.WatchStream;
  * <pre>
  *   CATCHING_UP ── end of the past reached, under the feed's lock ──> LIVE
  *       │  buffer full: waits for the watcher                          │ buffer full: OVERRUN
+ *       │  evicted: reads its page again                               │ evicted: OVERRUN
  *       └───────────────────────── close ───────> CLOSED <─────────────┘
  * </pre>
  *
@@ -52,6 +53,18 @@ final class Subscription implements WatchStream {
 
     @GuardedBy("lock")
     private Runnable signal;
+
+    /** Whether the buffer holds a page from the database. The next page is read only when this one is drained. */
+    @GuardedBy("lock")
+    private boolean replaying;
+
+    /** Whether a page was evicted that the watcher has still to ask for. */
+    @GuardedBy("lock")
+    private boolean rewound;
+
+    /** {@link System#nanoTime} of the last drain, or of the first event after it. */
+    @GuardedBy("lock")
+    private long idleSince;
 
     /**
      * @param capacity how many events the watcher may be behind
@@ -90,7 +103,69 @@ final class Subscription implements WatchStream {
     /** How many events of the past may be put into the buffer now; 0 if it is closed. */
     int room() {
         synchronized (lock) {
-            return state == State.OPEN && bytes < capacityBytes ? Math.max(0, capacity - buffer.size()) : 0;
+            return state == State.OPEN && !replaying && !rewound && roomBytes() > 0
+                    ? Math.max(0, capacity - buffer.size())
+                    : 0;
+        }
+    }
+
+    /** Half of the capacity stays free for the changes that follow the past. */
+    long roomBytes() {
+        synchronized (lock) {
+            return capacityBytes / 2 - bytes;
+        }
+    }
+
+    /**
+     * Memory that a subscription keeps alive beyond the ring.
+     *
+     * @param idleSince {@link System#nanoTime}
+     */
+    record Holding(Subscription subscription, long bytes, long idleSince, boolean live) {}
+
+    /** Empty if the ring, which has every event after {@code floor}, holds all of the buffer too. */
+    Optional<Holding> holding(Revision floor) {
+        synchronized (lock) {
+            return buffer.isEmpty() || buffer.peek().revision().isAfter(floor)
+                    ? Optional.empty()
+                    : Optional.of(new Holding(this, bytes, idleSince, live));
+        }
+    }
+
+    /**
+     * Frees the buffer. A watcher that is catching up loses nothing: it reads the same events again when it next drains.
+     *
+     * @return the signal to run without a lock
+     */
+    Optional<Runnable> evict() {
+        synchronized (lock) {
+            if (state != State.OPEN || buffer.isEmpty()) {
+                return Optional.empty();
+            }
+            if (live) {
+                return endLocked(State.OVERRUN);
+            }
+            buffer.clear();
+            bytes = 0;
+            cursor = upTo;
+            replaying = false;
+            rewound = true;
+            return takeSignalLocked();
+        }
+    }
+
+    /**
+     * Takes a page from the database, unless the subscription was rewound while it was read.
+     *
+     * @return the signal to run without a lock
+     */
+    Optional<Runnable> replay(Revision after, EventHistory.Page page) {
+        synchronized (lock) {
+            if (!cursor.equals(after)) {
+                return Optional.empty();
+            }
+            replaying = !page.events().isEmpty();
+            return append(page.events(), page.scannedTo());
         }
     }
 
@@ -143,11 +218,14 @@ final class Subscription implements WatchStream {
     }
 
     private static long size(StoreEvent event) {
-        return event.object().json().length;
+        return event.heapBytes();
     }
 
     @GuardedBy("lock")
     private void addLocked(StoreEvent event) {
+        if (buffer.isEmpty()) {
+            idleSince = System.nanoTime();
+        }
         buffer.add(event);
         bytes += size(event);
     }
@@ -169,27 +247,42 @@ final class Subscription implements WatchStream {
 
     @Override
     public Batch drain(int max) {
+        return drain(max, Long.MAX_VALUE);
+    }
+
+    @Override
+    public Batch drain(int max, long maxBytes) {
         // read before the buffer is looked at: whatever is published by now has been offered
         Revision published = feed.published();
         List<StoreEvent> events = new ArrayList<>();
         boolean hungry;
         Batch batch;
         synchronized (lock) {
-            while (events.size() < max && !buffer.isEmpty()) {
+            long before = bytes;
+            while (events.size() < max
+                    && !buffer.isEmpty()
+                    && (events.isEmpty() || before - bytes + size(buffer.peek()) <= maxBytes)) {
                 StoreEvent event = buffer.poll();
                 bytes -= size(event);
                 events.add(event);
             }
             if (!events.isEmpty()) {
                 upTo = events.get(events.size() - 1).revision();
+                idleSince = System.nanoTime();
             }
+            replaying = replaying && !buffer.isEmpty();
+            rewound = false;
             if (buffer.isEmpty() && state == State.OPEN) {
                 Revision complete = live ? published : cursor;
                 if (complete.isAfter(upTo)) {
                     upTo = complete;
                 }
             }
-            hungry = !live && state == State.OPEN && buffer.size() <= capacity / 2 && bytes <= capacityBytes / 2;
+            hungry = !live
+                    && state == State.OPEN
+                    && !replaying
+                    && buffer.size() <= capacity / 2
+                    && bytes <= capacityBytes / 4;
             batch = new Batch(List.copyOf(events), upTo, state);
         }
         if (hungry) {
@@ -201,7 +294,7 @@ final class Subscription implements WatchStream {
     @Override
     public void onReady(Runnable newSignal) {
         synchronized (lock) {
-            if (buffer.isEmpty() && state == State.OPEN) {
+            if (buffer.isEmpty() && state == State.OPEN && !rewound) {
                 signal = newSignal;
                 return;
             }

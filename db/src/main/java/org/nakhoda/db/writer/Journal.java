@@ -171,7 +171,7 @@ public final class Journal implements AutoCloseable {
         } else if (seen.equals(Revision.NONE) || partitions.compactedTo().isAfter(seen)) {
             feed.reset(loader.load(session), partitions.compactedTo());
         } else {
-            feed.publish(eventsAfter(feed.state()));
+            publishUnseen(feed);
             feed.compactTo(partitions.compactedTo());
         }
     }
@@ -187,8 +187,22 @@ public final class Journal implements AutoCloseable {
         return LeadershipRow.settled(session);
     }
 
-    /** What is committed beyond this state, each event with its predecessor. */
-    List<StoreEvent> eventsAfter(ClusterState state) {
+    /**
+     * Publishes what is committed beyond the feed's state, page by page.
+     *
+     * @return how many events that were
+     */
+    int publishUnseen(Feed feed) {
+        int count = 0;
+        for (List<StoreEvent> page = eventsAfter(feed.state()); !page.isEmpty(); page = eventsAfter(feed.state())) {
+            feed.publish(page);
+            count += page.size();
+        }
+        return count;
+    }
+
+    /** The next page of what is committed beyond this state, each event with its predecessor. */
+    private List<StoreEvent> eventsAfter(ClusterState state) {
         Map<ResourceKey, StoredObject> latest = new HashMap<>();
         List<StoreEvent> events = new ArrayList<>();
         for (StoreEvent event : reader.after(session, state.revision())) {

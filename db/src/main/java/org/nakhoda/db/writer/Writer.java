@@ -48,6 +48,9 @@ public final class Writer implements AutoCloseable {
     private static final Duration CHORES_INTERVAL = Duration.ofSeconds(10);
     private static final Duration CLOSE_LIMIT = Duration.ofSeconds(60);
 
+    /** A batch is copied several times on its way to the database. */
+    private static final long BATCH_BYTES = 4 << 20;
+
     private enum Phase {
         LEADING,
         RECOVERING,
@@ -196,9 +199,7 @@ public final class Writer implements AutoCloseable {
         Pending first =
                 queue.poll(journal.rewritingPause().orElse(CHORES_INTERVAL).toNanos(), TimeUnit.NANOSECONDS);
         if (first != null) {
-            List<Pending> batch = new ArrayList<>();
-            batch.add(first);
-            queue.drainTo(batch, batchMax - 1);
+            List<Pending> batch = batchFrom(first);
             if (connected()) {
                 commit(batch);
             } else {
@@ -212,6 +213,18 @@ public final class Writer implements AutoCloseable {
                 && journal.rewritingPause().filter(Duration::isZero).isPresent()) {
             rewrite();
         }
+    }
+
+    private List<Pending> batchFrom(Pending first) {
+        List<Pending> batch = new ArrayList<>();
+        long bytes = 0;
+        Pending pending = first;
+        while (pending != null) {
+            batch.add(pending);
+            bytes += pending.write().document().json().length;
+            pending = batch.size() < batchMax && bytes < BATCH_BYTES ? queue.poll() : null;
+        }
+        return batch;
     }
 
     private void rewrite() {
@@ -352,11 +365,12 @@ public final class Writer implements AutoCloseable {
                 depose(List.of());
                 return;
             }
-            List<StoreEvent> unseen = journal.eventsAfter(feed.state());
-            next = next(unseen);
-            feed.publish(unseen);
+            int unseen = journal.publishUnseen(feed);
+            if (!next.isAfter(feed.state().revision())) {
+                next = feed.state().revision().next();
+            }
             enter(Phase.LEADING);
-            LOG.warn("connected to the database again; {} events had been committed unseen", unseen.size());
+            LOG.warn("connected to the database again; {} events had been committed unseen", unseen);
         } catch (SQLException | HibernateException | EncryptionException e) {
             LOG.debug("the database cannot be reached yet", e);
         }

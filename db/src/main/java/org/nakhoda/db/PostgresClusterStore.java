@@ -18,6 +18,7 @@ import org.nakhoda.api.meta.ResourceKey;
 import org.nakhoda.api.meta.Revision;
 import org.nakhoda.db.backup.BackupSource;
 import org.nakhoda.db.encryption.MasterKeys;
+import org.nakhoda.db.history.Compactor;
 import org.nakhoda.db.history.EventPartitions;
 import org.nakhoda.db.history.EventReader;
 import org.nakhoda.db.history.ObjectRange;
@@ -42,10 +43,12 @@ import org.nakhoda.db.store.ObjectIndexer;
 import org.nakhoda.db.store.Outcome;
 import org.nakhoda.db.store.Past;
 import org.nakhoda.db.store.StoreFigures;
+import org.nakhoda.db.store.StoreUsage;
 import org.nakhoda.db.store.StoredObject;
 import org.nakhoda.db.store.WatchStream;
 import org.nakhoda.db.store.Write;
 import org.nakhoda.db.watch.Feed;
+import org.nakhoda.db.writer.Capacity;
 import org.nakhoda.db.writer.Journal;
 import org.nakhoda.db.writer.LeadershipRow;
 import org.nakhoda.db.writer.Writer;
@@ -186,7 +189,14 @@ final class PostgresClusterStore implements ClusterStore, SwitchedStore {
             long begun = System.nanoTime();
             journal.bringUpToDate(feed, new StateLoader(indexer, options.encryption()));
             journal.prepareFor(feed.state().revision().next());
-            Writer next = new Writer(feed, journal, epoch, options.batchMax(), options.queueMax(), this::committed);
+            Writer next = new Writer(
+                    feed,
+                    journal,
+                    epoch,
+                    options.batchMax(),
+                    options.queueMax(),
+                    new Capacity(server::directory, options.objectBytes()),
+                    this::committed);
             writer = next;
             next.start();
             LOG.info(
@@ -347,6 +357,23 @@ final class PostgresClusterStore implements ClusterStore, SwitchedStore {
         Writer current = writer;
         return new StoreFigures(
                 current == null ? 0 : current.waiting(), feed.state().sizes());
+    }
+
+    @Override
+    public StoreUsage usage() {
+        Optional<Writer> leading =
+                Optional.ofNullable(writer).filter(current -> current.epoch().isPresent());
+        Capacity.Usage capacity = leading.map(Writer::usage).orElse(Capacity.Usage.NONE);
+        Compactor.Usage kept = leading.map(Writer::historyUsage).orElse(Compactor.Usage.NONE);
+        return new StoreUsage(
+                capacity.objectBytes(),
+                options.objectBytes(),
+                capacity.diskLow(),
+                capacity.rejected(),
+                kept.bytes(),
+                kept.trims(),
+                feed.bufferedBytes(),
+                feed.evictions());
     }
 
     @Override

@@ -13,6 +13,7 @@ import org.nakhoda.db.history.Retention;
  * @param ringEvents how many of the newest events stay in memory: watches that resume and lists that continue need them
  * @param ringBytes how many bytes of documents these may hold
  * @param watchBuffer how many events a watcher may be behind before it is closed
+ * @param objectBytes how much of the heap all current objects may take; growth beyond it is rejected
  * @param retention how much history is kept
  * @param partitionWidth how many revisions one partition of the event table holds
  * @param socketTimeout how long the database may take for an answer before its connection counts as dead
@@ -29,6 +30,7 @@ public record StoreOptions(
         int ringEvents,
         long ringBytes,
         int watchBuffer,
+        long objectBytes,
         Retention retention,
         long partitionWidth,
         Duration socketTimeout,
@@ -44,6 +46,7 @@ public record StoreOptions(
                 100_000,
                 64L << 20,
                 10_000,
+                Runtime.getRuntime().maxMemory() / 2,
                 new Retention(Duration.ofDays(7), 100_000, 2L << 30),
                 50_000,
                 Duration.ofSeconds(30),
@@ -60,6 +63,7 @@ public record StoreOptions(
                 events,
                 bytes,
                 watchBuffer,
+                objectBytes,
                 retention,
                 partitionWidth,
                 socketTimeout,
@@ -76,6 +80,24 @@ public record StoreOptions(
                 ringEvents,
                 ringBytes,
                 events,
+                objectBytes,
+                retention,
+                partitionWidth,
+                socketTimeout,
+                probeDeadline,
+                patience,
+                comparing,
+                encryption);
+    }
+
+    public StoreOptions withObjectBytes(long bytes) {
+        return new StoreOptions(
+                batchMax,
+                queueMax,
+                ringEvents,
+                ringBytes,
+                watchBuffer,
+                bytes,
                 retention,
                 partitionWidth,
                 socketTimeout,
@@ -100,6 +122,7 @@ public record StoreOptions(
                 ringEvents,
                 ringBytes,
                 watchBuffer,
+                objectBytes,
                 newRetention,
                 newPartitionWidth,
                 socketTimeout,
@@ -117,6 +140,7 @@ public record StoreOptions(
                 ringEvents,
                 ringBytes,
                 watchBuffer,
+                objectBytes,
                 retention,
                 partitionWidth,
                 socketTimeout,
@@ -133,6 +157,7 @@ public record StoreOptions(
                 ringEvents,
                 ringBytes,
                 watchBuffer,
+                objectBytes,
                 retention,
                 partitionWidth,
                 socketTimeout,

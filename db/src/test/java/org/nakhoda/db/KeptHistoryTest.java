@@ -2,6 +2,7 @@ package org.nakhoda.db;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.nakhoda.db.Samples.CONFIG_MAPS;
+import static org.nakhoda.db.Samples.PODS;
 import static org.nakhoda.db.Samples.create;
 import static org.nakhoda.db.Samples.delete;
 import static org.nakhoda.db.Samples.document;
@@ -128,7 +129,7 @@ class KeptHistoryTest extends BackupScene {
                 .containsExactly(Origin.UNKNOWN, JANE, Origin.UNKNOWN, Origin.UNKNOWN);
         assertThat(at(new Revision(1)).orElseThrow()).extracting(Samples::data).containsExactly("one");
         assertThat(number("select count(*) from pg_indexes where tablename = 'event_0'"))
-                .isEqualTo(4);
+                .isEqualTo(5);
         assertThat(number("select count(user_name) from nakhoda.events")).isOne();
     }
 
@@ -197,8 +198,10 @@ class KeptHistoryTest extends BackupScene {
         committed(create(key("after more chores"), ""));
 
         assertThat(number(size)).isBetween(limit / 2, limit);
-        assertThat(at(first)).isEmpty();
-        assertThat(at(new Revision(1200))).isPresent();
+        try (Past past = store.past()) {
+            assertThat(past.listAt(PODS, "", "", first)).isEmpty();
+            assertThat(past.listAt(PODS, "", "", new Revision(1200))).isPresent();
+        }
     }
 
     @Test

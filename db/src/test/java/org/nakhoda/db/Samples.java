@@ -1,7 +1,9 @@
 package org.nakhoda.db;
 
 import java.nio.charset.StandardCharsets;
+import java.util.Base64;
 import java.util.Map;
+import java.util.Random;
 import org.nakhoda.api.json.Json;
 import org.nakhoda.api.meta.GroupResource;
 import org.nakhoda.api.meta.ResourceKey;
@@ -63,5 +65,12 @@ final class Samples {
 
     static String data(StoredObject object) {
         return Json.parse(object.json()).path("data").asString();
+    }
+
+    /** Text that PostgreSQL cannot compress. */
+    static String noise(int length, long seed) {
+        byte[] bytes = new byte[length * 3 / 4];
+        new Random(seed).nextBytes(bytes);
+        return Base64.getEncoder().encodeToString(bytes);
     }
 }

@@ -91,8 +91,8 @@ class WatchMemoryTest extends BackupScene {
     void a_replay_ends_when_the_database_has_dropped_events_that_the_feed_was_not_told_of() throws Exception {
         store.close();
         TestServers.forget(server);
-        store = open(OPTIONS.withRing(5, RING).withHistory(Duration.ofDays(1), 1000, 20));
-        fill(50);
+        store = open(OPTIONS.withRing(5, RING).withHistory(Duration.ofDays(1), 1000, 600));
+        fill(700);
         TestServers.execute(server, "drop table nakhoda.event_0");
 
         WatchStream watch = store.watch(PODS, "", Revision.NONE);

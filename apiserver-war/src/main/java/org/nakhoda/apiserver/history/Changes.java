@@ -10,6 +10,7 @@ import org.nakhoda.api.catalogue.Catalogue;
 import org.nakhoda.api.catalogue.ResourceType;
 import org.nakhoda.api.json.Json;
 import org.nakhoda.api.meta.GroupResource;
+import org.nakhoda.api.meta.ResourceKey;
 import org.nakhoda.api.meta.Revision;
 import org.nakhoda.api.status.ApiException;
 import org.nakhoda.apiserver.authz.Authorizer;
@@ -28,15 +29,18 @@ final class Changes {
     private static final int HIGHEST_LIMIT = 1000;
     private static final int FIELDS = 8;
 
-    /** How many writes are looked at in one step, and how many documents are in memory at once. */
+    /** How many writes are looked at in one step. */
     private static final int STEP = 500;
-
-    private static final int DOCUMENTS = 50;
 
     /** A page ends short after so many steps or documents, however little of them was asked for or may be seen. */
     private static final int MOST_STEPS = 100;
 
     private static final int MOST_DOCUMENTS = 5000;
+
+    /** Or after so many bytes of documents, or of its own items. */
+    private static final long MOST_DOCUMENT_BYTES = 64 << 20;
+
+    private static final long MOST_ITEM_BYTES = 2 << 20;
 
     private final Reading reading;
     private final Family family;
@@ -76,8 +80,19 @@ final class Changes {
             ObjectNode answer = Json.object();
             answer.set("items", page.items);
             return answer.put("continue", next.map(Revision::toString).orElse(""))
-                    .put("oldest", past.begin().map(Instant::toString).orElse(""));
+                    .put(
+                            "oldest",
+                            begin(question.subject.key(), past)
+                                    .map(Instant::toString)
+                                    .orElse(""));
         });
+    }
+
+    private static Optional<Instant> begin(ResourceKey subject, Past past) {
+        return past.begin(
+                Optional.of(subject.resource())
+                        .filter(resource -> !resource.resource().isEmpty()),
+                subject.namespace());
     }
 
     private Question question(ApiRequest request) {
@@ -120,6 +135,8 @@ final class Changes {
         private final Sight sight;
         private final ArrayNode items = Json.array();
         private int documents;
+        private long documentBytes;
+        private long itemBytes;
 
         Page(Question question, Past past, Sight sight) {
             this.question = question;
@@ -165,15 +182,22 @@ final class Changes {
 
         /** @return where the next page begins, if this one has no room for them all */
         private Optional<Revision> take(List<PastWrite> writes) {
-            for (int from = 0; from < writes.size(); from += DOCUMENTS) {
-                for (Past.Versions versions :
-                        past.versions(writes.subList(from, Math.min(writes.size(), from + DOCUMENTS)))) {
+            for (List<PastWrite> part : past.parts(writes)) {
+                for (Past.Versions versions : past.versions(part)) {
+                    if (documentBytes > MOST_DOCUMENT_BYTES || itemBytes > MOST_ITEM_BYTES) {
+                        return Optional.of(versions.write().revision().next());
+                    }
+                    documentBytes += versions.after().length;
                     Optional<Meaning> meaning =
                             Meaning.of(versions).filter(found -> question.sorts.contains(found.what()));
                     if (++documents > MOST_DOCUMENTS || meaning.isPresent() && items.size() == question.limit) {
                         return Optional.of(versions.write().revision().next());
                     }
-                    meaning.ifPresent(found -> items.add(item(versions.write(), found)));
+                    if (meaning.isPresent()) {
+                        ObjectNode item = item(versions.write(), meaning.get());
+                        itemBytes += Json.bytes(item).length;
+                        items.add(item);
+                    }
                 }
             }
             return Optional.empty();

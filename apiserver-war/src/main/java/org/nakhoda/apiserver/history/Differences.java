@@ -82,7 +82,7 @@ final class Differences {
         Revision revision = Moments.revision(past, moment, parameter, clock);
         sight.requireThen(key, revision);
         Listing listing = past.listAt(key.resource(), key.namespace(), key.name(), revision)
-                .orElseThrow(() -> Moments.gone(past, parameter, "revision " + revision));
+                .orElseThrow(() -> Moments.gone(past, key.resource(), key.namespace(), parameter, revision));
         return new State(
                 revision,
                 listing.objects().stream().findFirst(),

@@ -13,6 +13,7 @@ import org.nakhoda.api.catalogue.ResourceType;
 import org.nakhoda.api.json.Json;
 import org.nakhoda.api.meta.GroupResource;
 import org.nakhoda.api.meta.ResourceKey;
+import org.nakhoda.api.status.ApiException;
 import org.nakhoda.db.store.ClusterStore;
 import org.nakhoda.db.store.Past;
 import org.nakhoda.db.store.StoredObject;
@@ -27,6 +28,9 @@ import tools.jackson.databind.node.MissingNode;
  * the first; the objects that are there now are asked for all of theirs, and for those that have not changed for long.
  */
 final class Family {
+    /** Names and keys are bounded in length, so this bounds the memory of a tree. */
+    private static final int LARGEST = 100_000;
+
     private final ClusterStore store;
     private final Catalogue catalogue;
 
@@ -50,11 +54,15 @@ final class Family {
         Set<Long> parents = new HashSet<>(alone(subject).parents());
         Set<Long> generation = Set.copyOf(parents);
         while (!generation.isEmpty()) {
-            Set<ResourceKey> children = new HashSet<>(past.children(generation));
+            Set<ResourceKey> children = new HashSet<>(past.children(generation, LARGEST));
             for (Long parent : generation) {
                 List<ResourceKey> there = present.getOrDefault(parent, List.of());
                 keys.addAll(there);
                 children.addAll(there);
+            }
+            if (parents.size() + children.size() >= LARGEST) {
+                throw ApiException.badRequest("tree: the object has owned " + LARGEST
+                        + " objects or more; ask for one of them, or leave out tree");
             }
             generation = new HashSet<>();
             for (ResourceKey child : children) {

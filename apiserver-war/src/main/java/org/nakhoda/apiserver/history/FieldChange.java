@@ -29,6 +29,9 @@ record FieldChange(String path, JsonNode before, JsonNode after) {
     /** Below a longer path a value is shown whole: paths must not outgrow their object. */
     private static final int LONGEST_PATH = 400;
 
+    /** Beyond so many changes, or entries of one value, values are shown whole: each change has a path of its own. */
+    private static final int MOST_CHANGES = 10_000;
+
     private static final Pattern PLAIN = Pattern.compile("[A-Za-z0-9_-]+");
 
     /** In the order of the later state's fields. Either state may be a missing node. */
@@ -46,7 +49,9 @@ record FieldChange(String path, JsonNode before, JsonNode after) {
         if (BOOKKEEPING.contains(path) || before.equals(after)) {
             return;
         }
-        boolean descends = path.length() < LONGEST_PATH;
+        boolean descends = path.length() < LONGEST_PATH
+                && changes.size() < MOST_CHANGES
+                && before.size() + after.size() < MOST_CHANGES;
         if (descends && hasFields(before, after) && hasFields(after, before)) {
             Set<String> names = new LinkedHashSet<>(after.propertyNames());
             names.addAll(before.propertyNames());

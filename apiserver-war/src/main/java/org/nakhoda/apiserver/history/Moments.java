@@ -6,6 +6,7 @@ import java.time.InstantSource;
 import java.time.temporal.ChronoUnit;
 import java.util.Optional;
 import org.nakhoda.api.backup.AsOf;
+import org.nakhoda.api.meta.GroupResource;
 import org.nakhoda.api.meta.Revision;
 import org.nakhoda.api.status.ApiException;
 import org.nakhoda.api.status.Reason;
@@ -52,15 +53,20 @@ final class Moments {
                 throw ApiException.badRequest(name + ": " + time.time() + " lies in the future; it is "
                         + now.truncatedTo(ChronoUnit.SECONDS) + " here");
             }
-            return past.revisionAt(time.time()).orElseThrow(() -> gone(past, name, time.time()));
+            return past.revisionAt(time.time()).orElseThrow(() -> gone(past.begin(), name, time.time()));
         }
         return past.newest();
     }
 
-    static ApiException gone(Past past, String name, Object moment) {
+    /** The history of one resource in one namespace may begin later than that of others. */
+    static ApiException gone(Past past, GroupResource resource, String namespace, String name, Revision revision) {
+        return gone(past.begin(Optional.of(resource), namespace), name, "revision " + revision);
+    }
+
+    private static ApiException gone(Optional<Instant> begins, String name, Object moment) {
         return ApiException.of(
                 Reason.EXPIRED,
                 name + ": the history does not hold the state of " + moment
-                        + past.begin().map(begin -> "; it begins at " + begin).orElse("; it is empty"));
+                        + begins.map(begin -> "; it begins at " + begin).orElse("; it is empty"));
     }
 }

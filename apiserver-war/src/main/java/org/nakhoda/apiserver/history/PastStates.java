@@ -2,6 +2,7 @@ package org.nakhoda.apiserver.history;
 
 import java.time.InstantSource;
 import java.util.Optional;
+import java.util.function.Predicate;
 import org.nakhoda.api.backup.AsOf;
 import org.nakhoda.api.catalogue.ResourceType;
 import org.nakhoda.api.meta.ResourceKey;
@@ -14,7 +15,8 @@ import org.nakhoda.apiserver.request.RequestTarget;
 import org.nakhoda.apiserver.watch.ReadRevision;
 import org.nakhoda.apiserver.watch.WatchGuard;
 import org.nakhoda.db.store.ClusterStore;
-import org.nakhoda.db.store.Listing;
+import org.nakhoda.db.store.Past;
+import org.nakhoda.db.store.StoredObject;
 
 /** Earlier states in the plain API, for requests that have been authorized for the present: {@code asOf} and old revisions. */
 public final class PastStates {
@@ -24,6 +26,7 @@ public final class PastStates {
     private final Reading reading;
     private final Authorizer authorizer;
     private final InstantSource clock;
+    private final ListBudget budget = new ListBudget(Runtime.getRuntime().maxMemory() / 8);
 
     /** @param authorizer decides who may see the past; it may allow less than the one that decides about the present */
     public PastStates(ClusterStore store, Authorizer authorizer, InstantSource clock) {
@@ -51,25 +54,74 @@ public final class PastStates {
     }
 
     /**
-     * Of a request that has {@link #asked}.
+     * One object, for a request that has {@link #asked}.
      *
-     * @param name empty for all objects
-     * @param continued the revision of a list's first page, which later pages keep to
+     * @return empty if it did not exist then
      * @throws ApiException BAD_REQUEST, FORBIDDEN, or EXPIRED if the history does not reach so far
      */
-    public Listing list(
-            ApiRequest request, ResourceType type, String namespace, String name, Optional<Revision> continued) {
+    public Optional<StoredObject> get(ApiRequest request, ResourceType type, String namespace, String name) {
+        AsOf moment = moment(request);
+        return reading.of(past -> {
+            Revision revision = revision(past, request, new ResourceKey(type.resource(), namespace, name), moment);
+            return past
+                    .listAt(type.storageResource(), namespace, name, revision)
+                    .orElseThrow(() -> Moments.gone(past, type.storageResource(), namespace, PARAMETER, revision))
+                    .objects()
+                    .stream()
+                    .findFirst();
+        });
+    }
+
+    /**
+     * Which part of a list is asked for.
+     *
+     * @param continued the revision of the list's first page, which later pages keep to
+     * @param after the last key of the page before
+     * @param limit 0 for none
+     */
+    public record Paging(Optional<Revision> continued, Optional<ResourceKey> after, long limit) {}
+
+    /**
+     * A list, for a request that has {@link #asked}.
+     *
+     * @throws ApiException as {@link #get} does, and if there is no memory for the list
+     */
+    public PastPage list(
+            ApiRequest request, ResourceType type, String namespace, Paging paging, Predicate<StoredObject> selected) {
+        AsOf asked = moment(request);
+        AsOf moment = paging.continued.<AsOf>map(AsOf.At::new).orElse(asked);
+        return reading.of(past -> {
+            Revision revision = revision(past, request, new ResourceKey(type.resource(), namespace, ""), moment);
+            PastPage page = new PastPage(
+                    store,
+                    revision,
+                    paging.limit,
+                    selected,
+                    budget,
+                    request.caller().name());
+            try {
+                if (!past.scanAt(type.storageResource(), namespace, "", revision, paging.after, page::add)) {
+                    throw Moments.gone(past, type.storageResource(), namespace, PARAMETER, revision);
+                }
+                return page;
+            } catch (RuntimeException e) {
+                page.release();
+                throw e;
+            }
+        });
+    }
+
+    private static AsOf moment(ApiRequest request) {
         AsOf asked = Moments.parameter(request, PARAMETER).orElseThrow();
         if (ReadRevision.parameter(request).filter(other -> other.value() != 0).isPresent()) {
             throw ApiException.badRequest("asOf and resourceVersion both say which state is meant: leave one out");
         }
-        AsOf moment = continued.<AsOf>map(AsOf.At::new).orElse(asked);
-        return reading.of(past -> {
-            Revision revision = Moments.revision(past, moment, PARAMETER, clock);
-            new Sight(authorizer, request.caller(), past)
-                    .requireThen(new ResourceKey(type.resource(), namespace, name), revision);
-            return past.listAt(type.storageResource(), namespace, name, revision)
-                    .orElseThrow(() -> Moments.gone(past, PARAMETER, "revision " + revision));
-        });
+        return asked;
+    }
+
+    private Revision revision(Past past, ApiRequest request, ResourceKey key, AsOf moment) {
+        Revision revision = Moments.revision(past, moment, PARAMETER, clock);
+        new Sight(authorizer, request.caller(), past).requireThen(key, revision);
+        return revision;
     }
 }

@@ -2,6 +2,7 @@ package org.nakhoda.apiserver.metrics;
 
 import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.DistributionSummary;
+import io.micrometer.core.instrument.FunctionCounter;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.MultiGauge;
@@ -11,12 +12,14 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.Set;
+import java.util.function.ToLongFunction;
 import java.util.stream.Stream;
 import org.nakhoda.api.encryption.KeyId;
 import org.nakhoda.api.meta.GroupResource;
 import org.nakhoda.db.store.ClusterStore;
 import org.nakhoda.db.store.KeyStatus;
 import org.nakhoda.db.store.LogFsyncs;
+import org.nakhoda.db.store.StoreUsage;
 
 /** What the store does and holds, and its database. {@code apiserver_storage_objects} is Kubernetes' own. */
 public final class StoreMetrics {
@@ -80,6 +83,7 @@ public final class StoreMetrics {
                         it -> it.keyStatus().use().rewriting() ? 1 : 0)
                 .description("1 until all stored documents are encrypted as the leader's configuration says")
                 .register(registry);
+        registerUsage(registry);
         this.keys = MultiGauge.builder(PREFIX + "encryption.key.needed")
                 .description("1 for a key that stored documents need, 0 for one that the database can do without")
                 .register(registry);
@@ -89,6 +93,41 @@ public final class StoreMetrics {
                 registry, "nakhoda.database.wal.fsync", "seconds", "How long these fsyncs took in all");
         this.objects = MultiGauge.builder("apiserver.storage.objects")
                 .description("Objects by resource")
+                .register(registry);
+    }
+
+    private void registerUsage(MeterRegistry registry) {
+        gauge(registry, "object.bytes", "Estimated heap use of all current objects", StoreUsage::objectBytes);
+        gauge(registry, "object.limit.bytes", "Heap that current objects may use", StoreUsage::objectLimit);
+        gauge(
+                registry,
+                "disk.low",
+                "1 while writes are rejected because the disk is nearly full",
+                usage -> usage.diskLow() ? 1 : 0);
+        gauge(registry, "history.bytes", "Size of the history on disk", StoreUsage::historyBytes);
+        gauge(registry, "watch.buffer.bytes", "Memory held for watchers that are behind", StoreUsage::watchBytes);
+        counter(registry, "rejected.writes", "Writes rejected for lack of disk or memory", StoreUsage::rejectedWrites);
+        counter(
+                registry,
+                "history.trims",
+                "Times that the largest namespaces' history was shortened",
+                StoreUsage::historyTrims);
+        counter(
+                registry,
+                "watch.evictions",
+                "Watchers' buffers freed to bound their memory",
+                StoreUsage::watchEvictions);
+    }
+
+    private void gauge(MeterRegistry registry, String name, String description, ToLongFunction<StoreUsage> value) {
+        Gauge.builder(PREFIX + name, store, it -> value.applyAsLong(it.usage()))
+                .description(description)
+                .register(registry);
+    }
+
+    private void counter(MeterRegistry registry, String name, String description, ToLongFunction<StoreUsage> value) {
+        FunctionCounter.builder(PREFIX + name, store, it -> value.applyAsLong(it.usage()))
+                .description(description)
                 .register(registry);
     }
 

@@ -77,7 +77,11 @@ final class Create {
             }
             Outcome outcome = commits.commit(
                     call.type(),
-                    new Write.Create(call.key(name), document, call.origins().of(object)));
+                    new Write.Create(
+                            call.key(name),
+                            document,
+                            call.origins().of(object),
+                            WritePriorities.ofCreation(call, call.key(name))));
             if (outcome instanceof Outcome.Committed made) {
                 end = Reservation::committed;
                 return made.object().json();

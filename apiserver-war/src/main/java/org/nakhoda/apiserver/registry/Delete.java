@@ -165,7 +165,8 @@ final class Delete {
                     current.key(),
                     current.revision(),
                     commits.encode(call.type(), mark.object()),
-                    call.origins().of(mark.object()));
+                    call.origins().of(mark.object()),
+                    Write.Priority.DELETION);
         }
         return null;
     }

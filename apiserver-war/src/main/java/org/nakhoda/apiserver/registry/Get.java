@@ -1,6 +1,5 @@
 package org.nakhoda.apiserver.registry;
 
-import java.util.Optional;
 import org.nakhoda.api.meta.ResourceKey;
 import org.nakhoda.api.status.ApiException;
 import org.nakhoda.apiserver.history.PastStates;
@@ -33,11 +32,7 @@ final class Get {
     }
 
     private StoredObject earlier(Call call) {
-        return past
-                .list(call.request(), call.type(), call.namespace(), call.name(), Optional.empty())
-                .objects()
-                .stream()
-                .findFirst()
+        return past.get(call.request(), call.type(), call.namespace(), call.name())
                 .orElseThrow(() -> ApiException.notFound(call.resource(), call.name()));
     }
 

@@ -7,6 +7,7 @@ import org.nakhoda.api.meta.ResourceKey;
 import org.nakhoda.api.meta.Revision;
 import org.nakhoda.api.status.ApiException;
 import org.nakhoda.api.table.ListPosition;
+import org.nakhoda.apiserver.history.PastPage;
 import org.nakhoda.apiserver.history.PastStates;
 import org.nakhoda.apiserver.registry.ListOptions.Freshness;
 import org.nakhoda.apiserver.representation.Representation;
@@ -33,8 +34,39 @@ final class ListObjects {
 
     ApiResponse handle(Call call) {
         Representation accepted = Representation.negotiate(call.request(), call.type());
+        if (PastStates.asked(call.request())) {
+            return earlier(call, accepted);
+        }
         Selected selected = select(call);
         return Responses.list(call, accepted, selected.position(), bytes(selected.objects));
+    }
+
+    private ApiResponse earlier(Call call, Representation accepted) {
+        Selection selection = Selection.of(call.request(), call.type()).named(call.name());
+        ListOptions options = ListOptions.of(call.request());
+        PastStates.Paging paging = new PastStates.Paging(
+                options.from().filter(token -> !token.anyRevision()).map(ContinueToken::revision),
+                options.from()
+                        .map(token -> new ResourceKey(call.type().storageResource(), token.namespace(), token.name())),
+                options.limit());
+        PastPage page = past.list(
+                call.request(),
+                call.type(),
+                call.namespace(),
+                paging,
+                object -> selection.everything() || selection.matches(object));
+        try {
+            String next = null;
+            if (page.more()) {
+                ResourceKey last = page.objects().get(page.objects().size() - 1).key();
+                next = new ContinueToken(page.revision(), last.namespace(), last.name()).encode();
+            }
+            return page.sent(Responses.list(
+                    call, accepted, new ListPosition(page.revision(), next, null), bytes(page.objects())));
+        } catch (RuntimeException e) {
+            page.release();
+            throw e;
+        }
     }
 
     /**
@@ -50,11 +82,7 @@ final class ListObjects {
     }
 
     private Listing listing(Call call, ListOptions options) {
-        if (PastStates.asked(call.request())) {
-            Optional<Revision> continued =
-                    options.from().filter(token -> !token.anyRevision()).map(ContinueToken::revision);
-            return past.list(call.request(), call.type(), call.namespace(), "", continued);
-        }
+
         if (options.limit() > 0 || options.from().isPresent()) {
             paged.saw(store.revision(), call.time());
         }

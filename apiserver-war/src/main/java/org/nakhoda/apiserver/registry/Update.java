@@ -267,7 +267,8 @@ final class Update {
                                 key,
                                 current.revision(),
                                 document,
-                                call.origins().ofChange(admitted.old(), object)));
+                                call.origins().ofChange(admitted.old(), object),
+                                WritePriorities.ofUpdate(call, admitted.old(), object, document)));
         if (outcome instanceof Outcome.Committed committed) {
             return Optional.of(committed.object().json());
         }

@@ -31,6 +31,8 @@ public final class Refusals {
                         "too many writes are waiting, please try again later",
                         FlowControl.RETRY_AFTER_SECONDS,
                         "");
+            case FULL ->
+                ApiException.of(Reason.INSUFFICIENT_STORAGE, "the write was rejected because " + e.getMessage());
             case NOT_LEADING ->
                 ApiException.tryAgain(
                         Reason.SERVICE_UNAVAILABLE,

@@ -23,7 +23,7 @@ final class EventImport implements AutoCloseable {
     private static final String SQL = """
             insert into SCHEMA.event (revision, kind, api_group, resource, namespace, name, uid, previous_revision, at,
                                       document, previous_document, user_name, manager, parent, routine)
-            select revision, kind, api_group, resource, namespace, name, uid, nullif(previous, 0), at::timestamptz,
+            select revision, kind, api_group, resource, namespace, name, uid, nullif(previous, -1), at::timestamptz,
                    convert_from(document, 'UTF8'), nullif(convert_from(before, 'UTF8'), ''),
                    nullif(user_name, ''), nullif(manager, ''), nullif(parent, 0), routine
             from unnest(?::bigint[], ?::text[], ?::text[], ?::text[], ?::text[], ?::text[], ?::text[], ?::bigint[],
@@ -80,7 +80,7 @@ final class EventImport implements AutoCloseable {
             texts(event -> event.key().namespace()),
             texts(event -> event.key().name()),
             texts(BackupRecord.Event::uid),
-            numbers(event -> event.previous().orElse(Revision.NONE).value()),
+            numbers(event -> event.previous().map(Revision::value).orElse(-1L)),
             texts(event -> event.at().toString()),
             events.stream()
                     .map(event -> encryption.rewrite(event.key(), event.document()))

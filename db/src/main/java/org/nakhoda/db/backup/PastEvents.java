@@ -24,7 +24,8 @@ import org.nakhoda.db.schema.SchemaMigration;
 /**
  * The events up to a revision, with the newest first, page by page. Each page is a transaction of its own: a long one would
  * keep the writer from making partitions, which waits for whoever reads the table. What is compacted meanwhile is missed at
- * the old end alone, so what is read is history without a hole.
+ * the old end alone, so what is read is history without a hole. If the partition that is being read is replaced by a
+ * trimmed copy, the history ends there: the event that marks the removal may have been read already, without its mark.
  */
 final class PastEvents implements AutoCloseable {
 
@@ -38,9 +39,10 @@ final class PastEvents implements AutoCloseable {
 
     private static final String SQL = "select revision, kind, api_group, resource, namespace, name, uid,"
             + " previous_revision, at, document, previous_document, " + EventTable.ORIGIN
-            + " from (select *, sum(octet_length(document) + coalesce(octet_length(previous_document), 0))"
+            + ", partition from (select *, sum(octet_length(document) + coalesce(octet_length(previous_document), 0))"
             + " over (order by revision desc rows between unbounded preceding and 1 preceding) as bytes_before"
-            + " from (select * from TABLE e where revision <= ? order by revision desc limit " + PAGE
+            + " from (select e.*, e.tableoid::bigint as partition from TABLE e where revision <= ? order by revision desc limit "
+            + PAGE
             + ") newest) sized"
             + " where coalesce(bytes_before, 0) < " + PAGE_BYTES + " order by revision desc";
 
@@ -48,6 +50,9 @@ final class PastEvents implements AutoCloseable {
     private final Revision newest;
     private final Encryption encryption;
     private Revision cursor;
+
+    /** The OID of the table that held the last event read; 0 at first. */
+    private long partition;
 
     /** Known after {@link #awaitNewest}. */
     private String sql;
@@ -94,15 +99,26 @@ final class PastEvents implements AutoCloseable {
         if (cursor.equals(Revision.NONE)) {
             return page;
         }
+        long before = partition;
         try (PreparedStatement statement = connection.prepareStatement(sql)) {
             statement.setLong(1, cursor.value());
             try (ResultSet rows = statement.executeQuery()) {
                 while (rows.next()) {
                     add(page, rows);
+                    partition = rows.getLong("partition");
                 }
             }
         }
-        return page;
+        return before == 0 || exists(before) ? page : List.of();
+    }
+
+    private boolean exists(long table) throws SQLException {
+        try (PreparedStatement statement = connection.prepareStatement("select 1 from pg_class where oid = ?::oid")) {
+            statement.setLong(1, table);
+            try (ResultSet found = statement.executeQuery()) {
+                return found.next();
+            }
+        }
     }
 
     private void add(List<BackupRecord> page, ResultSet rows) throws SQLException {

@@ -22,7 +22,8 @@ import org.nakhoda.db.schema.SchemaMigration;
  * large. Used by one thread, the writer's, between two batches, because both lock the whole table for a moment.
  *
  * <p>Partitions follow each other without a gap, but where a backup was restored: its history lies before the gap. People may
- * read that; watches may not, for they could have seen revisions within the gap.
+ * read that; watches may not, for they could have seen revisions within the gap. {@link PartitionTrim} leaves a gap too, to
+ * keep watches from what it has removed.
  */
 public final class EventPartitions {
     /**
@@ -46,7 +47,8 @@ public final class EventPartitions {
             create index if not exists TABLE_by_object on SCHEMA.TABLE
                 (api_group, resource, namespace, name, revision, previous_revision, routine);
             create index if not exists TABLE_notable on SCHEMA.TABLE (revision, namespace, resource) where not routine;
-            create index if not exists TABLE_by_parent on SCHEMA.TABLE (parent) where parent is not null
+            create index if not exists TABLE_by_parent on SCHEMA.TABLE (parent) where parent is not null;
+            create index if not exists TABLE_cuts on SCHEMA.TABLE (revision) where previous_revision = 0
             """.replace("SCHEMA", SCHEMA);
 
     private final long width;
@@ -60,7 +62,31 @@ public final class EventPartitions {
     }
 
     /** From inclusive, to exclusive. */
-    record Partition(String table, long from, long to, boolean indexed) {}
+    record Partition(String table, long from, long to, boolean indexed) {
+        static Partition of(long from, long to) {
+            return new Partition("event_" + from, from, to, true);
+        }
+
+        String name() {
+            return SCHEMA + "." + table;
+        }
+
+        private String bounds() {
+            return " for values from (" + from + ") to (" + to + ");";
+        }
+
+        String create() {
+            return "create table if not exists " + name() + " partition of " + SCHEMA + ".event" + bounds() + index();
+        }
+
+        String attach() {
+            return "alter table " + SCHEMA + ".event attach partition " + name() + bounds();
+        }
+
+        String index() {
+            return INDEXES.replace("TABLE", table) + ";";
+        }
+    }
 
     /** As the database has it now: see {@link #compactedTo()}. */
     public static Revision compactedTo(Connection connection) throws SQLException {
@@ -148,13 +174,54 @@ public final class EventPartitions {
     }
 
     private Partition create(Connection connection, long from) throws SQLException {
-        Partition partition = new Partition("event_" + from, from, from + width, true);
+        Partition partition = Partition.of(from, from + width);
         try (Statement statement = connection.createStatement()) {
-            statement.execute("create table if not exists " + SCHEMA + "." + partition.table() + " partition of "
-                    + SCHEMA + ".event for values from (" + partition.from() + ") to (" + partition.to() + ");"
-                    + INDEXES.replace("TABLE", partition.table()));
+            statement.execute(partition.create());
         }
         return partition;
+    }
+
+    /** Ends the partition that holds {@code newest} with that revision, and gives the rest of its range to a new one. */
+    void closeAfter(Connection connection, long epoch, Partition partition, Revision newest) throws SQLException {
+        Partition closed = new Partition(partition.table(), partition.from(), newest.value() + 1, partition.indexed());
+        if (closed.to() < partition.to()) {
+            change(
+                    connection,
+                    epoch,
+                    "alter table " + SCHEMA + ".event detach partition " + partition.name() + ";" + closed.attach()
+                            + Partition.of(closed.to(), partition.to()).create());
+        }
+    }
+
+    /**
+     * Runs statements as one transaction of an epoch. They are sent together, so a leader that freezes holds no lock against the
+     * next one.
+     */
+    void change(Connection connection, long epoch, String statements) throws SQLException {
+        // Dividing by zero fails the transaction if the epoch is over.
+        String fence = "select 1 / count(*) from (select 1 from " + SCHEMA + ".leadership where id = 1 and epoch = "
+                + epoch + " for share) led;";
+        try (Statement statement = connection.createStatement()) {
+            statement.execute(fence + statements);
+        }
+        read(connection);
+    }
+
+    /** In order. */
+    List<Partition> all() {
+        return List.copyOf(partitions);
+    }
+
+    /**
+     * The first revision of the partition before the one that holds {@code next}. Where objects are large, partitions are far
+     * narrower than {@link #FAR}, and earlier events may be dropped soon.
+     */
+    public long recentFrom(Revision next) {
+        int index = partitions.size() - 1;
+        while (index > 0 && partitions.get(index).to() > next.value()) {
+            index--;
+        }
+        return index < 0 ? 0 : partitions.get(index).from();
     }
 
     /** Makes the indexes of the newest partition that an earlier release has made without them, if there is one. */
@@ -175,28 +242,21 @@ public final class EventPartitions {
         return partitions.isEmpty() ? 0 : partitions.get(partitions.size() - 1).to();
     }
 
-    /** The revision up to which {@link #dropTo} may compact now. */
-    public Optional<Revision> due(Connection connection, Revision newest, Retention retention) throws SQLException {
-        if (partitions.isEmpty() || partitions.get(0).to() > newest.value() - Math.min(width, retention.events())) {
-            return Optional.empty();
-        }
-        Map<String, Long> sizes = sizes(connection);
-        long bytes = sizes.values().stream().mapToLong(Long::longValue).sum();
+    /** The revision up to which the history is too old to be kept. */
+    Optional<Revision> expired(Connection connection, Revision newest, Retention retention) throws SQLException {
         long upTo = 0;
         for (Partition partition : partitions) {
-            long newer = newest.value() - partition.to();
-            boolean tooLarge = bytes > retention.bytes() && newer >= width;
-            if (!tooLarge && (newer < retention.events() || !outlived(connection, partition, retention.age()))) {
+            if (newest.value() - partition.to() < retention.events()
+                    || !outlived(connection, partition, retention.age())) {
                 break;
             }
-            bytes -= sizes.getOrDefault(partition.table(), 0L);
             upTo = partition.to() - 1;
         }
         return upTo == 0 ? Optional.empty() : Optional.of(new Revision(upTo));
     }
 
     /** On the disk, with indexes. */
-    private static Map<String, Long> sizes(Connection connection) throws SQLException {
+    static Map<String, Long> sizes(Connection connection) throws SQLException {
         Map<String, Long> sizes = new HashMap<>();
         try (Statement statement = connection.createStatement();
                 ResultSet rows = statement.executeQuery("select c.relname, pg_total_relation_size(c.oid)"

@@ -55,14 +55,25 @@ final class EventQueries {
 
     /** The last write within a span of which the state before is gone. */
     Optional<PastWrite> lastIrreversible(Span span) throws SQLException {
-        return select(span.sql() + " and previous_revision < " + span.from()
+        return select(span.sql() + " and previous_revision > 0 and previous_revision < " + span.from()
                         + " and previous_document is null order by revision desc limit 1")
                 .stream()
                 .findFirst();
     }
 
-    /** The writes that ended the state which objects had at a revision: one for each object that has changed since. */
-    List<PastWrite> ending(Span span, GroupResource resource, String namespace, String name, Revision state)
+    /**
+     * The writes that ended the state which objects had at a revision: one for each object that has changed since.
+     *
+     * @param after only those of later keys; in key order
+     */
+    List<PastWrite> ending(
+            Span span,
+            GroupResource resource,
+            String namespace,
+            String name,
+            Revision state,
+            Optional<ResourceKey> after,
+            int max)
             throws SQLException {
         List<Object> values = new ArrayList<>(List.of(resource.group(), resource.resource()));
         String where = span.sql() + " and previous_revision <= " + state + " and api_group = ? and resource = ?";
@@ -74,7 +85,46 @@ final class EventQueries {
             where += " and name = ?";
             values.add(name);
         }
-        return select(where, values.toArray());
+        if (after.isPresent()) {
+            where += " and (namespace, name) > (?, ?)";
+            values.add(after.get().namespace());
+            values.add(after.get().name());
+        }
+        return select(where + " order by namespace, name limit " + max, values.toArray());
+    }
+
+    /**
+     * The last write within a span before which events were removed: see {@link PartitionTrim}.
+     *
+     * @param resource empty for all
+     * @param namespace empty for all
+     */
+    Optional<PastWrite> lastCut(Span span, Optional<GroupResource> resource, String namespace) throws SQLException {
+        List<Object> values = new ArrayList<>();
+        String where = span.sql() + " and previous_revision = 0";
+        if (resource.isPresent()) {
+            where += " and api_group = ? and resource = ?";
+            values.add(resource.get().group());
+            values.add(resource.get().resource());
+        }
+        if (!namespace.isEmpty()) {
+            where += " and namespace = ?";
+            values.add(namespace);
+        }
+        return select(where + " order by revision desc limit 1", values.toArray()).stream()
+                .findFirst();
+    }
+
+    /** The bytes of each event's documents, which PostgreSQL knows without reading them. */
+    Map<Revision, Long> sizes(Collection<Revision> revisions) throws SQLException {
+        Map<Revision, Long> sizes = new HashMap<>();
+        String listed = revisions.stream().map(Revision::toString).collect(Collectors.joining(",", "(", ")"));
+        rows(
+                        "select revision, octet_length(document) + coalesce(octet_length(previous_document), 0) from "
+                                + table + " where revision in " + listed,
+                        row -> Map.entry(new Revision(row.getLong(1)), row.getLong(2)))
+                .forEach(found -> sizes.put(found.getKey(), found.getValue()));
+        return sizes;
     }
 
     /** Newest first. */
@@ -131,9 +181,10 @@ final class EventQueries {
                 texts(family.keys(), ResourceKey::name));
     }
 
-    List<ResourceKey> children(Span span, Set<Long> parents) throws SQLException {
+    List<ResourceKey> children(Span span, Set<Long> parents, int max) throws SQLException {
         return rows(
-                "select distinct " + KEY + " from " + table + " where " + span.sql() + " and parent = any (?)",
+                "select distinct " + KEY + " from " + table + " where " + span.sql() + " and parent = any (?) limit "
+                        + max,
                 row -> key(row, 1),
                 (Object) numbers(parents));
     }

@@ -18,7 +18,7 @@ public final class EventTable {
 
     private static final String TABLE = SchemaMigration.SCHEMA + ".event";
     private static final String WITHOUT_ORIGINS =
-            "(select *, null::text as user_name, null::text as manager, null::bigint as parent, false as routine from "
+            "(select *, tableoid, null::text as user_name, null::text as manager, null::bigint as parent, false as routine from "
                     + TABLE + ")";
 
     private EventTable() {}

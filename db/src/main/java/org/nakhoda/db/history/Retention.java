@@ -7,6 +7,6 @@ import java.time.Duration;
  *
  * @param age how old an event becomes before it is compacted
  * @param events how many of the newest events are kept however old they are
- * @param bytes beyond which the oldest events go, however young and few they are; a partition's worth always stays
+ * @param bytes beyond which events go, however young and few they are: see {@link Compactor}
  */
 public record Retention(Duration age, long events, long bytes) {}

@@ -9,8 +9,11 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.nakhoda.api.encryption.EncryptionException;
 import org.nakhoda.api.fieldmanager.Versions;
@@ -20,7 +23,6 @@ import org.nakhoda.api.meta.Revision;
 import org.nakhoda.db.encryption.Encryption;
 import org.nakhoda.db.history.EventQueries.Span;
 import org.nakhoda.db.memory.ClusterState;
-import org.nakhoda.db.store.Listing;
 import org.nakhoda.db.store.ObjectIndexer;
 import org.nakhoda.db.store.Past;
 import org.nakhoda.db.store.PastWrite;
@@ -33,6 +35,12 @@ import org.nakhoda.db.store.WriteFilter;
 final class StoredPast implements Past {
     /** How many documents are asked for at once. */
     private static final int DOCUMENTS = 200;
+
+    /** And how many bytes of them, unless they are those of one write. */
+    private static final long DOCUMENT_BYTES = 2 << 20;
+
+    /** How many changed objects a scan looks ahead. */
+    private static final int KEYS = 5000;
 
     private final ClusterState state;
     private final EventQueries events;
@@ -89,22 +97,41 @@ final class StoredPast implements Past {
     }
 
     @Override
-    public Optional<Instant> begin() {
+    public Optional<Instant> begin(Optional<GroupResource> resource, String namespace) {
         return asking(() -> {
-            List<Span> spans = spansAfter(Revision.NONE);
-            for (int i = spans.size() - 1; i >= 0; i--) {
-                Optional<PastWrite> first = events.end(spans.get(i), false);
-                if (first.isPresent()) {
-                    long from = first.get().revision().value();
-                    Span doubtful = new Span(from, Math.min(from + EventPartitions.FAR, newest().value()));
-                    return (from == 1
-                                    ? first
-                                    : events.lastIrreversible(doubtful).or(() -> first))
-                            .map(PastWrite::time);
-                }
-            }
-            return Optional.empty();
+            Optional<PastWrite> cut = lastCut(partitions, resource, namespace, Revision.NONE);
+            return Stream.concat(cut.stream(), firstUndoable().stream())
+                    .map(PastWrite::time)
+                    .max(Comparator.naturalOrder());
         });
+    }
+
+    private Optional<PastWrite> firstUndoable() throws SQLException {
+        List<Span> spans = spansAfter(Revision.NONE);
+        for (int i = spans.size() - 1; i >= 0; i--) {
+            Optional<PastWrite> first = events.end(spans.get(i), false);
+            if (first.isPresent()) {
+                long from = first.get().revision().value();
+                Span doubtful = new Span(from, Math.min(from + EventPartitions.FAR, newest().value()));
+                return from == 1 ? first : events.lastIrreversible(doubtful).or(() -> first);
+            }
+        }
+        return Optional.empty();
+    }
+
+    /** Every cut lies before the last gap, or in the partition that follows it. */
+    private Optional<PastWrite> lastCut(
+            List<EventPartitions.Partition> kept, Optional<GroupResource> resource, String namespace, Revision after)
+            throws SQLException {
+        long gap = EventPartitions.compactedTo(kept).value();
+        long end = kept.stream()
+                .filter(partition -> partition.from() <= gap + 1)
+                .mapToLong(EventPartitions.Partition::to)
+                .max()
+                .orElse(0);
+        return after.value() + 1 < end
+                ? events.lastCut(new Span(after.value() + 1, end - 1), resource, namespace)
+                : Optional.empty();
     }
 
     /** By halving: times grow with revisions, and have no index. */
@@ -143,43 +170,149 @@ final class StoredPast implements Past {
     }
 
     @Override
-    public Optional<Listing> listAt(GroupResource resource, String namespace, String name, Revision revision) {
-        return asking(() -> {
-            if (!reaches(partitions, revision)) {
-                return Optional.empty();
-            }
-            List<StoredObject> objects = new ArrayList<>(
-                    name.isEmpty()
-                            ? state.list(resource, namespace)
-                            : Stream.ofNullable(state.get(new ResourceKey(resource, namespace, name)))
-                                    .toList());
-            objects.removeIf(object -> object.revision().isAfter(revision));
-            List<PastWrite> ending = new ArrayList<>();
-            List<Span> spans = spansAfter(revision);
-            for (int i = spans.size() - 1; i >= 0 && (name.isEmpty() || objects.size() + ending.size() == 0); i--) {
-                ending.addAll(events.ending(spans.get(i), resource, namespace, name, revision));
-            }
-            for (int from = 0; from < ending.size(); from += DOCUMENTS) {
-                List<PastWrite> some = ending.subList(from, Math.min(ending.size(), from + DOCUMENTS));
-                Map<Revision, byte[]> before = before(some);
-                if (before.size() < some.size()) {
-                    return Optional.empty();
-                }
-                some.forEach(write -> objects.add(object(write.key(), write.previous(), before.get(write.revision()))));
-            }
-            objects.sort(Comparator.comparing(StoredObject::key));
-            // what was compacted meanwhile has gone unseen
-            return reaches(EventPartitions.in(connection), revision)
-                    ? Optional.of(new Listing(revision, List.copyOf(objects)))
-                    : Optional.empty();
-        });
+    public boolean scanAt(
+            GroupResource resource,
+            String namespace,
+            String name,
+            Revision revision,
+            Optional<ResourceKey> after,
+            Predicate<StoredObject> visitor) {
+        // Asked again at the end, because what is compacted meanwhile goes unseen.
+        return asking(() -> reaches(partitions, resource, namespace, revision)
+                && new Scan(resource, namespace, name, revision, visitor).from(after)
+                && reaches(EventPartitions.in(connection), resource, namespace, revision));
     }
 
-    /** Whether all events after a revision are there, and it is not one of those that a restoration has passed over. */
-    private boolean reaches(List<EventPartitions.Partition> kept, Revision revision) throws SQLException {
-        return !EventPartitions.compactedTo(kept).isAfter(revision)
-                || events.end(new Span(revision.value(), revision.value()), false)
+    /** Merges, by key, the present objects that have not changed since a revision with the earlier states of those that have. */
+    private final class Scan {
+        private final GroupResource resource;
+        private final String namespace;
+        private final String name;
+        private final Revision revision;
+        private final Predicate<StoredObject> visitor;
+        private final List<StoredObject> present;
+        private int next;
+        private boolean stopped;
+
+        Scan(
+                GroupResource resource,
+                String namespace,
+                String name,
+                Revision revision,
+                Predicate<StoredObject> visitor) {
+            this.resource = resource;
+            this.namespace = namespace;
+            this.name = name;
+            this.revision = revision;
+            this.visitor = visitor;
+            this.present = name.isEmpty()
+                    ? state.list(resource, namespace)
+                    : Stream.ofNullable(state.get(new ResourceKey(resource, namespace, name)))
+                            .toList();
+        }
+
+        /** @return false if an earlier state is not kept */
+        boolean from(Optional<ResourceKey> after) throws SQLException {
+            while (after.isPresent()
+                    && next < present.size()
+                    && present.get(next).key().compareTo(after.get()) <= 0) {
+                next++;
+            }
+            List<PastWrite> ending = ending(after);
+            while (!ending.isEmpty()) {
+                for (List<PastWrite> part : parts(ending)) {
+                    Map<Revision, byte[]> before = before(part);
+                    if (before.size() < part.size()) {
+                        return false;
+                    }
+                    for (PastWrite write : part) {
+                        visitUnchanged(Optional.of(write.key()));
+                        stopped = stopped
+                                || !visitor.test(object(write.key(), write.previous(), before.get(write.revision())));
+                    }
+                    if (stopped) {
+                        return true;
+                    }
+                }
+                ending = ending.size() < KEYS
+                        ? List.of()
+                        : ending(Optional.of(ending.get(KEYS - 1).key()));
+            }
+            visitUnchanged(Optional.empty());
+            return true;
+        }
+
+        private void visitUnchanged(Optional<ResourceKey> before) {
+            while (!stopped
+                    && next < present.size()
+                    && (before.isEmpty() || present.get(next).key().compareTo(before.get()) < 0)) {
+                StoredObject object = present.get(next++);
+                stopped = !object.revision().isAfter(revision) && !visitor.test(object);
+            }
+        }
+
+        /** The first {@link #KEYS} changed objects after a key. */
+        private List<PastWrite> ending(Optional<ResourceKey> after) throws SQLException {
+            if (!name.isEmpty()
+                    && !present.isEmpty()
+                    && !present.get(0).revision().isAfter(revision)) {
+                return List.of();
+            }
+            NavigableMap<ResourceKey, PastWrite> ending = new TreeMap<>();
+            List<Span> spans = spansAfter(revision);
+            for (int i = spans.size() - 1; i >= 0 && (name.isEmpty() || ending.isEmpty()); i--) {
+                events.ending(spans.get(i), resource, namespace, name, revision, after, KEYS)
+                        .forEach(write -> ending.put(write.key(), write));
+                while (ending.size() > KEYS) {
+                    ending.pollLastEntry();
+                }
+            }
+            return List.copyOf(ending.values());
+        }
+    }
+
+    /** Whether all events of a resource after a revision are there, and it is not one that a restoration has passed over. */
+    private boolean reaches(
+            List<EventPartitions.Partition> kept, GroupResource resource, String namespace, Revision revision)
+            throws SQLException {
+        if (!EventPartitions.compactedTo(kept).isAfter(revision)) {
+            return true;
+        }
+        Optional<PastWrite> last =
+                events.end(new Span(Math.max(0, revision.value() - EventPartitions.LEAP), revision.value()), true);
+        if (last.isEmpty()) {
+            return false;
+        }
+        // Between two events that are less than a leap apart, only events of other accounts can be missing.
+        long found = last.get().revision().value();
+        boolean inHistory = found == revision.value()
+                || events.end(new Span(found + 1, found + EventPartitions.LEAP - 1), false)
                         .isPresent();
+        return inHistory
+                && lastCut(kept, Optional.of(resource), namespace, revision).isEmpty();
+    }
+
+    @Override
+    public List<List<PastWrite>> parts(List<PastWrite> writes) {
+        return asking(() -> {
+            List<List<PastWrite>> parts = new ArrayList<>();
+            for (int from = 0; from < writes.size(); from += DOCUMENTS) {
+                List<PastWrite> some = writes.subList(from, Math.min(writes.size(), from + DOCUMENTS));
+                Map<Revision, Long> sizes = events.sizes(some.stream()
+                        .flatMap(write -> Stream.of(write.revision(), write.previous()))
+                        .toList());
+                long bytes = DOCUMENT_BYTES;
+                for (PastWrite write : some) {
+                    if (bytes >= DOCUMENT_BYTES) {
+                        parts.add(new ArrayList<>());
+                        bytes = 0;
+                    }
+                    parts.get(parts.size() - 1).add(write);
+                    bytes += sizes.getOrDefault(write.revision(), 0L) + sizes.getOrDefault(write.previous(), 0L);
+                }
+            }
+            return parts;
+        });
     }
 
     private StoredObject object(ResourceKey key, Revision revision, byte[] json) {
@@ -241,11 +374,13 @@ final class StoredPast implements Past {
     }
 
     @Override
-    public Set<ResourceKey> children(Set<Long> parents) {
+    public Set<ResourceKey> children(Set<Long> parents, int max) {
         return asking(() -> {
             Set<ResourceKey> children = new HashSet<>();
             for (Span span : spansAfter(Revision.NONE)) {
-                children.addAll(events.children(span, parents));
+                if (children.size() < max) {
+                    children.addAll(events.children(span, parents, max));
+                }
             }
             return children;
         });

@@ -1,12 +1,14 @@
 package org.nakhoda.db.masters;
 
 import java.io.IOException;
+import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.LongConsumer;
 import javax.sql.DataSource;
@@ -160,6 +162,11 @@ public final class PostgresReplica implements Replica {
     @Override
     public DataSource dataSource() {
         return server.dataSource();
+    }
+
+    @Override
+    public Optional<Path> directory() {
+        return server.directory();
     }
 
     @Override

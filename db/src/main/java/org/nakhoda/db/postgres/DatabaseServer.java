@@ -1,5 +1,7 @@
 package org.nakhoda.db.postgres;
 
+import java.nio.file.Path;
+import java.util.Optional;
 import javax.sql.DataSource;
 
 /** A PostgreSQL that can be connected to. */
@@ -9,6 +11,11 @@ public interface DatabaseServer extends AutoCloseable {
 
     /** How operators know it: host, port and database, without credentials. */
     String description();
+
+    /** Where its files are; empty if somebody else runs it. */
+    default Optional<Path> directory() {
+        return Optional.empty();
+    }
 
     /** Lets go of the server; an embedded one is shut down cleanly. */
     @Override

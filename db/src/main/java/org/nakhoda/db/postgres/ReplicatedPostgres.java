@@ -138,6 +138,11 @@ public final class ReplicatedPostgres implements DatabaseServer {
     }
 
     @Override
+    public Optional<Path> directory() {
+        return Optional.of(folder.data());
+    }
+
+    @Override
     public String description() {
         return "the embedded PostgreSQL on 127.0.0.1:" + replica.port() + ", replica " + replica.name();
     }

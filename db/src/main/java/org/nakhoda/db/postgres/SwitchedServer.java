@@ -1,5 +1,7 @@
 package org.nakhoda.db.postgres;
 
+import java.nio.file.Path;
+import java.util.Optional;
 import javax.sql.DataSource;
 
 /** A server that can be exchanged for another one over the same data, while who uses it goes on with the same object. */
@@ -20,6 +22,11 @@ public final class SwitchedServer implements DatabaseServer {
     @Override
     public DataSource dataSource() {
         return dataSource;
+    }
+
+    @Override
+    public Optional<Path> directory() {
+        return current.directory();
     }
 
     @Override

@@ -100,6 +100,11 @@ public interface ClusterStore extends AutoCloseable {
     /** What the store holds now; for metrics. */
     StoreFigures figures();
 
+    /** For metrics. */
+    default StoreUsage usage() {
+        return StoreUsage.NONE;
+    }
+
     /** Which encryption keys this master has, and which are needed. */
     default KeyStatus keyStatus() {
         return KeyStatus.NONE;

@@ -21,4 +21,9 @@ public record Document(
         System.arraycopy(json, revisionAt, whole, revisionAt + digits.length(), json.length - revisionAt);
         return whole;
     }
+
+    /** See {@link StoredObject#heapBytes}. */
+    public long heapBytes() {
+        return StoredObject.heapBytes(json, labels, fields);
+    }
 }

@@ -1,9 +1,11 @@
 package org.nakhoda.db.store;
 
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import org.nakhoda.api.backup.Origin;
 import org.nakhoda.api.meta.GroupResource;
 import org.nakhoda.api.meta.ResourceKey;
@@ -18,29 +20,57 @@ public interface Past extends AutoCloseable {
     Revision newest();
 
     /** The time from which on every state can be made; empty while there are no writes. */
-    Optional<Instant> begin();
+    default Optional<Instant> begin() {
+        return begin(Optional.empty(), "");
+    }
+
+    /**
+     * The same for a part of the cluster. The history of a namespace that writes much is shorter than that of the others.
+     *
+     * @param resource empty for all
+     * @param namespace empty for all
+     */
+    Optional<Instant> begin(Optional<GroupResource> resource, String namespace);
 
     /** The last write until then; empty if the history begins later. */
     Optional<Revision> revisionAt(Instant time);
 
     /**
-     * Objects as they were, in key order.
+     * Shows a visitor objects as they were, in key order, until it returns false. Only a few megabytes are read ahead.
      *
      * @param namespace empty for all
      * @param name empty for all
      * @param revision not after {@link #newest}
-     * @return empty if the history does not reach there
+     * @param after only objects with later keys
+     * @return false if the history does not reach there; what the visitor has seen is void then
      */
-    Optional<Listing> listAt(GroupResource resource, String namespace, String name, Revision revision);
+    boolean scanAt(
+            GroupResource resource,
+            String namespace,
+            String name,
+            Revision revision,
+            Optional<ResourceKey> after,
+            Predicate<StoredObject> visitor);
+
+    /** All that {@link #scanAt} shows; for one object, or few. Empty if the history does not reach there. */
+    default Optional<Listing> listAt(GroupResource resource, String namespace, String name, Revision revision) {
+        List<StoredObject> objects = new ArrayList<>();
+        return scanAt(resource, namespace, name, revision, Optional.empty(), objects::add)
+                ? Optional.of(new Listing(revision, List.copyOf(objects)))
+                : Optional.empty();
+    }
 
     /** The newest writes between two revisions, both left out; newest first. */
     List<PastWrite> writes(WriteFilter filter, Revision after, Revision before, int max);
 
-    /** The documents around writes, in their order; a write that has been compacted since is missing. */
+    /** Splits writes, in their order, into parts whose {@link #versions} take a few megabytes at most. */
+    List<List<PastWrite>> parts(List<PastWrite> writes);
+
+    /** The documents around one of the {@link #parts}, in their order; a write that has been compacted since is missing. */
     List<Versions> versions(List<PastWrite> writes);
 
-    /** All objects that were ever written with one of these as their {@link Origin#parent}. */
-    Set<ResourceKey> children(Set<Long> parents);
+    /** The objects that were ever written with one of these as their {@link Origin#parent}; stops after {@code max} or more. */
+    Set<ResourceKey> children(Set<Long> parents, int max);
 
     @Override
     void close();

@@ -13,7 +13,9 @@ public final class StoreException extends RuntimeException {
         /** The database cannot be reached or refuses; the write was not done. */
         UNAVAILABLE,
         /** The queue of waiting writes is full; the write was not done. */
-        OVERLOADED
+        OVERLOADED,
+        /** Disk or memory has no room for the write, which was not done. The message says what to do. */
+        FULL
     }
 
     private final Reason reason;

@@ -12,15 +12,37 @@ public sealed interface Write {
 
     Document document();
 
+    default Priority priority() {
+        return Priority.NORMAL;
+    }
+
+    /** Which writes the store still accepts when disk or memory is nearly full. */
+    enum Priority {
+        NORMAL,
+        /** Keeps the cluster alive or lets a deletion finish. Accepted on a nearly full disk; may use a reserve of memory. */
+        ESSENTIAL,
+        /** Deletes an object or marks it as deleted, which happens once. Always accepted. */
+        DELETION
+    }
+
     /** Holds if no object has this key. */
-    record Create(ResourceKey key, Document document, Origin origin) implements Write {
+    record Create(ResourceKey key, Document document, Origin origin, Priority priority) implements Write {
+        public Create(ResourceKey key, Document document, Origin origin) {
+            this(key, document, origin, Priority.NORMAL);
+        }
+
         public Create(ResourceKey key, Document document) {
             this(key, document, Origin.UNKNOWN);
         }
     }
 
     /** Holds if the object's revision is {@code expected}. */
-    record Update(ResourceKey key, Revision expected, Document document, Origin origin) implements Write {
+    record Update(ResourceKey key, Revision expected, Document document, Origin origin, Priority priority)
+            implements Write {
+        public Update(ResourceKey key, Revision expected, Document document, Origin origin) {
+            this(key, expected, document, origin, Priority.NORMAL);
+        }
+
         public Update(ResourceKey key, Revision expected, Document document) {
             this(key, expected, document, Origin.UNKNOWN);
         }
@@ -35,6 +57,11 @@ public sealed interface Write {
         @Override
         public Document document() {
             return lastState;
+        }
+
+        @Override
+        public Priority priority() {
+            return Priority.DELETION;
         }
     }
 }

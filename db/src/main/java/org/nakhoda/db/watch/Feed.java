@@ -144,7 +144,8 @@ public final class Feed implements AutoCloseable {
         long held = holdings.stream().mapToLong(Subscription.Holding::bytes).sum();
         long now = System.nanoTime();
         holdings.sort(Comparator.comparingLong(holding -> holding.idleSince() - now));
-        for (Subscription.Holding holding : holdings) {
+        // The last one stays, so that somebody gets ahead even if a single page exceeds the budget.
+        for (Subscription.Holding holding : holdings.subList(0, Math.max(0, holdings.size() - 1))) {
             if (held > ringBytes * 3 / 4 && (!holding.live() || holding.bytes() >= LEAST_EVICTED_BYTES)) {
                 held -= holding.bytes();
                 evictions++;

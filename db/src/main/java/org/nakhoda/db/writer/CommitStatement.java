@@ -54,7 +54,7 @@ final class CommitStatement implements AutoCloseable {
                 select revision, kind, api_group, resource, namespace, name, uid, previous, document,
                        nullif(user_name, ''), nullif(manager, ''), nullif(parent, 0), routine,
                        (select c.document from SCHEMA.current_object c
-                        where i.previous < i.revision - FAR and c.api_group = i.api_group
+                        where i.previous < greatest(i.revision - FAR, ?) and c.api_group = i.api_group
                           and c.resource = i.resource and c.namespace = i.namespace and c.name = i.name
                           and c.revision = i.previous)
                 from input i
@@ -75,12 +75,14 @@ final class CommitStatement implements AutoCloseable {
     }
 
     /**
+     * @param recentFrom a predecessor before this revision is kept beside its event, as one is that lies far back
      * @return false if another epoch has begun; nothing is written then
      * @throws SQLWarningException if the server had something to say about the commit: it may not be replicated
      */
-    boolean execute(long epoch, List<StoreEvent> events, List<Origin> origins) throws SQLException {
+    boolean execute(long epoch, long recentFrom, List<StoreEvent> events, List<Origin> origins) throws SQLException {
         bind(epoch, events);
         bind(origins);
+        statement.setLong(16, recentFrom);
         statement.clearWarnings();
         boolean led;
         try (ResultSet result = statement.executeQuery()) {
@@ -97,7 +99,7 @@ final class CommitStatement implements AutoCloseable {
     /** Over a database that takes no writes, where the server plans it and then refuses; elsewhere it finds no such epoch. */
     void warmUp() {
         try {
-            execute(-1, List.of(), List.of());
+            execute(-1, 0, List.of(), List.of());
         } catch (SQLException e) {
             LOG.debug("as was to be expected: {}", e.getMessage());
         }

@@ -6,6 +6,8 @@ import java.sql.SQLException;
 enum Failure {
     /** The server refused what one of the writes holds; the connection is fine and nothing was written. */
     BAD_DATA,
+    /** The disk of the server is full; nothing was written. */
+    DISK_FULL,
     /** The server answered with an error; nothing was written. */
     REFUSED,
     /** The connection broke, or the server was not sure itself: the batch may be durable. */
@@ -20,7 +22,7 @@ enum Failure {
             case "22", "23", "54" -> BAD_DATA;
             // connection lost, server shut down or crashed, cancelled, internal error
             case "08", "57", "58", "XX" -> UNKNOWN;
-            default -> REFUSED;
+            default -> state.equals("53100") ? DISK_FULL : REFUSED;
         };
     }
 }

@@ -16,6 +16,7 @@ import org.nakhoda.api.meta.Revision;
 import org.nakhoda.db.encryption.Encryption;
 import org.nakhoda.db.encryption.MasterKeys;
 import org.nakhoda.db.encryption.Rewriting;
+import org.nakhoda.db.history.Compactor;
 import org.nakhoda.db.history.EventPartitions;
 import org.nakhoda.db.history.EventReader;
 import org.nakhoda.db.history.Retention;
@@ -38,7 +39,7 @@ public final class Journal implements AutoCloseable {
     private final Database database;
     private final EventReader reader;
     private final EventPartitions partitions;
-    private final Retention retention;
+    private final Compactor compactor;
     private final Encryption encryption;
     private final Rewriting rewriting;
 
@@ -58,7 +59,7 @@ public final class Journal implements AutoCloseable {
         this.database = database;
         this.reader = reader;
         this.partitions = partitions;
-        this.retention = retention;
+        this.compactor = new Compactor(partitions, retention);
         this.encryption = encryption;
         this.rewriting = new Rewriting(encryption, keys);
     }
@@ -126,7 +127,8 @@ public final class Journal implements AutoCloseable {
     boolean commit(long epoch, Revision next, BatchPlan plan) throws SQLException {
         partitions.prepareFor(
                 connection, new Revision(next.value() + plan.events().size()));
-        return statement.execute(epoch, plan.events(), plan.origins());
+        compactor.written(plan.events());
+        return statement.execute(epoch, partitions.recentFrom(next), plan.events(), plan.origins());
     }
 
     /** See {@link Rewriting#requireKeys}. */
@@ -147,14 +149,17 @@ public final class Journal implements AutoCloseable {
         rewriting.step(connection, epoch, newest);
     }
 
-    /** Drops the history that is not to be kept, after the feed has been told; and indexes a part of what stays. */
-    void compact(Feed feed) throws SQLException {
-        Optional<Revision> due = partitions.due(connection, feed.state().revision(), retention);
-        if (due.isPresent()) {
-            feed.compactTo(due.get());
-            partitions.dropTo(connection, due.get());
-        }
-        partitions.indexOne(connection);
+    /** See {@link Compactor#run}. */
+    void compact(Feed feed, long epoch, boolean diskLow) throws SQLException {
+        compactor.run(connection, epoch, feed.state().revision(), diskLow, feed::compactTo);
+    }
+
+    boolean compactionDue() {
+        return compactor.due();
+    }
+
+    Compactor.Usage historyUsage() {
+        return compactor.usage();
     }
 
     /** Makes what readers see all that is committed: by the events that they lack, or by the whole state. */

@@ -13,6 +13,7 @@ import java.util.concurrent.TimeUnit;
 import org.hibernate.HibernateException;
 import org.nakhoda.api.encryption.EncryptionException;
 import org.nakhoda.api.meta.Revision;
+import org.nakhoda.db.history.Compactor;
 import org.nakhoda.db.store.CommitObserver;
 import org.nakhoda.db.store.Outcome;
 import org.nakhoda.db.store.StoreEvent;
@@ -65,6 +66,7 @@ public final class Writer implements AutoCloseable {
     private final BlockingQueue<Pending> queue;
     private final Thread thread;
     private final CommitObserver observer;
+    private final Capacity capacity;
 
     private final Object phaseLock = new Object();
 
@@ -82,7 +84,15 @@ public final class Writer implements AutoCloseable {
     private long choresAt;
     private long usedAt = System.nanoTime();
 
-    public Writer(Feed feed, Journal journal, long epoch, int batchMax, int queueMax, CommitObserver observer) {
+    public Writer(
+            Feed feed,
+            Journal journal,
+            long epoch,
+            int batchMax,
+            int queueMax,
+            Capacity capacity,
+            CommitObserver observer) {
+        this.capacity = capacity;
         this.observer = observer;
         this.feed = feed;
         this.journal = journal;
@@ -158,6 +168,7 @@ public final class Writer implements AutoCloseable {
 
     private void run() {
         try {
+            capacity.recount(feed.state());
             chores();
             while (!closing) {
                 switch (phase) {
@@ -201,12 +212,13 @@ public final class Writer implements AutoCloseable {
         if (first != null) {
             List<Pending> batch = batchFrom(first);
             if (connected()) {
-                commit(batch);
+                commit(capacity.admit(batch, feed.state()));
             } else {
                 batch.forEach(this::refuse);
             }
         }
-        if (phase == Phase.LEADING && System.nanoTime() - choresAt > CHORES_INTERVAL.toNanos()) {
+        if (phase == Phase.LEADING
+                && (journal.compactionDue() || System.nanoTime() - choresAt > CHORES_INTERVAL.toNanos())) {
             chores();
         }
         if (phase == Phase.LEADING
@@ -255,7 +267,7 @@ public final class Writer implements AutoCloseable {
         choresAt = System.nanoTime();
         try {
             if (connected()) {
-                journal.compact(feed);
+                journal.compact(feed, epoch, capacity.checkDisk());
             }
         } catch (SQLException e) {
             LOG.warn("compacting the history failed; it is tried again later", e);
@@ -282,9 +294,18 @@ public final class Writer implements AutoCloseable {
         }
         next = next(plan.events());
         feed.publish(plan.events());
+        capacity.committed(plan.events());
         for (int i = 0; i < batch.size(); i++) {
             batch.get(i).outcome().complete(plan.outcomes().get(i));
         }
+    }
+
+    public Compactor.Usage historyUsage() {
+        return journal.historyUsage();
+    }
+
+    public Capacity.Usage usage() {
+        return capacity.usage();
     }
 
     /** How many writes wait for their transaction. */
@@ -307,6 +328,13 @@ public final class Writer implements AutoCloseable {
                     LOG.warn("the database refuses {}", batch.get(0).write().key(), e);
                     batch.get(0).fail(Reason.UNAVAILABLE, "the database refuses this object: " + e.getMessage(), e);
                 }
+            }
+            case DISK_FULL -> {
+                LOG.error("The database's disk is full, so {} writes failed: {}", batch.size(), e.getMessage());
+                batch.forEach(p -> p.fail(
+                        Reason.FULL,
+                        "the database's disk is full. Ask the administrator to free space on it; writes are then accepted again",
+                        e));
             }
             case REFUSED -> {
                 LOG.warn("the database refuses a batch of {}; reconnecting", batch.size(), e);
@@ -366,6 +394,7 @@ public final class Writer implements AutoCloseable {
                 return;
             }
             int unseen = journal.publishUnseen(feed);
+            capacity.recount(feed.state());
             if (!next.isAfter(feed.state().revision())) {
                 next = feed.state().revision().next();
             }

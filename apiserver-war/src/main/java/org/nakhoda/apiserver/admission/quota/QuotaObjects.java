@@ -55,8 +55,12 @@ final class QuotaObjects implements RelatedObjects {
     CompletableFuture<Outcome> write(Read read, Quota quota) {
         ObjectNode changed = read.tree.deepCopy();
         Tree.child(changed, "status").set("used", quota.used().toJson());
-        return store.commit(
-                new Write.Update(read.stored.key(), read.stored.revision(), Encoding.encode(type, changed), ORIGIN));
+        return store.commit(new Write.Update(
+                read.stored.key(),
+                read.stored.revision(),
+                Encoding.encode(type, changed),
+                ORIGIN,
+                Write.Priority.ESSENTIAL));
     }
 
     @Override

@@ -14,6 +14,7 @@ import org.nakhoda.api.meta.Revision;
 /**
  * To which states a backup can be taken back. An earlier state is made by undoing the events after it, and an event can be
  * undone if it is an addition, or if the state before it is known: its own event is kept, or it stands beside the event.
+ * An event whose previous revision is 0 says that earlier ones were removed, and cannot be undone.
  *
  * <p>A week has millions of events, and each takes 16 bytes here.
  */
@@ -49,7 +50,7 @@ public final class RestorePoints {
             events++;
             needed.remove(event.revision());
             lastNeeded = event.previous();
-            lastNeeded.ifPresent(previous -> needed.put(previous, event.revision()));
+            lastNeeded.ifPresent(previous -> needed.putIfAbsent(previous, event.revision()));
         } else if (record instanceof BackupRecord.Before before) {
             lastNeeded.ifPresent(previous -> needed.remove(previous, before.revision()));
         }
@@ -69,11 +70,7 @@ public final class RestorePoints {
             return header.revision();
         }
         long oldest = revision(events - 1);
-        return needed.entrySet().stream()
-                .filter(need -> need.getKey().value() < oldest)
-                .map(Map.Entry::getValue)
-                .max(Comparator.naturalOrder())
-                .orElse(new Revision(oldest - 1));
+        return needed.values().stream().max(Comparator.naturalOrder()).orElse(new Revision(oldest - 1));
     }
 
     /**

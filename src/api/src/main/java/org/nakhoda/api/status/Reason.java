@@ -19,7 +19,9 @@ public enum Reason {
     INTERNAL_ERROR("InternalError", 500),
     SERVICE_UNAVAILABLE("ServiceUnavailable", 503),
     SERVER_TIMEOUT("ServerTimeout", 500),
-    TIMEOUT("Timeout", 504);
+    TIMEOUT("Timeout", 504),
+    /** Not one of Kubernetes' reasons: it answers 500 when etcd is full. */
+    INSUFFICIENT_STORAGE("InsufficientStorage", 507);
 
     private final String text;
     private final int code;

@@ -1,0 +1,49 @@
+package org.nakhoda.db.history;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.nakhoda.api.meta.GroupResource;
+import org.nakhoda.db.store.Account;
+
+class TrimPlanTest {
+    private static final long FULL = 64_000;
+
+    private static Account namespace(String name) {
+        return new Account(name, "");
+    }
+
+    private static List<TrimPlan.Contents> partitions(Map<Account, Long> each) {
+        List<TrimPlan.Contents> partitions = new ArrayList<>();
+        for (long i = 0; i < 16; i++) {
+            partitions.add(new TrimPlan.Contents(EventPartitions.Partition.of(i * 10, i * 10 + 10), each));
+        }
+        return partitions;
+    }
+
+    @Test
+    void many_loud_namespaces_together_cost_a_quiet_one_nothing() {
+        Map<Account, Long> each = new HashMap<>(Map.of(namespace("quiet"), 200L));
+        for (int i = 0; i < 100; i++) {
+            each.put(namespace("loud" + i), FULL / 100);
+        }
+
+        TrimPlan plan = TrimPlan.of(partitions(each), 1000, FULL).orElseThrow();
+
+        assertThat(plan.removed()).hasSize(1);
+        assertThat(plan.from()).isZero();
+        assertThat(plan.removed().get(0).accounts()).hasSize(100).doesNotContain(namespace("quiet"));
+    }
+
+    @Test
+    void the_history_of_namespace_objects_is_never_trimmed() {
+        Account namespaces = Account.of(GroupResource.core("namespaces"), "");
+
+        assertThat(TrimPlan.of(partitions(Map.of(namespaces, FULL)), 1000, FULL))
+                .isEmpty();
+    }
+}

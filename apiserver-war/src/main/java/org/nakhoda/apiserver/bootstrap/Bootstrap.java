@@ -13,6 +13,7 @@ import org.nakhoda.api.catalogue.ResourceType;
 import org.nakhoda.api.json.Json;
 import org.nakhoda.api.meta.GroupResource;
 import org.nakhoda.api.meta.ResourceKey;
+import org.nakhoda.api.networking.DnsPolicyMode;
 import org.nakhoda.api.settings.Settings;
 import org.nakhoda.apiserver.authn.Authenticator.Credentials;
 import org.nakhoda.apiserver.authn.UserInfo;
@@ -54,7 +55,7 @@ public final class Bootstrap {
      */
     public void run() {
         List<ObjectNode> objects = new ArrayList<>();
-        objects.addAll(ClusterObjects.namespaces());
+        objects.addAll(ClusterObjects.namespaces(dnsPolicy()));
         objects.addAll(ClusterObjects.services(settings));
         objects.add(ClusterObjects.workerSettings(settings));
         objects.addAll(ClusterObjects.priorityClasses());
@@ -76,6 +77,13 @@ public final class Bootstrap {
                     "the cluster's default objects could not all be made:\n  " + String.join("\n  ", faults));
         }
         LOG.info("default objects: {} of {} were missing or incomplete and are in place now", written, objects.size());
+    }
+
+    /** A new cluster enforces. An existing one may have policies that rely on the exemption, so only the setting changes it. */
+    private Optional<DnsPolicyMode> dnsPolicy() {
+        boolean exists = store.get(new ResourceKey(GroupResource.core("namespaces"), "", DnsPolicyMode.NAMESPACE))
+                .isPresent();
+        return settings.dnsEgressPolicy().or(() -> exists ? Optional.empty() : Optional.of(DnsPolicyMode.ENFORCE));
     }
 
     /** Whether nothing was made yet. What is made only then may be deleted or changed by administrators for good. */

@@ -1,7 +1,9 @@
 package org.nakhoda.apiserver.bootstrap;
 
 import java.util.List;
+import java.util.Optional;
 import org.nakhoda.api.json.Json;
+import org.nakhoda.api.networking.DnsPolicyMode;
 import org.nakhoda.api.settings.Settings;
 import org.nakhoda.api.settings.SharedSettings;
 import org.nakhoda.apiserver.authn.FrontProxyHeaders;
@@ -15,10 +17,16 @@ final class ClusterObjects {
 
     private ClusterObjects() {}
 
-    static List<ObjectNode> namespaces() {
-        return List.of("default", SYSTEM, "kube-public", "kube-node-lease").stream()
-                .map(name -> object("v1", "Namespace", "", name))
-                .toList();
+    /** @param dnsPolicy empty to leave the cluster's choice as it is */
+    static List<ObjectNode> namespaces(Optional<DnsPolicyMode> dnsPolicy) {
+        ObjectNode system = object("v1", "Namespace", "", SYSTEM);
+        dnsPolicy.ifPresent(mode ->
+                system.withObject("/metadata").putObject("annotations").put(DnsPolicyMode.ANNOTATION, mode.text()));
+        return List.of(
+                object("v1", "Namespace", "", "default"),
+                system,
+                object("v1", "Namespace", "", "kube-public"),
+                object("v1", "Namespace", "", "kube-node-lease"));
     }
 
     static List<ObjectNode> priorityClasses() {

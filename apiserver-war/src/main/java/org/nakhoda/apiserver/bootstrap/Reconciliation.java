@@ -10,7 +10,7 @@ import tools.jackson.databind.node.ObjectNode;
 
 /**
  * Decides what a default object that exists already lacks. Administrators may add to RBAC's defaults, and may keep one from
- * being completed by setting its autoupdate annotation to false; the API's endpoints follow the settings; all
+ * being completed by setting its autoupdate annotation to false; the API's endpoints and the annotations of namespaces follow the settings; all
  * other defaults are theirs once made.
  */
 final class Reconciliation {
@@ -37,6 +37,11 @@ final class Reconciliation {
                 }
                 completeBinding(next, wanted);
             }
+            case "Namespace" ->
+                wanted.path("metadata").path("annotations").properties().forEach(annotation -> next.withObject(
+                                "/metadata")
+                        .withObject("/annotations")
+                        .set(annotation.getKey(), annotation.getValue()));
             case "Endpoints", "EndpointSlice", "ConfigMap" -> {
                 for (String field : FOLLOWED) {
                     if (wanted.has(field) && !contains(next.path(field), wanted.path(field))) {

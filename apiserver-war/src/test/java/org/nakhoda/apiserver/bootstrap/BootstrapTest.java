@@ -16,6 +16,7 @@ import org.nakhoda.api.catalogue.ResourceType;
 import org.nakhoda.api.json.Json;
 import org.nakhoda.api.meta.GroupResource;
 import org.nakhoda.api.meta.ResourceKey;
+import org.nakhoda.api.networking.DnsPolicyMode;
 import org.nakhoda.api.settings.Settings;
 import org.nakhoda.api.validation.FieldErrors;
 import org.nakhoda.apiserver.authn.UserInfo;
@@ -71,6 +72,48 @@ class BootstrapTest {
         bootstrap.run();
 
         assertThat(writes).noneMatch(write -> write.contains("storageclasses"));
+    }
+
+    @Test
+    void aNewClusterAppliesEgressPoliciesToDns() {
+        bootstrap.run();
+
+        assertThat(dnsPolicy()).isEqualTo("enforce");
+    }
+
+    @Test
+    void anExistingClusterKeepsItsDnsPolicyUntilTheSettingChangesIt() {
+        store.put(
+                "",
+                "namespaces",
+                "{\"apiVersion\":\"v1\",\"kind\":\"Namespace\",\"metadata\":{\"name\":\"kube-system\"}}");
+        bootstrap.run();
+        assertThat(dnsPolicy()).isEmpty();
+
+        for (String choice : List.of("enforce", "exempt")) {
+            bootstrap(Settings.of(Map.of(
+                    "data-dir",
+                    data.toString(),
+                    "node-name",
+                    "n",
+                    "node-address",
+                    "10.0.0.1",
+                    "dns-egress-policy",
+                    choice)));
+            bootstrap.run();
+            bootstrap(settings("10.0.0.1"));
+            bootstrap.run();
+            assertThat(dnsPolicy()).isEqualTo(choice);
+        }
+    }
+
+    private String dnsPolicy() {
+        ResourceKey system = new ResourceKey(org.nakhoda.api.meta.GroupResource.core("namespaces"), "", "kube-system");
+        return Json.parse(store.get(system).orElseThrow().json())
+                .path("metadata")
+                .path("annotations")
+                .path(DnsPolicyMode.ANNOTATION)
+                .asString("");
     }
 
     @Test

@@ -39,6 +39,10 @@ public enum Setting {
             "nakhoda",
             "who connects pods: nakhoda, or none for a network that is installed with manifests of its own"),
     NETWORK_POLICIES("network-policies", "true", "enforce NetworkPolicies; false for a network that does it itself"),
+    DNS_EGRESS_POLICY(
+            "dns-egress-policy",
+            "",
+            "whether egress NetworkPolicies apply to cluster DNS: enforce or exempt; the cluster's last choice unless set"),
     NODE_PORT_RANGE("node-port-range", "30000-32767", "the ports of NodePort services"),
     NODE_PORT_ADDRESSES(
             "node-port-addresses",

@@ -6,6 +6,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.nakhoda.api.networking.DnsPolicyMode;
 
 /**
  * The configuration of a cluster's processes on one machine, checked. The launcher resolves it (flags before environment
@@ -15,6 +16,7 @@ import java.util.Optional;
  * @param nodeAddresses the one that everybody uses, and an IPv6 one after it if there is one
  * @param clusterCidrs the IPv4 network of pods, and the IPv6 one after it if there is one
  * @param network {@code nakhoda}, or "none" for one that is installed in the cluster
+ * @param dnsEgressPolicy what a master stores as the cluster's choice; empty to leave that as it is
  * @param nodePortAddresses the networks in which this machine takes node ports; all addresses of a family that has none here
  * @param balancerAddresses where LoadBalancer services get their addresses; an empty list stands for the nodes' own, and
  *     nothing for none
@@ -37,6 +39,7 @@ public record Settings(
         List<IpRange> serviceCidrs,
         String network,
         boolean networkPolicies,
+        Optional<DnsPolicyMode> dnsEgressPolicy,
         PortRange nodePortRange,
         List<IpRange> nodePortAddresses,
         Optional<List<IpRange>> balancerAddresses,

@@ -15,6 +15,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.nakhoda.api.apiextensions.FormattedDuration;
+import org.nakhoda.api.networking.DnsPolicyMode;
 import org.nakhoda.api.quantity.Quantity;
 import org.nakhoda.api.settings.Settings.Database;
 import org.nakhoda.api.settings.Settings.MasterPorts;
@@ -64,6 +65,9 @@ final class SettingsReader {
                 networks.services(text(Setting.SERVICE_CIDR), pods),
                 oneOf(Setting.NETWORK, Set.of(Setting.NETWORK.defaultValue(), "none")),
                 flag(Setting.NETWORK_POLICIES),
+                text(Setting.DNS_EGRESS_POLICY).isEmpty()
+                        ? Optional.empty()
+                        : Optional.of(choice(Setting.DNS_EGRESS_POLICY, DnsPolicyMode.values(), DnsPolicyMode::text)),
                 portRange(),
                 networks.nodePorts(text(Setting.NODE_PORT_ADDRESSES), addresses),
                 networks.balancers(text(Setting.LOAD_BALANCER)),

@@ -15,6 +15,7 @@ import java.util.Properties;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import org.nakhoda.api.networking.DnsPolicyMode;
 import org.nakhoda.api.quantity.Quantity;
 import org.nakhoda.api.settings.AuditSettings;
 import org.nakhoda.api.settings.HardwareSettings;
@@ -134,6 +135,8 @@ public final class SettingsFile {
             case SERVICE_CIDR -> s.serviceCidrs().stream().map(Object::toString).collect(Collectors.joining(","));
             case NETWORK -> s.network();
             case NETWORK_POLICIES -> Boolean.toString(s.networkPolicies());
+            case DNS_EGRESS_POLICY ->
+                s.dnsEgressPolicy().map(DnsPolicyMode::text).orElse("");
             case NODE_PORT_RANGE ->
                 s.nodePortRange().first() + "-" + s.nodePortRange().last();
             case NODE_PORT_ADDRESSES ->

@@ -5,7 +5,10 @@ import java.io.PrintStream;
 import java.nio.file.Files;
 import java.time.InstantSource;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
+import org.nakhoda.api.settings.Setting;
 import org.nakhoda.api.settings.Settings;
 import org.nakhoda.client.host.Layout;
 import org.nakhoda.client.host.PidFile;
@@ -16,6 +19,9 @@ import org.nakhoda.dist.supervise.Supervisor;
 /** All that can be said about this machine and some settings, whether or not their cluster runs. */
 public final class Examination {
     private final List<Check> checks = new ArrayList<>();
+
+    /** Advice that does not make the examination fail, by subject. */
+    private final Map<String, String> notes = new LinkedHashMap<>();
 
     private Examination() {}
 
@@ -34,6 +40,7 @@ public final class Examination {
         }
         if (new PidFile(layout.run(), Supervisor.COMPONENT).running().isPresent()) {
             all.checks.addAll(RunningChecks.of(settings, InstantSource.system()));
+            DnsPolicyNote.of(settings).ifPresent(note -> all.notes.put(Setting.DNS_EGRESS_POLICY.key(), note));
         }
         return all;
     }
@@ -66,6 +73,8 @@ public final class Examination {
             faults.forEach(fault -> out.println(fault.indent(7).stripTrailing()));
             well &= faults.isEmpty();
         }
+        notes.forEach((subject, note) ->
+                out.println("note   " + subject + "\n" + note.indent(7).stripTrailing()));
         return well;
     }
 }

@@ -1,0 +1,54 @@
+package org.nakhoda.dist.doctor;
+
+import io.fabric8.kubernetes.api.model.Namespace;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.KubernetesClientException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Optional;
+import org.nakhoda.api.networking.DnsPolicyMode;
+import org.nakhoda.api.settings.Setting;
+import org.nakhoda.api.settings.Settings;
+import org.nakhoda.client.connect.Connection;
+import org.nakhoda.client.host.Layout;
+
+/** Tells administrators that egress NetworkPolicies do not apply to their cluster's DNS. That is a choice, not a failure. */
+final class DnsPolicyNote {
+    private DnsPolicyNote() {}
+
+    /** Empty if they apply, or if the API cannot be reached, which another check reports. */
+    static Optional<String> of(Settings settings) {
+        if (!settings.networkPolicies()) {
+            return Optional.empty();
+        }
+        Layout layout = new Layout(settings.dataDir());
+        Path pki = layout.pki();
+        if (!Files.isReadable(settings.worker() ? pki.resolve("kubelet-client.key") : layout.adminKubeconfig())) {
+            return Optional.empty();
+        }
+        Connection connection = settings.worker()
+                ? Connection.byCertificate(
+                        settings.apiServer(),
+                        pki.resolve("ca.crt"),
+                        pki.resolve("kubelet-client.crt"),
+                        pki.resolve("kubelet-client.key"))
+                : Connection.byKubeconfig(layout.adminKubeconfig());
+        try (KubernetesClient client = connection.open()) {
+            // nodes may list namespaces, but not get one
+            return client.namespaces().withField("metadata.name", DnsPolicyMode.NAMESPACE).list().getItems().stream()
+                    .findFirst()
+                    .flatMap(DnsPolicyNote::of);
+        } catch (KubernetesClientException e) {
+            return Optional.empty();
+        }
+    }
+
+    static Optional<String> of(Namespace system) {
+        return DnsPolicyMode.of(system.getMetadata().getAnnotations()) == DnsPolicyMode.ENFORCE
+                ? Optional.empty()
+                : Optional.of(
+                        "Egress NetworkPolicies do not apply to cluster DNS, so isolated pods can send data out in DNS queries."
+                                + " Allow port 53 to kube-system's pods with the label k8s-app=kube-dns in the policies that need it, then start a master with "
+                                + Setting.DNS_EGRESS_POLICY.key() + "=" + DnsPolicyMode.ENFORCE.text() + ".");
+    }
+}

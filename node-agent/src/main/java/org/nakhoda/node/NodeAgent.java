@@ -128,7 +128,8 @@ final class NodeAgent implements AutoCloseable {
         Activity activity = new Activity();
         Cri cri = opened(new Cri(criSocket(settings), executor, activity));
         Informers informers = opened(new Informers(client, executor));
-        NodeNetwork network = opened(new NodeNetwork(settings, informers, executor));
+        EventRecorder recorder = new EventRecorder(client, "kubelet", settings.nodeName(), executor, clock);
+        NodeNetwork network = opened(new NodeNetwork(settings, informers, recorder, executor));
         Informer<Pod> podInformer = informers.selected(Pod.class, Map.of("spec.nodeName", settings.nodeName()));
         Informer<Service> services = informers.of(Service.class);
         Informer<Node> nodes = informers.of(Node.class);
@@ -139,7 +140,7 @@ final class NodeAgent implements AutoCloseable {
         StatusWriter writer = opened(new StatusWriter(client, executor));
         StatusSink statuses = new MirrorStatuses(client, writer, podInformer, () -> own(nodes), executor);
         ApiObjects objects = new ApiObjects(client, services::all, () -> allocatable(own(nodes)), clock);
-        EventRecorder recorder = new EventRecorder(client, "kubelet", settings.nodeName(), executor, clock);
+
         Surroundings around = new Surroundings(
                 settings,
                 clock,

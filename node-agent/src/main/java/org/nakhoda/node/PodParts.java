@@ -11,6 +11,7 @@ import java.util.Optional;
 import java.util.concurrent.ExecutorService;
 import org.nakhoda.api.quantity.ResourceList;
 import org.nakhoda.api.settings.Settings;
+import org.nakhoda.client.event.EventRecorder;
 import org.nakhoda.client.informer.Informer;
 import org.nakhoda.client.pod.Amounts;
 import org.nakhoda.node.cgroup.CpuUnits;
@@ -73,7 +74,13 @@ final class PodParts {
         probes = new Probes(cri, events, around.timer(), executor, around.wake());
         policies = settings.networkPolicies()
                 ? Optional.of(new PolicyEnforcer(
-                        settings.nodeName(), around.client(), around.informers(), ownPods, around.wake(), executor))
+                        settings,
+                        around.client(),
+                        around.informers(),
+                        ownPods,
+                        around.wake(),
+                        new EventRecorder(around.client(), "kubelet", settings.nodeName(), executor, clock),
+                        executor))
                 : Optional.empty();
         List<Equipment> kinds = new ArrayList<>();
         equipment = new AllEquipment(kinds);

@@ -16,6 +16,7 @@ import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.function.Function;
+import org.nakhoda.api.net.IpAddress;
 import org.nakhoda.api.settings.IpRange;
 
 /**
@@ -36,7 +37,7 @@ final class Election {
      *
      * @param endpoints names of the nodes with ready endpoints of a service
      */
-    SortedSet<String> won(
+    SortedSet<IpAddress> won(
             String own,
             Collection<Service> services,
             Collection<Node> nodes,
@@ -45,9 +46,9 @@ final class Election {
                 .filter(Election::isAble)
                 .map(node -> node.getMetadata().getName())
                 .toList();
-        SortedSet<String> won = new TreeSet<>();
+        SortedSet<IpAddress> won = new TreeSet<>();
         for (Service service : services) {
-            List<String> addresses = addresses(service);
+            List<IpAddress> addresses = addresses(service);
             Set<String> answering = addresses.isEmpty() ? Set.of() : endpoints.apply(service);
             if (!answering.isEmpty()) {
                 boolean local = "Local".equals(service.getSpec().getExternalTrafficPolicy());
@@ -63,7 +64,7 @@ final class Election {
         return won;
     }
 
-    private List<String> addresses(Service service) {
+    private List<IpAddress> addresses(Service service) {
         if (!"LoadBalancer".equals(service.getSpec().getType())
                 || service.getStatus() == null
                 || service.getStatus().getLoadBalancer() == null) {
@@ -71,7 +72,9 @@ final class Election {
         }
         return service.getStatus().getLoadBalancer().getIngress().stream()
                 .map(LoadBalancerIngress::getIp)
-                .filter(address -> address != null && pool.stream().anyMatch(range -> range.contains(address)))
+                .flatMap(text -> IpAddress.tryParse(text).stream())
+                .filter(address ->
+                        pool.stream().anyMatch(range -> range.toPrefix().contains(address)))
                 .toList();
     }
 
@@ -89,7 +92,7 @@ final class Election {
                 .anyMatch(present -> condition.equals(present.getType()) && "True".equals(present.getStatus()));
     }
 
-    private static Optional<String> winner(String address, List<String> candidates) {
+    private static Optional<String> winner(IpAddress address, List<String> candidates) {
         return candidates.stream().min(Comparator.comparing(node -> hash(node + "#" + address)));
     }
 

@@ -11,7 +11,9 @@ import java.util.Map;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import org.nakhoda.api.settings.IpRange.Family;
+import java.util.stream.Collectors;
+import org.nakhoda.api.net.IpAddress;
+import org.nakhoda.api.net.IpPrefix;
 import org.nakhoda.client.host.Command;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -29,12 +31,12 @@ final class LinkAddresses {
 
     private static final Pattern GATEWAY = Pattern.compile("via (\\S+) dev (\\S+)");
 
-    private final String nodeAddress;
+    private final IpAddress nodeAddress;
     /** With how often each has still to be announced. */
-    private final Map<String, Integer> held = new HashMap<>();
+    private final Map<IpAddress, Integer> held = new HashMap<>();
 
     /** @param nodeAddress on the interface that is to answer */
-    LinkAddresses(String nodeAddress) {
+    LinkAddresses(IpAddress nodeAddress) {
         this.nodeAddress = nodeAddress;
     }
 
@@ -43,22 +45,22 @@ final class LinkAddresses {
      *
      * @return whether some are new, and this is to be called again after a second, for the link may not have noticed
      */
-    boolean hold(Set<String> wanted) throws IOException {
+    boolean hold(Set<IpAddress> wanted) throws IOException {
         if (wanted.isEmpty() && held.isEmpty()) {
             return false;
         }
-        NetworkInterface link = NetworkInterface.getByInetAddress(InetAddress.getByName(nodeAddress));
+        NetworkInterface link = NetworkInterface.getByInetAddress(nodeAddress.toInetAddress());
         if (link == null) {
             throw new IOException("no interface has the node's address " + nodeAddress);
         }
-        for (String address : Set.copyOf(held.keySet())) {
+        for (IpAddress address : Set.copyOf(held.keySet())) {
             if (!wanted.contains(address)) {
                 held.remove(address); // even if it cannot be deleted, it ends within a minute
                 Command.run("ip", "address", "delete", whole(address), "dev", link.getName());
                 LOG.info("{} is another node's now, or nobody's", address);
             }
         }
-        for (String address : wanted) {
+        for (IpAddress address : wanted) {
             Command.run(
                     "ip",
                     "address",
@@ -81,23 +83,36 @@ final class LinkAddresses {
         return held.values().stream().anyMatch(left -> left > 0);
     }
 
-    private static String whole(String address) {
-        return address + (Family.of(address) == Family.IPV4 ? "/32" : "/128");
+    private static String whole(IpAddress address) {
+        return IpPrefix.of(address).toString();
+    }
+
+    /** False if another program has removed an address that this node holds. */
+    boolean isIntact() throws IOException {
+        if (held.isEmpty()) {
+            return true;
+        }
+        NetworkInterface link = NetworkInterface.getByInetAddress(nodeAddress.toInetAddress());
+        return link != null
+                && link.inetAddresses()
+                        .map(IpAddress::of)
+                        .collect(Collectors.toSet())
+                        .containsAll(held.keySet());
     }
 
     /**
      * Tells the link where the address is now. Whoever hears a question for the gateway's hardware address notes who asks (RFC
      * 826), so the kernel is made to ask in the address's name. IPv6 neighbours find out by themselves when the old one is silent.
      */
-    private static void announce(String address) {
-        if (Family.of(address) == Family.IPV6) {
+    private static void announce(IpAddress address) {
+        if (address.isIpv6()) {
             return;
         }
         try {
             Matcher gateway = GATEWAY.matcher(Command.run("ip", "-4", "route", "show", "default"));
             if (gateway.find()) {
                 Command.run("ip", "neighbour", "flush", "to", gateway.group(1), "dev", gateway.group(2));
-                try (DatagramSocket socket = new DatagramSocket(new InetSocketAddress(address, 0))) {
+                try (DatagramSocket socket = new DatagramSocket(new InetSocketAddress(address.toInetAddress(), 0))) {
                     socket.send(
                             new DatagramPacket(new byte[0], 0, InetAddress.getByName(gateway.group(1)), DISCARD_PORT));
                 }

@@ -10,10 +10,12 @@ import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
+import org.nakhoda.api.net.IpAddress;
 import org.nakhoda.api.settings.IpRange;
 import org.nakhoda.api.settings.Settings;
 import org.nakhoda.client.informer.Informer;
 import org.nakhoda.client.informer.Informers;
+import org.nakhoda.node.firewall.TableStamp;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -49,7 +51,7 @@ public final class PoolAnnouncer implements AutoCloseable {
         this.nodes = informers.of(Node.class);
         this.services = informers.of(Service.class);
         this.slices = informers.of(EndpointSlice.class);
-        this.link = new LinkAddresses(settings.nodeAddress());
+        this.link = new LinkAddresses(IpAddress.parse(settings.nodeAddress()));
         worker.setDaemon(true);
         if (!pool.isEmpty()) {
             services.index(
@@ -77,15 +79,20 @@ public final class PoolAnnouncer implements AutoCloseable {
 
     private void work() {
         Election election = new Election(pool);
-        Set<String> won = new TreeSet<>();
+        Set<IpAddress> won = new TreeSet<>();
+        long renewedAt = System.nanoTime();
         boolean fresh = false;
         try {
             while (!isClosed()) {
-                if (awaitChange(fresh ? PAUSE : RENEWAL)) {
+                boolean changed = awaitChange(fresh ? PAUSE : TableStamp.CHECK_INTERVAL);
+                if (changed) {
                     won = election.won(nodeName, services.indexed(BALANCED, BALANCED), nodes.all(), this::endpoints);
                 }
                 try {
-                    fresh = link.hold(won);
+                    if (changed || fresh || System.nanoTime() - renewedAt > RENEWAL.toNanos() || !link.isIntact()) {
+                        fresh = link.hold(won);
+                        renewedAt = System.nanoTime();
+                    }
                 } catch (IOException e) {
                     LOG.warn("not all of {} are answered for, will be tried again: {}", won, e.getMessage());
                 }
@@ -102,7 +109,7 @@ public final class PoolAnnouncer implements AutoCloseable {
         }
     }
 
-    /** @return false if it is only time to renew */
+    /** @return false if it is only time to verify or renew */
     private boolean awaitChange(Duration longest) throws InterruptedException {
         synchronized (lock) {
             long end = System.nanoTime() + longest.toNanos();

@@ -1,2 +1,2 @@
-/** Limits on the heap that the work for all pods may use at the same time. */
+/** Limits on the heap for the work of all pods, and for the rules and DNS records that the agent derives from tenants' objects. */
 package org.nakhoda.node.budget;

@@ -1,10 +1,7 @@
 package org.nakhoda.node.dns;
 
 import java.io.IOException;
-import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.atomic.AtomicLong;
-import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.xbill.DNS.DClass;
@@ -15,23 +12,18 @@ import org.xbill.DNS.Rcode;
 import org.xbill.DNS.Record;
 import org.xbill.DNS.Section;
 
-/** What a query is answered: out of the cluster's zone, which is built anew after a change, or by the host's name servers. */
+/** What a query is answered: out of the cluster's zone, or by the host's name servers. */
 final class Answers {
     private static final Logger LOG = LoggerFactory.getLogger(Answers.class);
     private static final int SMALLEST_UDP = 512;
     private static final int LARGEST_UDP = 4096;
     private static final int LARGEST_TCP = 65535;
 
-    private final Supplier<Zone> builder;
+    private final ZoneCache zones;
     private final Upstream upstream;
-    private final AtomicLong changes = new AtomicLong();
 
-    private volatile Built built;
     /** The last one of the server's own, so that a client that repeats its query does not fill the log. */
     private volatile String fault = "";
-
-    /** A zone, and how many changes there had been before it was built. */
-    private record Built(Zone zone, long changes) {}
 
     /** How a query came, and so how long its answer may be. */
     enum Transport {
@@ -49,14 +41,9 @@ final class Answers {
         }
     }
 
-    Answers(Supplier<Zone> builder, Upstream upstream) {
-        this.builder = builder;
+    Answers(ZoneCache zones, Upstream upstream) {
+        this.zones = zones;
         this.upstream = upstream;
-    }
-
-    /** The cluster has changed: the next query builds the zone anew. */
-    void changed() {
-        changes.incrementAndGet();
     }
 
     /** @return empty if others have to be asked */
@@ -66,7 +53,7 @@ final class Answers {
             return Optional.of(query.refusal());
         }
         try {
-            Zone zone = zone();
+            Zone zone = zones.get();
             return Resolver.answer(message, zone)
                     .filter(answer -> Resolver.elsewhere(answer, zone).isEmpty())
                     .map(answer -> answer.toWire(transport.largest(message)));
@@ -86,7 +73,7 @@ final class Answers {
      */
     byte[] ask(Message query, byte[] bytes, Transport transport) {
         try {
-            Zone zone = zone();
+            Zone zone = zones.get();
             Optional<Message> alias = Resolver.answer(query, zone);
             if (alias.isEmpty()) {
                 return upstream.ask(bytes, transport == Transport.TCP);
@@ -109,22 +96,5 @@ final class Answers {
         } catch (IOException e) {
             LOG.debug("{}, which a service stands for, is not found: {}", target, e.getMessage());
         }
-    }
-
-    private Zone zone() {
-        Built current = built;
-        long now = changes.get();
-        if (current == null || current.changes() != now) {
-            Map<String, String> known =
-                    current == null ? Map.of() : current.zone().faults();
-            current = new Built(builder.get(), now);
-            built = current;
-            current.zone().faults().forEach((part, why) -> {
-                if (!known.containsKey(part)) {
-                    LOG.warn("DNS has no records for {}: {}", part, why);
-                }
-            });
-        }
-        return current.zone();
     }
 }

@@ -4,7 +4,7 @@ import io.fabric8.kubernetes.api.model.Service;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
-import org.nakhoda.api.settings.IpRange.Family;
+import org.nakhoda.api.net.IpAddress;
 import org.nakhoda.client.informer.Lister;
 import org.nakhoda.client.queue.ObjectName;
 
@@ -18,14 +18,16 @@ public final class DnsAddresses {
     private DnsAddresses() {}
 
     /** @param fixed the IPv4 address */
-    public static List<String> of(String fixed, Lister<Service> services) {
-        return Stream.concat(Stream.of(fixed), ipv6(services).stream()).toList();
+    public static List<IpAddress> of(String fixed, Lister<Service> services) {
+        return Stream.concat(Stream.of(IpAddress.parse(fixed)), ipv6(services).stream())
+                .toList();
     }
 
-    public static Optional<String> ipv6(Lister<Service> services) {
+    public static Optional<IpAddress> ipv6(Lister<Service> services) {
         return services.get(SERVICE).stream()
                 .flatMap(service -> service.getSpec().getClusterIPs().stream())
-                .filter(address -> Family.of(address) == Family.IPV6)
+                .flatMap(address -> IpAddress.tryParse(address).stream())
+                .filter(IpAddress::isIpv6)
                 .findFirst();
     }
 

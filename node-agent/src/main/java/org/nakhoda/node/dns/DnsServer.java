@@ -15,8 +15,10 @@ import java.net.SocketAddress;
 import java.util.Arrays;
 import java.util.Collection;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.RejectedExecutionException;
@@ -38,6 +40,11 @@ import org.xbill.DNS.Message;
 public final class DnsServer implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(DnsServer.class);
     private static final int WORKERS = 16;
+    private static final int MAX_CONNECTIONS = 256;
+
+    /** So that one pod cannot hold all connections open. */
+    private static final int MAX_CONNECTIONS_PER_CLIENT = 32;
+
     private static final int MOST_WAITING = 1024;
     private static final int LARGEST_QUERY = 4096;
     private static final int TCP_IDLE_MILLIS = 10_000;
@@ -45,8 +52,9 @@ public final class DnsServer implements AutoCloseable {
     private final Answers answers;
     private final DatagramSocket udp;
     private final ServerSocket tcp;
-    private final ExecutorService askers = pool(new LinkedBlockingQueue<>(MOST_WAITING));
-    private final ExecutorService connections = pool(new SynchronousQueue<>());
+    private final ExecutorService askers = pool(WORKERS, new LinkedBlockingQueue<>(MOST_WAITING));
+    private final ExecutorService connections = pool(MAX_CONNECTIONS, new SynchronousQueue<>());
+    private final Map<InetAddress, Integer> connectionsByClient = new ConcurrentHashMap<>();
 
     private DnsServer(InetSocketAddress address, Answers answers) throws IOException {
         this.answers = answers;
@@ -83,15 +91,15 @@ public final class DnsServer implements AutoCloseable {
      *
      * @throws IOException if the address cannot be bound; the message names it
      */
-    public static DnsServer start(InetAddress address, int port, Source source, java.nio.file.Path resolvConf)
+    public static DnsServer start(InetAddress address, int port, ZoneCache zone, java.nio.file.Path resolvConf)
             throws IOException {
-        return start(address, port, source, Upstream.fromResolvConf(resolvConf, address.getHostAddress()));
+        return start(address, port, zone, Upstream.fromResolvConf(resolvConf, address.getHostAddress()));
     }
 
-    static DnsServer start(InetAddress address, int port, Source source, Upstream upstream) throws IOException {
+    static DnsServer start(InetAddress address, int port, ZoneCache zone, Upstream upstream) throws IOException {
         DnsServer server;
         try {
-            server = new DnsServer(new InetSocketAddress(address, port), new Answers(source::zone, upstream));
+            server = new DnsServer(new InetSocketAddress(address, port), new Answers(zone, upstream));
         } catch (IOException e) {
             throw new IOException(
                     "cluster DNS cannot listen on " + address.getHostAddress() + ":" + port + ": " + e.getMessage(), e);
@@ -101,14 +109,9 @@ public final class DnsServer implements AutoCloseable {
         return server;
     }
 
-    /** A service or an endpoint changed: the next query builds the zone anew. */
-    public void changed() {
-        answers.changed();
-    }
-
-    private static ExecutorService pool(BlockingQueue<Runnable> queue) {
+    private static ExecutorService pool(int threads, BlockingQueue<Runnable> queue) {
         ThreadPoolExecutor pool =
-                new ThreadPoolExecutor(WORKERS, WORKERS, 30, TimeUnit.SECONDS, queue, DnsServer::thread);
+                new ThreadPoolExecutor(threads, threads, 30, TimeUnit.SECONDS, queue, DnsServer::thread);
         pool.allowCoreThreadTimeOut(true);
         return pool;
     }
@@ -175,12 +178,26 @@ public final class DnsServer implements AutoCloseable {
     }
 
     private void accept(Socket socket) throws IOException {
+        InetAddress client = socket.getInetAddress();
+        Runnable closed =
+                () -> connectionsByClient.computeIfPresent(client, (address, open) -> open == 1 ? null : open - 1);
         try {
-            connections.execute(() -> serve(socket));
+            if (connectionsByClient.merge(client, 1, Integer::sum) <= MAX_CONNECTIONS_PER_CLIENT) {
+                connections.execute(() -> {
+                    try {
+                        serve(socket);
+                    } finally {
+                        closed.run();
+                    }
+                });
+                return;
+            }
+            LOG.debug("Rejected a connection: {} has {} open", client, MAX_CONNECTIONS_PER_CLIENT);
         } catch (RejectedExecutionException e) {
-            LOG.debug("a connection was refused: {} are open", WORKERS);
-            socket.close();
+            LOG.debug("Rejected a connection: {} are open", MAX_CONNECTIONS);
         }
+        closed.run();
+        socket.close();
     }
 
     private void serve(Socket socket) {

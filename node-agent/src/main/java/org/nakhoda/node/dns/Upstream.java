@@ -16,7 +16,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
-import org.nakhoda.api.validation.Addresses;
+import org.nakhoda.api.net.IpAddress;
 
 /** The name servers of the host, asked for names that are not the cluster's. */
 final class Upstream {
@@ -47,7 +47,7 @@ final class Upstream {
                 if (words.length >= 2
                         && words[0].equals("nameserver")
                         && !words[1].equals(ownAddress)
-                        && Addresses.isIp(words[1].replaceFirst("%.*", ""))) {
+                        && IpAddress.tryParse(words[1].replaceFirst("%.*", "")).isPresent()) {
                     servers.add(new InetSocketAddress(InetAddress.getByName(words[1]), PORT));
                 }
             }

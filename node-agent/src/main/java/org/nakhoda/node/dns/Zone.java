@@ -10,18 +10,21 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.HashMap;
-import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.stream.Stream;
+import org.nakhoda.api.net.IpAddress;
 import org.nakhoda.api.settings.IpRange;
+import org.nakhoda.node.budget.NamespaceBudget;
+import org.nakhoda.node.event.ObjectWarnings;
 import org.xbill.DNS.AAAARecord;
 import org.xbill.DNS.ARecord;
-import org.xbill.DNS.Address;
 import org.xbill.DNS.CNAMERecord;
 import org.xbill.DNS.DClass;
 import org.xbill.DNS.Name;
@@ -36,10 +39,19 @@ import org.xbill.DNS.TextParseException;
  * The records of the cluster's domain at one moment. Immutable; built whole from what the informers hold, looked up by
  * name. Pod names of the form {@code 10-1-2-3.NAMESPACE.pod.DOMAIN}, or {@code fd00--5} for IPv6, are answered without being
  * stored.
+ *
+ * <p>Records grow as endpoints times ports, so a {@link NamespaceBudget} bounds them. A Service keeps the records that fit.
  */
 final class Zone {
     private static final int TTL = 30;
     private static final String SERVICE_NAME = "kubernetes.io/service-name";
+
+    private static final long BUDGET_BYTES = 32L << 20;
+    private static final int NAME_BYTES = 256;
+    private static final int RECORD_BYTES = 64;
+
+    /** Of one name and type. A message of 64 KiB cannot hold this many, so clients see no difference. */
+    private static final int MAX_RECORDS = 4096;
 
     private final Name domain;
     private final List<IpRange> podNetworks;
@@ -49,7 +61,17 @@ final class Zone {
     /** Names that have no record but have names below them: they exist, and are empty. */
     private final Set<Name> branches = new LinkedHashSet<>();
 
-    private final Map<String, String> faults = new LinkedHashMap<>();
+    private final NamespaceBudget budget = new NamespaceBudget(BUDGET_BYTES);
+    private final List<ObjectWarnings.Warning> warnings = new ArrayList<>();
+
+    /** While the zone is built: the namespace that records are charged to, and what is wrong with the current Service. */
+    private String charged = "";
+
+    private Optional<String> problem = Optional.empty();
+
+    private static final class BudgetExhaustedException extends RuntimeException {
+        private static final long serialVersionUID = 1L;
+    }
 
     /** One thing that has records, and may have names or addresses that DNS cannot hold. */
     private interface Part {
@@ -82,30 +104,79 @@ final class Zone {
                             .add(slice);
                 }
             }
-            for (Service service : services) {
-                String namespace = service.getMetadata().getNamespace();
-                String name = service.getMetadata().getName();
-                List<EndpointSlice> its = byService.getOrDefault(namespace + "/" + name, List.of());
-                zone.part("Service " + namespace + "/" + name, () -> zone.add(service, its));
-            }
+            Function<Service, List<EndpointSlice>> slicesOf = service -> byService.getOrDefault(
+                    service.getMetadata().getNamespace() + "/"
+                            + service.getMetadata().getName(),
+                    List.of());
+            // small ones first, so that a Service that exhausts its namespace's share does not take them along
+            services.stream()
+                    .map(service -> Map.entry(size(service, slicesOf.apply(service)), service))
+                    .sorted(Map.Entry.comparingByKey())
+                    .forEach(sized -> zone.addService(sized.getValue(), slicesOf.apply(sized.getValue())));
+            zone.records.replaceAll((name, all) -> distinct(all));
             return zone;
         } catch (TextParseException e) {
             throw new IllegalArgumentException("\"" + domain + "\" is not a domain: " + e.getMessage(), e);
         }
     }
 
+    private static long size(Service service, List<EndpointSlice> slices) {
+        return "None".equals(service.getSpec().getClusterIP())
+                ? slices.stream()
+                        .mapToLong(slice -> (1L + slice.getPorts().size())
+                                * slice.getEndpoints().stream()
+                                        .mapToLong(endpoint ->
+                                                endpoint.getAddresses().size())
+                                        .sum())
+                        .sum()
+                : service.getSpec().getPorts().size();
+    }
+
+    private static List<Record> distinct(List<Record> all) {
+        if (all.size() == 1) {
+            return all;
+        }
+        Map<Integer, Integer> counts = new HashMap<>();
+        return all.stream()
+                .distinct()
+                .filter(record -> counts.merge(record.getType(), 1, Integer::sum) <= MAX_RECORDS)
+                .toList();
+    }
+
+    private void addService(Service service, List<EndpointSlice> slices) {
+        charged = service.getMetadata().getNamespace();
+        problem = Optional.empty();
+        try {
+            part(() -> add(service, slices));
+        } catch (BudgetExhaustedException e) {
+            problem = Optional.of(
+                    "DNS records are missing, because they exceed the namespace's share of the node's memory; use fewer endpoints or named ports.");
+        }
+        problem.ifPresent(message -> warnings.add(new ObjectWarnings.Warning(service, message)));
+    }
+
     /** What cannot be added costs nothing but its own records. */
-    private void part(String named, Part part) {
+    private void part(Part part) {
         try {
             part.add();
+        } catch (BudgetExhaustedException e) {
+            throw e;
         } catch (TextParseException | RuntimeException e) {
-            faults.put(named, String.valueOf(e.getMessage()));
+            charge(NAME_BYTES); // bounds the time that invalid parts take
+            problem = Optional.of(
+                    "DNS records are missing, because an address, a port or a name is not valid in DNS; a label has at most 63 characters.");
         }
     }
 
-    /** What has no records, and why. */
-    Map<String, String> faults() {
-        return Collections.unmodifiableMap(faults);
+    private void charge(int bytes) {
+        if (!budget.tryCharge(charged, bytes)) {
+            throw new BudgetExhaustedException();
+        }
+    }
+
+    /** The Services that lack records. */
+    List<ObjectWarnings.Warning> warnings() {
+        return Collections.unmodifiableList(warnings);
     }
 
     private void add(Service service, List<EndpointSlice> slices) throws TextParseException {
@@ -127,9 +198,7 @@ final class Zone {
             add(reverse(address), owner -> new PTRRecord(owner, DClass.IN, TTL, name));
         }
         for (ServicePort port : service.getSpec().getPorts()) {
-            part(
-                    "port " + port.getName() + " of " + name,
-                    () -> addPort(name, port.getName(), port.getProtocol(), port.getPort(), name));
+            part(() -> addPort(name, port.getName(), port.getProtocol(), port.getPort(), name));
         }
     }
 
@@ -153,7 +222,7 @@ final class Zone {
                 continue;
             }
             for (String address : endpoint.getAddresses()) {
-                part(address + " of " + service, () -> addEndpoint(service, slice, endpoint.getHostname(), address));
+                part(() -> addEndpoint(service, slice, endpoint.getHostname(), address));
             }
         }
     }
@@ -169,15 +238,14 @@ final class Zone {
             add(reverse(address), owner -> new PTRRecord(owner, DClass.IN, TTL, own));
         }
         for (EndpointPort port : slice.getPorts()) {
-            part(
-                    "port " + port.getName() + " of " + service,
-                    () -> addPort(service, port.getName(), port.getProtocol(), port.getPort(), own));
+            part(() -> addPort(service, port.getName(), port.getProtocol(), port.getPort(), own));
         }
     }
 
     private void addPort(Name service, String portName, String protocol, Integer port, Name target)
             throws TextParseException {
         if (portName == null || portName.isEmpty() || port == null) {
+            charge(1); // bounds the time that unnamed ports take
             return;
         }
         String label = "_" + lower(portName) + "._" + lower(Objects.requireNonNullElse(protocol, "TCP"));
@@ -196,11 +264,7 @@ final class Zone {
     }
 
     private static java.net.InetAddress parse(String address) {
-        try {
-            return Address.getByAddress(address);
-        } catch (java.net.UnknownHostException e) {
-            throw new IllegalArgumentException("\"" + address + "\" is not an address", e);
-        }
+        return IpAddress.parse(address).toInetAddress();
     }
 
     private static Name reverse(String address) {
@@ -208,11 +272,13 @@ final class Zone {
     }
 
     private void add(Name name, java.util.function.Function<Name, Record> record) {
-        List<Record> there = records.computeIfAbsent(name, n -> new ArrayList<>());
-        Record made = record.apply(name);
-        if (!there.contains(made)) {
-            there.add(made);
+        List<Record> there = records.get(name);
+        charge(there == null ? NAME_BYTES + RECORD_BYTES : RECORD_BYTES);
+        if (there != null) {
+            there.add(record.apply(there.get(0).getName()));
+            return;
         }
+        records.put(name, new ArrayList<>(List.of(record.apply(name))));
         for (int skipped = 1; name.labels() - skipped > domain.labels(); skipped++) {
             branches.add(new Name(name, skipped));
         }

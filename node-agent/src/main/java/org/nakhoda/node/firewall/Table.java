@@ -34,13 +34,18 @@ public record Table(String name, SortedMap<String, Chain> chains, SortedMap<Stri
      * A set or a map.
      *
      * @param type of its keys and, for a map, its values; another type needs another name
-     * @param entries values by key; the values of a set are empty
+     * @param entries values by key, whose {@code toString} is nftables syntax; the values of a set are empty
      */
-    public record Elements(String type, SortedMap<String, String> entries) {
-        public static Elements set(String type, Collection<String> keys) {
-            SortedMap<String, String> entries = new TreeMap<>();
+    public record Elements(String type, SortedMap<?, String> entries) {
+        public static <K extends Comparable<K>> Elements set(String type, Collection<K> keys) {
+            SortedMap<K, String> entries = new TreeMap<>();
             keys.forEach(key -> entries.put(key, ""));
             return new Elements(type, entries);
+        }
+
+        /** @param ranges must not overlap, and must not change while the set keeps its name */
+        public static Elements intervals(String type, Collection<String> ranges) {
+            return set(type + "; flags interval", ranges);
         }
 
         /** By key, the verdicts to follow. */
@@ -112,10 +117,13 @@ public record Table(String name, SortedMap<String, Chain> chains, SortedMap<Stri
     }
 
     private void removeElements(List<String> script, String set, Elements old) {
-        Map<String, String> now = sets.containsKey(set) ? sets.get(set).entries : Map.of();
+        if (!sets.containsKey(set) && old.keyword().equals("set")) {
+            return; // deleted as a whole; only a map holds references to chains
+        }
+        Map<?, String> now = sets.containsKey(set) ? sets.get(set).entries : Map.of();
         String keys = old.entries.entrySet().stream()
                 .filter(entry -> !entry.getValue().equals(now.get(entry.getKey())))
-                .map(Map.Entry::getKey)
+                .map(entry -> entry.getKey().toString())
                 .collect(Collectors.joining(", "));
         if (!keys.isEmpty()) {
             script.add("delete element " + name + " " + set + " { " + keys + " }");
@@ -123,7 +131,7 @@ public record Table(String name, SortedMap<String, Chain> chains, SortedMap<Stri
     }
 
     private void addElements(List<String> script, String set, Elements elements, Elements old) {
-        Map<String, String> there = old == null ? Map.of() : old.entries;
+        Map<?, String> there = old == null ? Map.of() : old.entries;
         String added = elements.entries.entrySet().stream()
                 .filter(entry -> !entry.getValue().equals(there.get(entry.getKey())))
                 .map(entry -> entry.getKey() + (entry.getValue().isEmpty() ? "" : " : " + entry.getValue()))

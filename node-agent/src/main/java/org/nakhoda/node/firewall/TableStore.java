@@ -1,11 +1,44 @@
 package org.nakhoda.node.firewall;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import java.io.IOException;
-import org.nakhoda.client.host.Command;
+import java.util.List;
+import java.util.TreeMap;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
-/** One table of the kernel's. Every change is one transaction: all of it takes effect at once, or nothing. */
+/** One table of the kernel's. Every change is one transaction: all of it takes effect at once, or nothing. Thread-safe. */
 public final class TableStore {
-    private Table applied;
+    private static final Logger LOG = LoggerFactory.getLogger(TableStore.class);
+
+    private final Nftables nft;
+    private final Object tableLock = new Object();
+
+    /** The last table that the kernel accepted; null before the first. */
+    @GuardedBy("tableLock")
+    private Stamped applied;
+
+    @GuardedBy("tableLock")
+    private long replacedAt;
+
+    private record Stamped(Table table, TableStamp stamp) {
+        /** An empty table protects nothing, so it needs no stamp. */
+        static Stamped of(Table plain) {
+            TableStamp stamp = new TableStamp(plain.hashCode());
+            if (plain.chains().isEmpty()) {
+                return new Stamped(plain, stamp);
+            }
+            Table table = new Table(plain.name(), new TreeMap<>(plain.chains()), new TreeMap<>(plain.sets()));
+            table.chains().put(TableStamp.ANCHOR, Table.Chain.of(List.of(TableStamp.ANCHOR_RULE)));
+            table.sets().put(TableStamp.ANCHOR, Table.Elements.set(TableStamp.SET_TYPE, List.<String>of()));
+            table.sets().put(stamp.setName(), Table.Elements.set(TableStamp.SET_TYPE, List.<String>of()));
+            return new Stamped(table, stamp);
+        }
+    }
+
+    public TableStore(Nftables nft) {
+        this.nft = nft;
+    }
 
     /**
      * What an earlier process left is replaced by the first call.
@@ -13,22 +46,57 @@ public final class TableStore {
      * @return whether anything had to change
      */
     public boolean apply(Table wanted) throws IOException {
-        String script = applied == null ? wanted.replacement() : wanted.changesFrom(applied);
-        if (script.isEmpty()) {
+        Stamped next = Stamped.of(wanted);
+        synchronized (tableLock) {
+            if (applied != null) {
+                String script = next.table.changesFrom(applied.table);
+                if (script.isEmpty()) {
+                    return false;
+                }
+                try {
+                    nft.load(script);
+                    applied = next;
+                    return true;
+                } catch (IOException e) {
+                    LOG.warn("Failed to update nftables table {}, replacing it: {}", wanted.name(), e.getMessage());
+                }
+            }
+            replace(next);
+            return true;
+        }
+    }
+
+    /**
+     * Writes the last applied table again if another program has deleted, flushed or replaced it.
+     *
+     * @return whether it had to
+     */
+    public boolean restore() throws IOException {
+        synchronized (tableLock) {
+            if (applied == null) {
+                return false;
+            }
+            if (!applied.table.chains().isEmpty() && !applied.stamp.isIntact(nft, applied.table.name())) {
+                LOG.warn("Another program changed nftables table {}, restoring it", applied.table.name());
+                replace(applied);
+                return true;
+            }
+            if (System.nanoTime() - replacedAt > TableStamp.REWRITE_INTERVAL.toNanos()) {
+                replace(applied);
+            }
             return false;
         }
-        applied = null; // until it is known that all of it is there
-        load(script);
-        applied = wanted;
-        return true;
+    }
+
+    @GuardedBy("tableLock")
+    private void replace(Stamped next) throws IOException {
+        nft.load(next.table.replacement());
+        applied = next;
+        replacedAt = System.nanoTime();
     }
 
     /** Takes a table away. */
     public static void remove(String table) throws IOException {
-        load(Table.removal(table));
-    }
-
-    private static void load(String script) throws IOException {
-        Command.runWithInput(script, "nft", "-f", "-");
+        Nftables.HOST.load(Table.removal(table));
     }
 }

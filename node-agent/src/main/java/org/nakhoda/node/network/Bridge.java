@@ -8,8 +8,11 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Stream;
+import org.nakhoda.api.net.IpAddress;
+import org.nakhoda.api.net.IpPrefix;
 import org.nakhoda.api.settings.IpRange;
 import org.nakhoda.api.settings.IpRange.Family;
 import org.nakhoda.client.host.Command;
@@ -32,7 +35,7 @@ public final class Bridge {
 
     private final List<IpRange> clusterCidrs;
     private final List<IpRange> serviceCidrs;
-    private final Collection<String> dnsAddresses;
+    private final Collection<IpAddress> dnsAddresses;
 
     /**
      * What there is already.
@@ -45,14 +48,18 @@ public final class Bridge {
     }
 
     /** Each has IPv6 beside IPv4 or not; of a family in which the node has no range nothing is set up. */
-    public Bridge(List<IpRange> clusterCidrs, List<IpRange> serviceCidrs, Collection<String> dnsAddresses) {
+    public Bridge(List<IpRange> clusterCidrs, List<IpRange> serviceCidrs, Collection<IpAddress> dnsAddresses) {
         this.clusterCidrs = clusterCidrs;
         this.serviceCidrs = serviceCidrs;
         this.dnsAddresses = dnsAddresses;
     }
 
-    /** Makes it, or brings it into shape; can be run again at any time. */
-    public void ensure(List<IpRange> podCidrs) throws IOException {
+    /**
+     * Makes it, or brings it into shape; can be run again at any time.
+     *
+     * @return the kernel options that it depends on, as files below {@code /proc/sys/net}
+     */
+    public Set<String> ensure(List<IpRange> podCidrs) throws IOException {
         if (hasIpv6(podCidrs)) {
             Ipv6Switches.prepare();
         }
@@ -60,10 +67,12 @@ public final class Bridge {
         for (String command : commands(podCidrs, present)) {
             Command.run(("ip " + command).split(" "));
         }
-        set(options(podCidrs, present));
+        Map<String, String> options = options(podCidrs, present);
+        set(options);
         if (!present.exists) {
             LOG.info("{} made for pods of {}", NAME, podCidrs);
         }
+        return options.keySet();
     }
 
     /** @param options the kernel's, as files below {@code /proc/sys/net} */
@@ -103,11 +112,11 @@ public final class Bridge {
         }
         commands.add("link set " + NAME + " up");
         for (IpRange pods : podCidrs) {
-            String gateway = PodRanges.gateway(pods);
-            commands.add(addition(gateway));
+            IpAddress gateway = PodRanges.gateway(pods);
+            commands.add(addition(gateway, NAME));
             dnsAddresses.stream()
                     .filter(address -> Family.of(address) == pods.family())
-                    .forEach(address -> commands.add(addition(address)));
+                    .forEach(address -> commands.add(addition(address, NAME)));
             String whole = gateway + "/" + pods.prefixLength();
             if (!present.pods && present.addresses.contains(whole)) {
                 commands.add("address delete " + whole + " dev " + NAME);
@@ -122,9 +131,8 @@ public final class Bridge {
     }
 
     /** Nobody else has these addresses, so that nobody is asked for them, which would take a second. */
-    static String addition(String address) {
-        boolean four = Family.of(address) == Family.IPV4;
-        return "address replace " + address + (four ? "/32" : "/128") + " dev " + NAME + (four ? "" : " nodad");
+    static String addition(IpAddress address, String device) {
+        return "address replace " + IpPrefix.of(address) + " dev " + device + (address.isIpv4() ? "" : " nodad");
     }
 
     private static Stream<IpRange> ofFamily(List<IpRange> ranges, IpRange like) {

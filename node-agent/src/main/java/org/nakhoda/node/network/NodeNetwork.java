@@ -6,17 +6,23 @@ import io.fabric8.kubernetes.api.model.Node;
 import io.fabric8.kubernetes.api.model.Service;
 import io.fabric8.kubernetes.api.model.discovery.v1.EndpointSlice;
 import java.io.IOException;
-import java.net.InetAddress;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
+import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.Executor;
+import java.util.concurrent.atomic.AtomicBoolean;
+import org.nakhoda.api.net.IpAddress;
+import org.nakhoda.api.net.IpPrefix;
 import org.nakhoda.api.settings.IpRange;
 import org.nakhoda.api.settings.IpRange.Family;
 import org.nakhoda.api.settings.Settings;
+import org.nakhoda.client.event.EventRecorder;
 import org.nakhoda.client.informer.Informers;
 import org.nakhoda.client.queue.Backoff;
 import org.nakhoda.client.queue.ObjectName;
@@ -26,6 +32,9 @@ import org.nakhoda.client.reconcile.Result;
 import org.nakhoda.node.balancer.PoolAnnouncer;
 import org.nakhoda.node.dns.DnsAddresses;
 import org.nakhoda.node.dns.DnsServer;
+import org.nakhoda.node.dns.ZoneCache;
+import org.nakhoda.node.event.ObjectWarnings;
+import org.nakhoda.node.firewall.TableStamp;
 import org.nakhoda.node.policy.PolicyEnforcer;
 import org.nakhoda.node.proxy.ServiceProxy;
 import org.slf4j.Logger;
@@ -40,18 +49,21 @@ import org.slf4j.LoggerFactory;
  *
  * Where another network connects the pods, only services, service rules and DNS are left to the node.
  *
- * <p>What goes wrong is logged and tried again. Closing leaves everything in place, so that pods keep their network while the
+ * <p>What goes wrong is logged and tried again, and what other programs change is restored. Closing leaves everything in place, so that pods keep their network while the
  * agent is restarted; {@link #remove} takes it all away.
  */
 public final class NodeNetwork implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(NodeNetwork.class);
-    private static final Backoff RETRY = new Backoff(Duration.ofMillis(500), Duration.ofSeconds(2));
+    private static final Backoff RETRY = new Backoff(Duration.ofMillis(500), TableStamp.CHECK_INTERVAL);
     private static final int DNS_PORT = 53;
 
     private final Settings settings;
     private final Informers informers;
     private final ServiceProxy proxy;
     private final PoolAnnouncer announcer;
+    private final ZoneCache zone;
+    private final ObjectWarnings nodeWarnings;
+    private final NetworkRepair repair = new NetworkRepair();
     private final ControllerRunner<String> runner;
     private final Object lock = new Object();
 
@@ -59,25 +71,45 @@ public final class NodeNetwork implements AutoCloseable {
     private boolean closed;
 
     @GuardedBy("lock")
-    private final SortedMap<String, DnsServer> dns = new TreeMap<>();
+    private final SortedMap<IpAddress, DnsServer> dns = new TreeMap<>();
 
-    private List<IpRange> podCidrs = List.of();
-    private List<String> dnsAddresses = List.of();
+    /** What the kernel's network is to be; null until the node has a pod network. */
+    private Plan plan;
+
+    private final AtomicBoolean clusterChanged = new AtomicBoolean();
+
+    /** @param podCidrs and {@code peers}: none where another network connects the pods */
+    private record Plan(
+            List<IpRange> podCidrs,
+            List<IpAddress> dnsAddresses,
+            Uplink uplink,
+            SortedMap<IpPrefix, PeerRoute> peers) {}
 
     /** @param informers not started yet: this asks for nodes, services, endpoint slices and namespaces */
-    public NodeNetwork(Settings settings, Informers informers, Executor executor) {
+    public NodeNetwork(Settings settings, Informers informers, EventRecorder events, Executor executor) {
+        this.nodeWarnings = new ObjectWarnings(events, "InvalidNodeNetwork");
         this.settings = settings;
         this.informers = informers;
         this.runner = ControllerRunner.<String>named(
                         "node-network",
                         node -> {
                             update();
-                            return Result.done();
+                            return Result.after(TableStamp.CHECK_INTERVAL);
                         },
                         executor)
                 .queue(() -> new WorkQueue<>(RETRY))
                 .build();
-        this.proxy = new ServiceProxy(settings, informers, executor);
+        this.proxy = new ServiceProxy(settings, informers, events, executor);
+        this.zone = new ZoneCache(
+                new DnsServer.Source(
+                        settings.clusterDomain(),
+                        settings.clusterCidrs(),
+                        this::services,
+                        this::slices,
+                        () -> informers.of(Namespace.class).all().stream()
+                                .map(namespace -> namespace.getMetadata().getName())
+                                .toList()),
+                new ObjectWarnings(events, "InvalidDNSRecords")::setAll);
         this.announcer = new PoolAnnouncer(settings, informers);
         informers.of(Node.class).onChange(change -> nodesChanged());
         informers.of(Service.class).onChange(change -> {
@@ -107,19 +139,28 @@ public final class NodeNetwork implements AutoCloseable {
     }
 
     private void namesChanged() {
-        synchronized (lock) {
-            dns.values().forEach(DnsServer::changed);
-        }
+        zone.changed();
     }
 
     private void nodesChanged() {
+        clusterChanged.set(true);
         runner.add(settings.nodeName());
     }
 
     private void update() throws IOException {
+        Uplink uplink = Uplink.of(settings.nodeAddresses());
+        if (clusterChanged.getAndSet(false) || plan != null && !uplink.equals(plan.uplink())) {
+            plan(uplink).filter(next -> !next.equals(plan)).ifPresent(this::follow);
+        }
+        if (plan != null) {
+            repair.run(plan.podCidrs(), this::setUp);
+        }
+    }
+
+    private Optional<Plan> plan(Uplink uplink) {
+        List<IpAddress> addresses = DnsAddresses.of(settings.dnsServiceAddress(), informers.of(Service.class));
         if (!settings.ownNetwork()) {
-            serveOtherNetwork();
-            return;
+            return Optional.of(new Plan(List.of(), addresses, uplink, new TreeMap<>()));
         }
         List<IpRange> given = informers
                 .of(Node.class)
@@ -127,76 +168,83 @@ public final class NodeNetwork implements AutoCloseable {
                 .map(PodRanges::of)
                 .orElse(List.of());
         if (given.isEmpty()) {
-            return;
+            return Optional.empty();
         }
-        List<String> wanted = DnsAddresses.of(settings.dnsServiceAddress(), informers.of(Service.class)).stream()
-                .filter(address -> given.stream().anyMatch(range -> range.family() == Family.of(address)))
-                .toList();
-        if (!given.equals(podCidrs) || !wanted.equals(dnsAddresses)) {
-            setUp(given, wanted);
-            podCidrs = given;
-            dnsAddresses = wanted;
+        List<ObjectWarnings.Warning> rejected = new ArrayList<>();
+        SortedMap<IpPrefix, PeerRoute> peers = PeerRoute.toAll(
+                informers.of(Node.class).all(),
+                settings.nodeName(),
+                given,
+                settings.clusterCidrs(),
+                uplink,
+                rejected::add);
+        nodeWarnings.setAll(rejected);
+        return Optional.of(new Plan(
+                given,
+                addresses.stream()
+                        .filter(address -> given.stream().anyMatch(range -> range.family() == Family.of(address)))
+                        .toList(),
+                uplink,
+                peers));
+    }
+
+    private void follow(Plan next) {
+        if (plan == null
+                || !plan.podCidrs().equals(next.podCidrs())
+                || !plan.dnsAddresses().equals(next.dnsAddresses())) {
+            if (!settings.ownNetwork()) {
+                LOG.info("Another network connects the pods; DNS answers at {}", next.dnsAddresses());
+            } else {
+                LOG.info(
+                        "Pods of this node get addresses of {}; DNS answers at {}",
+                        next.podCidrs(),
+                        next.dnsAddresses());
+                if (next.podCidrs().size() < settings.clusterCidrs().size()) {
+                    LOG.warn(
+                            "Pods of this node have no IPv6 addresses, for it is older than the cluster's IPv6 network: drain"
+                                    + " it, delete its Node object, and start it again");
+                }
+            }
         }
-        Uplink uplink = Uplink.of(settings.nodeAddresses());
-        SortedMap<String, PeerRoute> peers =
-                PeerRoute.toAll(informers.of(Node.class).all(), settings.nodeName(), podCidrs, uplink);
-        boolean wrapped = peers.values().stream().anyMatch(peer -> !peer.sameLink());
+        plan = next;
+        repair.invalidate();
+    }
+
+    private Set<String> setUp() throws IOException {
+        if (!settings.ownNetwork()) {
+            Set<String> options =
+                    new ServiceLink(settings.serviceCidrs(), plan.dnsAddresses()).ensure(settings.nodeAddresses());
+            answerAt(plan.dnsAddresses());
+            return options;
+        }
+        Set<String> options = new Bridge(settings.clusterCidrs(), settings.serviceCidrs(), plan.dnsAddresses())
+                .ensure(plan.podCidrs());
+        answerAt(plan.dnsAddresses());
+        boolean wrapped = plan.peers().values().stream().anyMatch(peer -> !peer.sameLink());
         CniConfiguration.write(
                 settings.dataDir().resolve("cni/net.d"),
-                podCidrs,
+                plan.podCidrs(),
                 settings.dataDir().resolve("cni/addresses"),
-                uplink.mtu() - (wrapped ? NodeRoutes.VXLAN_OVERHEAD : 0));
-        NodeRoutes.update(peers, uplink, podCidrs);
+                plan.uplink().mtu() - (wrapped ? NodeRoutes.VXLAN_OVERHEAD : 0));
+        NodeRoutes.update(plan.peers(), plan.uplink(), plan.podCidrs());
+        return options;
     }
 
-    private void serveOtherNetwork() throws IOException {
-        List<String> wanted = DnsAddresses.of(settings.dnsServiceAddress(), informers.of(Service.class));
-        if (!wanted.equals(dnsAddresses)) {
-            new ServiceLink(settings.serviceCidrs(), wanted).ensure(settings.nodeAddresses());
-            answerAt(wanted);
-            dnsAddresses = wanted;
-            LOG.info("Another network connects the pods; DNS answers at {}", wanted);
-        }
-    }
-
-    private void setUp(List<IpRange> ranges, List<String> answering) throws IOException {
-        new Bridge(settings.clusterCidrs(), settings.serviceCidrs(), answering).ensure(ranges);
-        answerAt(answering);
-        LOG.info("Pods of this node get addresses of {}; DNS answers at {}", ranges, answering);
-        if (ranges.size() < settings.clusterCidrs().size()) {
-            LOG.warn("Pods of this node have no IPv6 addresses, for it is older than the cluster's IPv6 network: drain"
-                    + " it, delete its Node object, and start it again");
-        }
-    }
-
-    private void answerAt(List<String> answering) throws IOException {
+    private void answerAt(List<IpAddress> answering) throws IOException {
         synchronized (lock) {
-            for (String former : List.copyOf(dns.keySet())) {
+            for (IpAddress former : List.copyOf(dns.keySet())) {
                 if (!answering.contains(former)) {
                     dns.remove(former).close();
                 }
             }
-            for (String address : answering) {
+            for (IpAddress address : answering) {
                 if (!dns.containsKey(address) && !closed) {
-                    dns.put(address, startDns(address));
+                    dns.put(
+                            address,
+                            DnsServer.start(address.toInetAddress(), DNS_PORT, zone, Path.of("/etc/resolv.conf")));
                 }
             }
         }
-    }
-
-    private DnsServer startDns(String address) throws IOException {
-        return DnsServer.start(
-                InetAddress.getByName(address),
-                DNS_PORT,
-                new DnsServer.Source(
-                        settings.clusterDomain(),
-                        settings.clusterCidrs(),
-                        this::services,
-                        this::slices,
-                        () -> informers.of(Namespace.class).all().stream()
-                                .map(namespace -> namespace.getMetadata().getName())
-                                .toList()),
-                Path.of("/etc/resolv.conf"));
     }
 
     @Override

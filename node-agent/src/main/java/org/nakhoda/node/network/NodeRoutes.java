@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import org.nakhoda.api.net.IpPrefix;
 import org.nakhoda.api.settings.IpRange;
 import org.nakhoda.api.settings.IpRange.Family;
 import org.nakhoda.client.host.Command;
@@ -32,12 +33,14 @@ final class NodeRoutes {
      *
      * @param own ranges of this node
      */
-    static void update(SortedMap<String, PeerRoute> wanted, Uplink uplink, List<IpRange> own) throws IOException {
-        if (wanted.values().stream().anyMatch(route -> !route.sameLink())
-                && NetworkInterface.getByName(VXLAN) == null) {
-            device(uplink).forEach(NodeRoutes::attempt);
+    static void update(SortedMap<IpPrefix, PeerRoute> wanted, Uplink uplink, List<IpRange> own) throws IOException {
+        if (wanted.values().stream().anyMatch(route -> !route.sameLink())) {
+            NetworkInterface existing = NetworkInterface.getByName(VXLAN);
+            if (existing == null || !existing.isUp()) {
+                device(uplink).stream().skip(existing == null ? 0 : 1).forEach(NodeRoutes::attempt);
+            }
         }
-        SortedMap<String, PeerRoute> present = new TreeMap<>();
+        SortedMap<IpPrefix, PeerRoute> present = new TreeMap<>();
         for (IpRange range : own) {
             present.putAll(PeerRoute.read(ip(ofOurs("show", range))));
         }
@@ -65,7 +68,7 @@ final class NodeRoutes {
     }
 
     static List<String> changes(
-            SortedMap<String, PeerRoute> present, SortedMap<String, PeerRoute> wanted, List<IpRange> own) {
+            SortedMap<IpPrefix, PeerRoute> present, SortedMap<IpPrefix, PeerRoute> wanted, List<IpRange> own) {
         List<String> commands = new ArrayList<>();
         present.forEach((pods, route) -> {
             if (!wanted.containsKey(pods)) {

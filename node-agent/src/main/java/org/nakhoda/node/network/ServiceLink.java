@@ -7,7 +7,9 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
+import org.nakhoda.api.net.IpAddress;
 import org.nakhoda.api.settings.IpRange;
 import org.nakhoda.api.settings.IpRange.Family;
 import org.nakhoda.client.host.Command;
@@ -20,20 +22,22 @@ final class ServiceLink {
     private static final String BRIDGED_TRAFFIC = "bridge/bridge-nf-call-iptables";
 
     private final List<IpRange> serviceCidrs;
-    private final List<String> dnsAddresses;
+    private final List<IpAddress> dnsAddresses;
 
-    ServiceLink(List<IpRange> serviceCidrs, List<String> dnsAddresses) {
+    ServiceLink(List<IpRange> serviceCidrs, List<IpAddress> dnsAddresses) {
         this.serviceCidrs = serviceCidrs;
         this.dnsAddresses = dnsAddresses;
     }
 
-    /** Makes it, or brings it into shape; can be run again at any time. */
-    void ensure(List<String> nodeAddresses) throws IOException {
+    /** See {@link Bridge#ensure}. */
+    Set<String> ensure(List<String> nodeAddresses) throws IOException {
         boolean exists = NetworkInterface.getByName(Bridge.NAME) != null;
         for (String command : commands(nodeAddresses, exists)) {
             Command.run(("ip " + command).split(" "));
         }
-        Bridge.set(options(Files.exists(Path.of("/proc/sys/net", BRIDGED_TRAFFIC))));
+        Map<String, String> options = options(Files.exists(Path.of("/proc/sys/net", BRIDGED_TRAFFIC)));
+        Bridge.set(options);
+        return options.keySet();
     }
 
     /**
@@ -46,10 +50,11 @@ final class ServiceLink {
         if (!exists) {
             commands.add("link add " + Bridge.NAME + " type bridge");
         }
-        dnsAddresses.forEach(address -> commands.add(Bridge.addition(address)));
+        dnsAddresses.forEach(address -> commands.add(Bridge.addition(address, Bridge.NAME)));
         commands.add("link set " + Bridge.NAME + " up");
         for (IpRange services : serviceCidrs) {
             nodeAddresses.stream()
+                    .map(IpAddress::parse)
                     .filter(address -> Family.of(address) == services.family())
                     .findFirst()
                     .ifPresent(address ->

@@ -5,6 +5,7 @@ import java.net.InetAddress;
 import java.net.NetworkInterface;
 import java.util.ArrayList;
 import java.util.List;
+import org.nakhoda.api.net.IpAddress;
 import org.nakhoda.api.settings.IpRange;
 
 /**
@@ -26,7 +27,7 @@ public record Uplink(int mtu, List<IpRange> links) {
         List<IpRange> links = new ArrayList<>();
         int mtu = Integer.MAX_VALUE;
         for (String nodeAddress : nodeAddresses) {
-            InetAddress address = InetAddress.getByName(nodeAddress);
+            InetAddress address = IpAddress.parse(nodeAddress).toInetAddress();
             NetworkInterface device = NetworkInterface.getByInetAddress(address);
             if (device != null) {
                 mtu = Math.min(mtu, device.getMTU());
@@ -40,7 +41,7 @@ public record Uplink(int mtu, List<IpRange> links) {
         return new Uplink(mtu == Integer.MAX_VALUE ? USUAL_MTU : mtu, links);
     }
 
-    boolean reaches(String address) {
-        return links.stream().anyMatch(link -> link.contains(address));
+    boolean reaches(IpAddress address) {
+        return links.stream().anyMatch(link -> link.toPrefix().contains(address));
     }
 }

@@ -5,6 +5,7 @@ import io.fabric8.kubernetes.api.model.networking.v1.NetworkPolicyPeer;
 import io.fabric8.kubernetes.api.model.networking.v1.NetworkPolicyPort;
 import java.util.List;
 import java.util.Locale;
+import java.util.Objects;
 
 /** Of connections, as seen from the pod that a policy selects. */
 enum Direction {
@@ -12,6 +13,7 @@ enum Direction {
         @Override
         List<Allowed> allowedBy(NetworkPolicy policy) {
             return policy.getSpec().getIngress().stream()
+                    .filter(Objects::nonNull)
                     .map(rule -> new Allowed(rule.getFrom(), rule.getPorts()))
                     .toList();
         }
@@ -20,6 +22,7 @@ enum Direction {
         @Override
         List<Allowed> allowedBy(NetworkPolicy policy) {
             return policy.getSpec().getEgress().stream()
+                    .filter(Objects::nonNull)
                     .map(rule -> new Allowed(rule.getTo(), rule.getPorts()))
                     .toList();
         }

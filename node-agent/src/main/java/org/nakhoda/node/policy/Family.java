@@ -1,7 +1,8 @@
 package org.nakhoda.node.policy;
 
+import java.math.BigInteger;
 import java.util.stream.Stream;
-import org.nakhoda.node.policy.NetworkPod.Port;
+import org.nakhoda.api.net.IpAddress;
 
 /** The two families of addresses, as nftables writes them. */
 enum Family {
@@ -22,17 +23,15 @@ enum Family {
         this.suffix = suffix;
     }
 
-    /** @param address or a range of them */
-    static Family of(String address) {
-        return address.indexOf(':') < 0 ? IPV4 : IPV6;
+    static Family of(IpAddress address) {
+        return address.isIpv4() ? IPV4 : IPV6;
     }
 
-    Stream<String> addresses(NetworkPod pod) {
+    Stream<IpAddress> addresses(NetworkPod pod) {
         return pod.addresses().stream().filter(address -> of(address) == this);
     }
 
-    /** Elements that name the places where a pod listens at a port. */
-    Stream<String> places(NetworkPod pod, Port port) {
-        return addresses(pod).map(address -> address + " . " + port.protocol() + " . " + port.number());
+    IpAddress address(BigInteger number) {
+        return IpAddress.of(number, this == IPV4 ? 32 : 128);
     }
 }

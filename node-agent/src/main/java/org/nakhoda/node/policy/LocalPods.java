@@ -9,6 +9,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import org.nakhoda.api.net.IpAddress;
 
 /**
  * The node's own pods as the runtime has them: it knows an address before any status shows it, and for as long as
@@ -70,7 +71,7 @@ final class LocalPods {
     List<NetworkPod> among(Collection<NetworkPod> cluster) {
         synchronized (podsLock) {
             Map<String, NetworkPod> own = new HashMap<>(pods);
-            Set<String> taken = new HashSet<>();
+            Set<IpAddress> taken = new HashSet<>();
             pods.values().forEach(pod -> taken.addAll(pod.addresses()));
             List<NetworkPod> all = new ArrayList<>();
             for (NetworkPod pod : cluster) {

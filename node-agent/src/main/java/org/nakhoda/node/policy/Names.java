@@ -8,7 +8,7 @@ import java.util.HexFormat;
 /** Names of chains and sets: unique, the same for the same identity, and short enough for nftables. */
 final class Names {
     private static final int LONGEST_READABLE = 60;
-    private static final int HASH_BYTES = 8;
+    private static final int HASH_BYTES = 12;
 
     private Names() {}
 

@@ -1,17 +1,17 @@
 package org.nakhoda.node.policy;
 
-import io.fabric8.kubernetes.api.model.ContainerPort;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodIP;
 import io.fabric8.kubernetes.api.model.PodStatus;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.nakhoda.api.net.IpAddress;
+import org.nakhoda.node.firewall.Protocol;
 import org.nakhoda.node.spec.PodSpecs;
 
 /**
@@ -26,16 +26,12 @@ public record NetworkPod(
         String namespace,
         String node,
         Map<String, String> labels,
-        List<String> addresses,
+        List<IpAddress> addresses,
         Set<Port> ports) {
     private static final Set<String> ENDED = Set.of("Succeeded", "Failed");
 
-    /**
-     * A port of a container's.
-     *
-     * @param protocol as nftables writes it: tcp, udp or sctp
-     */
-    public record Port(String name, String protocol, int number) {}
+    /** A port of a container's. */
+    public record Port(String name, Protocol protocol, int number) {}
 
     /** Empty for pods that have no address of their own: those of the node's network, and those that have ended. */
     public static Optional<NetworkPod> of(Pod pod) {
@@ -47,7 +43,7 @@ public record NetworkPod(
         return addresses.isEmpty() ? Optional.empty() : of(pod, addresses);
     }
 
-    /** The same with addresses that the pod's status may not show yet. */
+    /** The same with addresses that the pod's status may not show yet. Text that is not an address is left out. */
     public static Optional<NetworkPod> of(Pod pod, List<String> addresses) {
         if (PodSpecs.hostNetwork(pod)) {
             return Optional.empty();
@@ -58,20 +54,20 @@ public record NetworkPod(
                 pod.getMetadata().getNamespace(),
                 Objects.requireNonNullElse(pod.getSpec().getNodeName(), ""),
                 labels == null ? Map.of() : Map.copyOf(labels),
-                List.copyOf(addresses),
+                List.copyOf(addresses.stream()
+                        .flatMap(text -> IpAddress.tryParse(text).stream())
+                        .toList()),
                 ports(pod)));
     }
 
     private static Set<Port> ports(Pod pod) {
         return Stream.concat(pod.getSpec().getContainers().stream(), PodSpecs.sidecars(pod).stream())
                 .flatMap(container -> container.getPorts().stream())
-                .filter(port -> port.getName() != null)
-                .map(port -> new Port(port.getName(), protocol(port), port.getContainerPort()))
+                .filter(port -> port.getName() != null && Protocol.isPort(port.getContainerPort()))
+                .flatMap(port -> Protocol.tryParse(port.getProtocol())
+                        .map(protocol -> new Port(port.getName(), protocol, port.getContainerPort()))
+                        .stream())
                 .collect(Collectors.toUnmodifiableSet());
-    }
-
-    private static String protocol(ContainerPort port) {
-        return Objects.requireNonNullElse(port.getProtocol(), "TCP").toLowerCase(Locale.ROOT);
     }
 
     /** The same, with parts that other pods have, too. */
@@ -80,7 +76,7 @@ public record NetworkPod(
                 uid, shared.one(namespace), shared.one(node), shared.one(labels), addresses, shared.one(ports));
     }
 
-    NetworkPod at(List<String> newAddresses) {
+    NetworkPod at(List<IpAddress> newAddresses) {
         return new NetworkPod(uid, namespace, node, labels, List.copyOf(newAddresses), ports);
     }
 }

@@ -2,6 +2,7 @@ package org.nakhoda.node.policy;
 
 import io.fabric8.kubernetes.api.model.Namespace;
 import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.api.model.Service;
 import io.fabric8.kubernetes.api.model.networking.v1.NetworkPolicy;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.io.IOException;
@@ -17,6 +18,11 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
+import org.nakhoda.api.net.IpPrefix;
+import org.nakhoda.api.networking.DnsPolicyMode;
+import org.nakhoda.api.settings.IpRange;
+import org.nakhoda.api.settings.Settings;
+import org.nakhoda.client.event.EventRecorder;
 import org.nakhoda.client.informer.Change;
 import org.nakhoda.client.informer.Informer;
 import org.nakhoda.client.informer.Informers;
@@ -25,6 +31,10 @@ import org.nakhoda.client.queue.WorkQueue;
 import org.nakhoda.client.reconcile.ControllerRunner;
 import org.nakhoda.client.reconcile.Feed;
 import org.nakhoda.client.reconcile.Result;
+import org.nakhoda.node.dns.DnsAddresses;
+import org.nakhoda.node.event.ObjectWarnings;
+import org.nakhoda.node.firewall.Nftables;
+import org.nakhoda.node.firewall.TableStamp;
 import org.nakhoda.node.firewall.TableStore;
 import org.nakhoda.node.pod.PodIsolation;
 import org.nakhoda.node.spec.PodSpecs;
@@ -33,16 +43,19 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Keeps the node's packet filter in line with the cluster's NetworkPolicies. A burst of changes costs one transaction, and
- * one that fails is tried again, whole.
+ * one that fails is tried again, whole. The table is verified every two seconds, also while the API is down.
  *
  * <p>A new pod's address is {@link #isInForce asked about} before its containers start. Closing leaves the rules in place.
  */
 public final class PolicyEnforcer implements PodIsolation, AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(PolicyEnforcer.class);
-    private static final Backoff BACKOFF = new Backoff(Duration.ofMillis(200), Duration.ofSeconds(10));
+    private static final Backoff BACKOFF = new Backoff(Duration.ofMillis(200), TableStamp.CHECK_INTERVAL);
 
     /** All rules are one thing to bring up to date. */
     private static final String RULES = "rules";
+
+    /** A key of its own, so that verification never waits for the API. */
+    private static final String VERIFY = "verify";
 
     /** Masters that are upgraded show pods that they did not show before. */
     private static final Duration ASK_AGAIN = Duration.ofMinutes(1);
@@ -51,6 +64,9 @@ public final class PolicyEnforcer implements PodIsolation, AutoCloseable {
     private static final int REST = 4;
 
     private final String node;
+    private final Settings settings;
+    private final Informer<Service> services;
+    private final ObjectWarnings warnings;
     private final Informer<NetworkPolicy> policies;
     private final Consumer<String> wake;
     private final Executor executor;
@@ -59,26 +75,32 @@ public final class PolicyEnforcer implements PodIsolation, AutoCloseable {
     private final Map<String, Map<String, String>> namespaces = new ConcurrentHashMap<>();
     private final RemotePods remotePods;
     private final AtomicBoolean remoteChange = new AtomicBoolean();
-    private final TableStore table = new TableStore();
+    private final TableStore table = new TableStore(Nftables.HOST);
     private final ControllerRunner<String> runner;
+
+    private volatile boolean appliesToDns;
 
     /** How long it took last to make the rules. */
     private volatile Duration cost = Duration.ZERO;
 
     /**
      * @param client stays the caller's, who closes it after this
-     * @param informers not started yet: this asks for policies and namespaces
+     * @param informers not started yet: this asks for policies, namespaces and services
      * @param own the node's own pods; not started yet either
      * @param wake is told the uid of each pod that may start now
      */
     public PolicyEnforcer(
-            String node,
+            Settings settings,
             KubernetesClient client,
             Informers informers,
             Informer<Pod> own,
             Consumer<String> wake,
+            EventRecorder events,
             Executor executor) {
-        this.node = node;
+        this.node = settings.nodeName();
+        this.settings = settings;
+        this.services = informers.of(Service.class);
+        this.warnings = new ObjectWarnings(events, "NetworkPolicyRejected");
         this.policies = informers.of(NetworkPolicy.class);
         this.wake = wake;
         this.executor = executor;
@@ -86,10 +108,12 @@ public final class PolicyEnforcer implements PodIsolation, AutoCloseable {
         Informer<Namespace> allNamespaces = informers.of(Namespace.class);
         own.onChange(this::podChanged);
         allNamespaces.onChange(this::namespaceChanged);
-        this.runner = ControllerRunner.named("network-policies", this::update, executor)
+        this.runner = ControllerRunner.named(
+                        "network-policies", (String key) -> key.equals(VERIFY) ? verify() : update(), executor)
                 .fedBy(Feed.of(policies, policy -> Stream.of(RULES)))
                 .fedBy(Feed.lookedUp(allNamespaces))
                 .fedBy(Feed.lookedUp(own))
+                .fedBy(Feed.of(services, service -> DnsAddresses.dependOn(service) ? Stream.of(RULES) : Stream.empty()))
                 .queue(() -> new WorkQueue<>(BACKOFF))
                 .build();
     }
@@ -97,6 +121,7 @@ public final class PolicyEnforcer implements PodIsolation, AutoCloseable {
     /** Begins once policies, namespaces and pods are known. */
     public void start() {
         runner.start();
+        runner.add(VERIFY);
     }
 
     /**
@@ -123,7 +148,12 @@ public final class PolicyEnforcer implements PodIsolation, AutoCloseable {
         }
     }
 
-    private Result update(String rules) throws IOException {
+    private Result verify() throws IOException {
+        table.restore();
+        return Result.after(TableStamp.CHECK_INTERVAL);
+    }
+
+    private Result update() throws IOException {
         List<NetworkPolicy> current = policies.all();
         RemotePods.State remote = RemotePods.State.KNOWN;
         if (current.isEmpty()) {
@@ -138,7 +168,17 @@ public final class PolicyEnforcer implements PodIsolation, AutoCloseable {
         long began = System.nanoTime();
         List<NetworkPod> all = local.among(Stream.concat(ownPods.values().stream(), remotePods.all().stream())
                 .toList());
-        if (table.apply(PolicyRules.of(node, new PolicyRules.Cluster(current, all, namespaces)))) {
+        List<IpPrefix> podNetworks =
+                settings.clusterCidrs().stream().map(IpRange::toPrefix).toList();
+        ClusterDns dns = appliesToDns
+                ? new ClusterDns(DnsAddresses.of(settings.dnsServiceAddress(), services), podNetworks)
+                : ClusterDns.EXEMPT;
+        PolicyRules.Plan plan = PolicyRules.of(
+                node,
+                new PolicyRules.Cluster(
+                        current, all, namespaces, settings.ownNetwork() ? podNetworks : List.of(), dns));
+        warnings.setAll(plan.warnings());
+        if (table.apply(plan.table())) {
             LOG.debug("{} network policies are in force", current.size());
         }
         local.cover(all).forEach(wake);
@@ -152,6 +192,11 @@ public final class PolicyEnforcer implements PodIsolation, AutoCloseable {
     }
 
     private void namespaceChanged(Change<Namespace> change) {
+        if (change.latest().getMetadata().getName().equals(DnsPolicyMode.NAMESPACE)) {
+            appliesToDns = DnsPolicyMode.of(change.latest().getMetadata().getAnnotations()) == DnsPolicyMode.ENFORCE;
+            runner.add(RULES);
+        }
+
         keep(
                 namespaces,
                 change.latest().getMetadata().getName(),

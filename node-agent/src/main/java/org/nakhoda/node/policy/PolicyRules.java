@@ -3,6 +3,7 @@ package org.nakhoda.node.policy;
 import io.fabric8.kubernetes.api.model.networking.v1.NetworkPolicy;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -10,8 +11,9 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Stream;
+import org.nakhoda.api.net.IpPrefix;
 import org.nakhoda.api.selector.LabelSelector;
-import org.nakhoda.client.meta.Selectors;
+import org.nakhoda.node.event.ObjectWarnings;
 import org.nakhoda.node.firewall.Table;
 import org.nakhoda.node.firewall.Table.Chain;
 import org.nakhoda.node.firewall.Table.Elements;
@@ -27,7 +29,9 @@ import org.nakhoda.node.firewall.Table.Elements;
  * Egress and ingress are base chains of their own, so that what one accepts the other still judges. Each node judges the
  * egress of its own pods and the ingress of its own pods, which makes both for every connection in the cluster. Packets
  * have their real destination here, for services were resolved before. What the node's own processes send or get is not
- * forwarded and passes: probes, and pods of the node's network.
+ * forwarded and passes: probes, and pods of the node's network. The exception is queries to the node's {@link ClusterDns}.
+ *
+ * <p>A policy that is invalid or too large fails closed: it isolates its pods and allows nothing.
  */
 final class PolicyRules {
     static final String TABLE = "inet nakhoda-policies";
@@ -37,16 +41,27 @@ final class PolicyRules {
     private final Cluster cluster;
     private final List<NetworkPod> own;
     private final AllowRules allowed;
+    private final List<ObjectWarnings.Warning> warnings = new ArrayList<>();
+
+    /** By direction, the isolated pods with the chains of their policies. A pod may have no policy that allows anything. */
+    private final Map<Direction, Map<NetworkPod, List<String>>> isolatedPods =
+            Map.of(Direction.INGRESS, new LinkedHashMap<>(), Direction.EGRESS, new LinkedHashMap<>());
+
+    /** @param warnings for the policies that allow nothing because they cannot be used */
+    record Plan(Table table, List<ObjectWarnings.Warning> warnings) {}
 
     /**
      * What is known of the cluster.
      *
      * @param namespaces their labels by name
+     * @param podNetworks empty if another network connects the pods, which then has to prevent forged sources
      */
     record Cluster(
             Collection<NetworkPolicy> policies,
             Collection<NetworkPod> pods,
-            Map<String, Map<String, String>> namespaces) {}
+            Map<String, Map<String, String>> namespaces,
+            List<IpPrefix> podNetworks,
+            ClusterDns dns) {}
 
     private PolicyRules(String node, Cluster cluster) {
         this.cluster = cluster;
@@ -54,35 +69,74 @@ final class PolicyRules {
         this.allowed = new AllowRules(cluster, sets);
     }
 
-    /** @param node whose pods are to be isolated; the table is empty if none is */
-    static Table of(String node, Cluster cluster) {
+    /** @param node whose pods are to be isolated; the table is empty if the cluster has no policies */
+    static Plan of(String node, Cluster cluster) {
         PolicyRules rules = new PolicyRules(node, cluster);
+        // small ones first, so that a policy that exhausts its namespace's share does not take them along
+        cluster.policies.stream()
+                .sorted(Comparator.comparingLong(PolicyRules::size).thenComparing(PolicyRules::name))
+                .forEach(rules::add);
         for (Direction direction : Direction.values()) {
             rules.isolate(direction);
         }
-        return new Table(TABLE, rules.chains, rules.sets);
+        if (!cluster.policies.isEmpty() && !cluster.podNetworks.isEmpty()) {
+            rules.chains.putAll(SourceGuard.chains(cluster.podNetworks));
+        }
+        return new Plan(new Table(TABLE, rules.chains, rules.sets), rules.warnings);
+    }
+
+    private static long size(NetworkPolicy policy) {
+        return Stream.of(Direction.values())
+                .flatMap(direction -> direction.allowedBy(policy).stream())
+                .mapToLong(rule -> 1L + rule.peers().size() + rule.ports().size())
+                .sum();
+    }
+
+    private static String name(NetworkPolicy policy) {
+        return policy.getMetadata().getNamespace() + "/" + policy.getMetadata().getName();
+    }
+
+    private void add(NetworkPolicy policy) {
+        List<NetworkPod> selected = own.stream()
+                .filter(pod -> pod.namespace().equals(policy.getMetadata().getNamespace()))
+                .toList();
+        Map<Direction, List<String>> rules = Map.of();
+        try {
+            // if the selector is invalid, the whole namespace stays selected
+            LabelSelector selector = PolicyRule.selector(policy.getSpec().getPodSelector());
+            selected = selected.stream()
+                    .filter(pod -> selector.matches(pod.labels()))
+                    .toList();
+            if (!selected.isEmpty()) {
+                rules = allowed.of(policy, selected.size());
+            }
+        } catch (UnusablePolicyException e) {
+            warnings.add(new ObjectWarnings.Warning(
+                    policy, e.getMessage() + ". The policy isolates its pods and allows nothing."));
+        }
+        for (Direction direction : Direction.values()) {
+            if (direction.isIsolatedBy(policy)) {
+                List<String> chain = policyChain(direction, policy, rules.getOrDefault(direction, List.of()));
+                selected.forEach(pod -> isolatedPods
+                        .get(direction)
+                        .computeIfAbsent(pod, p -> new ArrayList<>())
+                        .addAll(chain));
+            }
+        }
     }
 
     private void isolate(Direction direction) {
-        // an isolated pod may have no policy that allows anything
-        Map<NetworkPod, List<String>> isolated = new LinkedHashMap<>();
-        for (NetworkPolicy policy : cluster.policies) {
-            List<NetworkPod> selected = direction.isIsolatedBy(policy) ? selected(policy) : List.of();
-            if (!selected.isEmpty()) {
-                List<String> own = policyChain(direction, policy);
-                selected.forEach(pod ->
-                        isolated.computeIfAbsent(pod, p -> new ArrayList<>()).addAll(own));
-            }
-        }
+        Map<NetworkPod, List<String>> isolated = isolatedPods.get(direction);
         if (isolated.isEmpty()) {
             return;
         }
         List<String> entry = new ArrayList<>(List.of("ct state established,related accept"));
+        List<String> queries = new ArrayList<>();
         for (Family family : Family.values()) {
             SortedMap<String, String> verdicts = new TreeMap<>();
             TreeSet<String> selves = new TreeSet<>();
             isolated.forEach((pod, policies) -> family.addresses(pod).forEach(address -> {
-                verdicts.put(address, "goto " + podsChain(direction, policies));
+                verdicts.put(address.toString(), "goto " + podsChain(direction, policies));
                 selves.add(address + " . " + address);
             }));
             if (!verdicts.isEmpty()) {
@@ -93,36 +147,29 @@ final class PolicyRules {
                 entry.add(keyword + " saddr . " + keyword + " daddr @self-" + name + " accept");
                 sets.put(name, Elements.verdicts(family.type, verdicts));
                 entry.add(keyword + " " + direction.ownAddress + " vmap @" + name);
+                if (direction == Direction.EGRESS) {
+                    cluster.dns.queries(family).forEach(query -> {
+                        if (family == Family.IPV6) {
+                            // a pod's link-local address is in no map
+                            queries.add(query + " ip6 saddr fe80::/10 drop");
+                        }
+                        queries.add(query + " " + keyword + " saddr vmap @" + name);
+                    });
+                }
             }
         }
         chains.put(direction.lowerCase(), new Chain("type filter hook forward priority filter; policy accept;", entry));
-    }
-
-    private List<NetworkPod> selected(NetworkPolicy policy) {
-        // absent, it selects all, as the empty one does
-        LabelSelector selector = policy.getSpec().getPodSelector() == null
-                ? LabelSelector.everything()
-                : Selectors.of(policy.getSpec().getPodSelector());
-        String namespace = policy.getMetadata().getNamespace();
-        return own.stream()
-                .filter(pod -> pod.namespace().equals(namespace))
-                .filter(pod -> selector.matches(pod.labels()))
-                .toList();
+        if (!queries.isEmpty()) {
+            chains.put("egress-dns", new Chain("type filter hook input priority filter; policy accept;", queries));
+        }
     }
 
     /** @return the name of the chain that accepts what the policy allows; none if it allows nothing */
-    private List<String> policyChain(Direction direction, NetworkPolicy policy) {
-        String namespace = policy.getMetadata().getNamespace();
-        List<String> rules = direction.allowedBy(policy).stream()
-                .flatMap(rule -> allowed.of(direction, namespace, rule))
-                .distinct()
-                .toList();
+    private List<String> policyChain(Direction direction, NetworkPolicy policy, List<String> rules) {
         if (rules.isEmpty()) {
             return List.of();
         }
-        String name = Names.readable(
-                direction.lowerCase() + "-policy",
-                namespace + "/" + policy.getMetadata().getName());
+        String name = Names.readable(direction.lowerCase() + "-policy", name(policy));
         chains.put(name, Chain.of(rules));
         return List.of(name);
     }

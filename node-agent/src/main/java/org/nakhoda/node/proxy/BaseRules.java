@@ -2,7 +2,10 @@ package org.nakhoda.node.proxy;
 
 import java.util.ArrayList;
 import java.util.List;
+import org.nakhoda.api.net.IpAddress;
+import org.nakhoda.api.net.IpPrefix;
 import org.nakhoda.api.settings.IpRange.Family;
+import org.nakhoda.node.firewall.Protocol;
 
 /**
  * The part of the table that is there without any service: hooks, and the sets and maps by which a packet finds its service
@@ -44,7 +47,7 @@ final class BaseRules {
 
     private BaseRules() {}
 
-    static String hairpin(String address, String protocol, int port) {
+    static String hairpin(IpAddress address, Protocol protocol, int port) {
         return address + " . " + address + " . " + protocol + " . " + port;
     }
 
@@ -79,8 +82,12 @@ final class BaseRules {
             dispatch.add(ip + " daddr @" + CLUSTER_ADDRESSES + " " + ip + " saddr != " + Site.oneOf(site.podNetworks())
                     + " " + MASQUERADE);
         }
+        dispatch.add(address + SERVICES);
+        // The DNS address is local too, and a host port 53 must not get the node's queries.
+        site.dnsAddress().ifPresent(dns -> dispatch.add(ip + " daddr " + dns + " return"));
+        // A hostIP that is not the node's must not get traffic for other hosts or pods.
         dispatch.addAll(
-                List.of(address + SERVICES, nodePort + NODE_PORTS, address + HOST_ADDRESSES, port + HOST_PORTS));
+                List.of(nodePort + NODE_PORTS, "fib daddr type local " + address + HOST_ADDRESSES, port + HOST_PORTS));
         rules.chain("dispatch", dispatch);
         rules.chain("postrouting", postrouting(site));
 
@@ -112,8 +119,8 @@ final class BaseRules {
         rules.add("ct status dnat " + ip + " saddr . " + ip + " daddr . meta l4proto . th dport @" + HAIRPINS
                 + " masquerade fully-random");
         if (site.masquerades() && !site.podNetworks().isEmpty()) {
-            List<String> kept = new ArrayList<>(site.podNetworks());
-            kept.add(site.family() == Family.IPV4 ? "224.0.0.0/4" : "ff00::/8");
+            List<IpPrefix> kept = new ArrayList<>(site.podNetworks());
+            kept.add(IpPrefix.parse(site.family() == Family.IPV4 ? "224.0.0.0/4" : "ff00::/8"));
             rules.add(ip + " saddr " + Site.oneOf(site.podNetworks()) + " " + ip + " daddr != " + Site.oneOf(kept)
                     + " masquerade fully-random");
         }
@@ -125,9 +132,7 @@ final class BaseRules {
         List<String> rules = new ArrayList<>();
         rules.add(address + UNSERVED);
         rules.add(site.ip() + " daddr @" + CLUSTER_ADDRESSES + " " + REFUSE);
-        if (!site.dnsAddress().isEmpty()) {
-            rules.add(site.ip() + " daddr " + site.dnsAddress() + " return");
-        }
+        site.dnsAddress().ifPresent(dns -> rules.add(site.ip() + " daddr " + dns + " return"));
         if (!site.serviceNetworks().isEmpty()) {
             rules.add(site.ip() + " daddr " + Site.oneOf(site.serviceNetworks()) + " drop");
         }

@@ -2,6 +2,7 @@ package org.nakhoda.node.proxy;
 
 import java.util.List;
 import java.util.Set;
+import org.nakhoda.api.net.IpAddress;
 
 /**
  * A place that answers for a service port.
@@ -12,7 +13,7 @@ import java.util.Set;
  * @param zones and {@code nodes}: whom the EndpointSlice's hints mean it for
  */
 public record Endpoint(
-        String address,
+        IpAddress address,
         int port,
         boolean local,
         boolean ready,
@@ -28,7 +29,7 @@ public record Endpoint(
 
     /** One whose node answers. */
     public Endpoint(
-            String address,
+            IpAddress address,
             int port,
             boolean local,
             boolean ready,
@@ -36,6 +37,10 @@ public record Endpoint(
             Set<String> zones,
             Set<String> nodes) {
         this(address, port, local, ready, leaving, false, zones, nodes);
+    }
+
+    Endpoint at(int newPort) {
+        return new Endpoint(address, newPort, local, ready, leaving, silent, zones, nodes);
     }
 
     /** Whether a flow that goes there may go on. */

@@ -7,30 +7,51 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.nakhoda.api.settings.IpRange.Family;
+import org.nakhoda.client.queue.ObjectName;
+import org.nakhoda.node.budget.NamespaceBudget;
+import org.nakhoda.node.firewall.Nftables;
+import org.nakhoda.node.firewall.Protocol;
 
 /** Keeps the kernel in line with services and pods in one family of addresses: rules first, then flows that they do not touch. */
 final class FamilyRules {
+    /** Heap of the rules of all Services and host ports, which the families divide. */
+    static final long BUDGET_BYTES = 48L << 20;
+
+    private static final int HOST_PORT_BYTES = 2048;
+
     private final Family family;
-    private final ServiceTable table;
+    private final Predicate<String> silent;
+    private final NamespaceBudget budget;
+    private final Map<String, Long> charged = new HashMap<>();
+    private final Set<ObjectName> tooLarge = new HashSet<>();
+    private boolean released;
     private final RulesetStore store;
     private final Map<String, Rules> changes = new HashMap<>();
     private final Map<String, List<UdpFlows.Front>> fronts = new HashMap<>();
     private final List<UdpFlows.Front> newFronts = new ArrayList<>();
     private Site site;
 
-    /** @param silent whether another node has ceased to answer */
-    FamilyRules(Family family, String nodeName, Predicate<String> silent) {
+    /**
+     * @param silent whether another node has ceased to answer
+     * @param budgetBytes this family's part of {@link #BUDGET_BYTES}
+     */
+    FamilyRules(Family family, Predicate<String> silent, long budgetBytes, Nftables nft) {
         this.family = family;
-        this.table = new ServiceTable(family, nodeName, silent);
-        this.store = new RulesetStore(family);
+        this.silent = silent;
+        this.budget = new NamespaceBudget(budgetBytes);
+        this.store = new RulesetStore(family, nft);
     }
 
     Family family() {
@@ -48,17 +69,62 @@ final class FamilyRules {
     }
 
     /** Notes what a service wants now; empty if it is gone. */
-    void set(String service, Optional<Service> found, Collection<EndpointSlice> slices) {
-        List<ServicePort> ports =
-                found.map(present -> table.read(present, slices)).orElse(List.of());
-        note("service " + service, ServiceRules.of(ports, site), fronts(ports));
+    ServiceTable.Parsed set(
+            ObjectName name, Optional<Service> found, Collection<EndpointSlice> slices, ReservedAddresses reserved) {
+        String owner = "service " + name;
+        long before = release(owner, name);
+        ServiceTable.Parsed parsed = found.map(service -> new ServiceTable(family, site.nodeName(), silent, reserved)
+                        .read(service, slices, budget.available(name.namespace())))
+                .orElseGet(() -> new ServiceTable.Parsed(List.of(), 0, new TreeSet<>(), false));
+        charge(owner, name, parsed.bytes());
+        released |= parsed.bytes() < before;
+        if (parsed.tooLarge()) {
+            tooLarge.add(name);
+        } else {
+            tooLarge.remove(name);
+        }
+        note(owner, ServiceRules.of(parsed.ports(), site), fronts(parsed.ports()));
+        return parsed;
     }
 
-    /** Notes what a pod wants now; empty if it is gone. */
-    void set(String name, Optional<Pod> found) {
+    /**
+     * Notes what a pod wants now; empty if it is gone.
+     *
+     * @param problems is given sentences for the pod's owner
+     */
+    void set(ObjectName name, Optional<Pod> found, Consumer<String> problems) {
+        String owner = "pod " + name;
+        long before = release(owner, name);
         List<HostPorts.HostPort> ports =
-                found.map(pod -> HostPorts.read(pod, family)).orElse(List.of());
-        note("pod " + name, HostPorts.rules(name, ports, site), hostFronts(ports));
+                found.map(pod -> HostPorts.read(pod, family, problems)).orElse(List.of());
+        if (!charge(owner, name, (long) ports.size() * HOST_PORT_BYTES)) {
+            problems.accept(
+                    "No host port is opened, because they exceed the namespace's share of the node's packet filter.");
+            ports = List.of();
+        }
+        released |= (long) ports.size() * HOST_PORT_BYTES < before;
+        note(owner, HostPorts.rules(name.toString(), ports, site), hostFronts(ports));
+    }
+
+    private long release(String owner, ObjectName name) {
+        long bytes = Objects.requireNonNullElse(charged.remove(owner), 0L);
+        budget.release(name.namespace(), bytes);
+        return bytes;
+    }
+
+    private boolean charge(String owner, ObjectName name, long bytes) {
+        boolean fits = budget.tryCharge(name.namespace(), bytes);
+        if (fits && bytes > 0) {
+            charged.put(owner, bytes);
+        }
+        return fits;
+    }
+
+    /** The Services that were too large and may fit now, because other rules have shrunk since the last call. */
+    Set<ObjectName> mayFit() {
+        Set<ObjectName> names = released ? Set.copyOf(tooLarge) : Set.of();
+        released = false;
+        return names;
     }
 
     private void note(String owner, Rules rules, List<UdpFlows.Front> now) {
@@ -72,20 +138,20 @@ final class FamilyRules {
     private static List<UdpFlows.Front> fronts(List<ServicePort> ports) {
         List<UdpFlows.Front> fronts = new ArrayList<>();
         for (ServicePort port : ports) {
-            if (port.protocol().equals("udp")) {
-                Set<String> places =
+            if (port.protocol() == Protocol.UDP) {
+                Set<UdpFlows.Place> places =
                         Endpoint.answering(port.endpoints().stream()
                                         .filter(Endpoint::serving)
                                         .toList())
                                 .stream()
-                                .map(endpoint -> UdpFlows.Front.place(endpoint.address(), endpoint.port()))
-                                .collect(Collectors.toSet());
+                                .map(endpoint -> new UdpFlows.Place(endpoint.address(), endpoint.port()))
+                                .collect(Collectors.toUnmodifiableSet());
                 ServicePort.Outside outside = port.outside();
                 Stream.of(List.of(port.clusterAddress()), outside.addresses(), outside.balancers())
                         .flatMap(List::stream)
-                        .forEach(address -> fronts.add(new UdpFlows.Front(address, port.port(), places)));
+                        .forEach(address -> fronts.add(new UdpFlows.Front(Optional.of(address), port.port(), places)));
                 if (outside.nodePort() != 0) {
-                    fronts.add(new UdpFlows.Front("", outside.nodePort(), places));
+                    fronts.add(new UdpFlows.Front(Optional.empty(), outside.nodePort(), places));
                 }
             }
         }
@@ -95,11 +161,11 @@ final class FamilyRules {
     /** Host ports may be as common as 53: only what was sent to the node itself is looked at. */
     private List<UdpFlows.Front> hostFronts(List<HostPorts.HostPort> ports) {
         return ports.stream()
-                .filter(port -> port.protocol().equals("udp"))
+                .filter(port -> port.protocol() == Protocol.UDP)
                 .map(port -> new UdpFlows.Front(
-                        port.hostAddress().isEmpty() ? site.nodeAddress() : port.hostAddress(),
+                        Optional.of(port.hostAddress().orElse(site.nodeAddress())),
                         port.hostPort(),
-                        Set.of(UdpFlows.Front.place(port.podAddress(), port.podPort()))))
+                        Set.of(new UdpFlows.Place(port.podAddress(), port.podPort()))))
                 .toList();
     }
 
@@ -111,6 +177,11 @@ final class FamilyRules {
         List<UdpFlows.Front> changed = List.copyOf(newFronts);
         newFronts.clear();
         UdpFlows.forget(family, changed);
+    }
+
+    /** Has the next {@link #apply} restore the table if another program has removed its rules. */
+    void verify() throws IOException {
+        store.verify();
     }
 
     /** Has the next {@link #apply} write everything, whatever others have done to the table. */

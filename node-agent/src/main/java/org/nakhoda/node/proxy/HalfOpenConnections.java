@@ -2,7 +2,9 @@ package org.nakhoda.node.proxy;
 
 import java.io.IOException;
 import java.util.Set;
+import org.nakhoda.api.net.IpAddress;
 import org.nakhoda.api.settings.IpRange.Family;
+import org.nakhoda.node.firewall.Protocol;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -16,14 +18,13 @@ final class HalfOpenConnections {
     private HalfOpenConnections() {}
 
     /** @param silent addresses of endpoints that do not answer */
-    static void forget(Family family, Set<String> silent) {
+    static void forget(Family family, Set<IpAddress> silent) {
         if (silent.isEmpty()) {
             return;
         }
         try {
-            TrackedRoute.list(family, "tcp", "--state", "SYN_SENT").stream()
-                    .filter(route -> silent.contains(route.answering()))
-                    .forEach(route -> route.forget(family, "tcp"));
+            TrackedRoute.list(family, Protocol.TCP, route -> silent.contains(route.answering()), "--state", "SYN_SENT")
+                    .forEach(route -> route.forget(family, Protocol.TCP));
         } catch (IOException e) {
             LOG.warn("clients may go on waiting for endpoints that do not answer: {}", e.getMessage());
         }

@@ -10,12 +10,12 @@ import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.function.BooleanSupplier;
 import org.nakhoda.api.json.Json;
+import org.nakhoda.node.firewall.Protocol;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import tools.jackson.databind.node.ObjectNode;
@@ -57,7 +57,9 @@ final class HealthPorts implements AutoCloseable {
         boolean asked = service.getSpec() != null
                 && "LoadBalancer".equals(service.getSpec().getType())
                 && "Local".equals(service.getSpec().getExternalTrafficPolicy());
-        return asked ? Objects.requireNonNullElse(service.getSpec().getHealthCheckNodePort(), 0) : 0;
+        return asked && Protocol.isPort(service.getSpec().getHealthCheckNodePort())
+                ? service.getSpec().getHealthCheckNodePort()
+                : 0;
     }
 
     /** Ready endpoints of this node, each counted once however many ports it has. */

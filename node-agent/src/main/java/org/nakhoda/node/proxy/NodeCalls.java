@@ -2,7 +2,6 @@ package org.nakhoda.node.proxy;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import java.io.IOException;
-import java.net.InetAddress;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -15,6 +14,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import org.nakhoda.api.net.IpAddress;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -29,7 +29,7 @@ final class NodeCalls implements AutoCloseable {
         return thread;
     };
 
-    private final Supplier<Map<String, String>> nodes;
+    private final Supplier<Map<String, IpAddress>> nodes;
     private final SilentNodes silent;
     private final Consumer<Set<String>> changed;
     private final ExecutorService asking = Executors.newFixedThreadPool(ASKED_AT_A_TIME, DAEMONS);
@@ -42,7 +42,7 @@ final class NodeCalls implements AutoCloseable {
      * @param nodes the addresses of the others by their names
      * @param changed is told who has fallen silent, or speaks again
      */
-    NodeCalls(Supplier<Map<String, String>> nodes, SilentNodes silent, Consumer<Set<String>> changed) {
+    NodeCalls(Supplier<Map<String, IpAddress>> nodes, SilentNodes silent, Consumer<Set<String>> changed) {
         this.nodes = nodes;
         this.silent = silent;
         this.changed = changed;
@@ -56,7 +56,7 @@ final class NodeCalls implements AutoCloseable {
 
     private void ask() {
         try {
-            Map<String, String> addresses = nodes.get();
+            Map<String, IpAddress> addresses = nodes.get();
             List<String> names = addresses.keySet().stream().sorted().toList();
             Set<String> others = silent.ask(names, asked -> answering(asked, addresses));
             if (!others.isEmpty()) {
@@ -72,7 +72,7 @@ final class NodeCalls implements AutoCloseable {
         }
     }
 
-    private Set<String> answering(Set<String> asked, Map<String, String> addresses) {
+    private Set<String> answering(Set<String> asked, Map<String, IpAddress> addresses) {
         Map<String, CompletableFuture<Boolean>> answers = asked.stream()
                 .collect(Collectors.toMap(
                         name -> name,
@@ -83,10 +83,9 @@ final class NodeCalls implements AutoCloseable {
                 .collect(Collectors.toSet());
     }
 
-    /** @param address never a name, which would have to be looked up */
-    private static boolean answers(String address) {
+    private static boolean answers(IpAddress address) {
         try {
-            return InetAddress.getByName(address).isReachable(LONGEST_ANSWER_MILLIS);
+            return address.toInetAddress().isReachable(LONGEST_ANSWER_MILLIS);
         } catch (IOException e) {
             return false;
         }

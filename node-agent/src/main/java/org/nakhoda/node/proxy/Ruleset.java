@@ -15,6 +15,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collector;
 import java.util.stream.Collectors;
 import org.nakhoda.api.settings.IpRange.Family;
+import org.nakhoda.node.firewall.TableStamp;
 
 /**
  * What the proxy's table of one family shall hold, by owner. A change costs what its owners have, however many others there
@@ -30,11 +31,15 @@ final class Ruleset {
     /** How the names of sets begin that remember clients; these outlive the agent. */
     static final String AFFINITY = "aff-";
 
+    private static final String STAMP_OWNER = "stamp";
     private static final Collector<CharSequence, ?, String> LIST = Collectors.joining(", ");
 
     private final String table;
     private final Map<String, Rules> parts = new HashMap<>();
     private final Map<Rules.Element, TreeMap<String, String>> claims = new HashMap<>();
+
+    /** The sum of all owners' hashes, which does not depend on the order of changes. */
+    private long content;
 
     /** Emptied chains. */
     private final Set<String> retired = new TreeSet<>();
@@ -79,6 +84,7 @@ final class Ruleset {
             Rules old = parts.getOrDefault(owner, Rules.NONE);
             if (!old.equals(after)) {
                 script.change(old, after);
+                content += owner.equals(STAMP_OWNER) ? 0 : hash(owner, after) - hash(owner, old);
                 claim(owner, old, after, before);
             }
             if (after.equals(Rules.NONE)) {
@@ -95,6 +101,27 @@ final class Ruleset {
         before.values().removeIf(Objects::isNull);
         script.elements(before.keySet(), now);
         return script.toString();
+    }
+
+    private static long hash(String owner, Rules rules) {
+        return rules.equals(Rules.NONE) ? 0 : (owner.hashCode() | 1L) * rules.hashCode();
+    }
+
+    /** Of what the table shall hold now. */
+    TableStamp stamp() {
+        return new TableStamp(content);
+    }
+
+    /** Gives the table its {@link #stamp}. Returns what that changes, or an empty script. */
+    String restamp() {
+        String type = "type " + TableStamp.SET_TYPE + ";";
+        return change(Map.of(
+                STAMP_OWNER,
+                new Rules.Builder()
+                        .set(stamp().setName(), type)
+                        .set(TableStamp.ANCHOR, type)
+                        .chain(TableStamp.ANCHOR, TableStamp.ANCHOR_RULE)
+                        .build()));
     }
 
     /** @param before gets each touched element's value of before, null if there was none */

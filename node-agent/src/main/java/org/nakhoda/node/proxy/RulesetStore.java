@@ -3,7 +3,7 @@ package org.nakhoda.node.proxy;
 import java.io.IOException;
 import java.util.Map;
 import org.nakhoda.api.settings.IpRange.Family;
-import org.nakhoda.client.host.Command;
+import org.nakhoda.node.firewall.Nftables;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -13,7 +13,7 @@ import org.slf4j.LoggerFactory;
  * <pre>
  *   UNSEEN ──written whole, clients stay known──> KNOWN ──changes only──> KNOWN
  *     ^                                            │  │
- *     └──────────────── doubt ─────────────────────┘  └──a transaction fails──> BROKEN ──made anew──> KNOWN
+ *     └──────────────── doubt ─────────────────────┘  └──a failure, or a flush─> BROKEN ──made anew──> KNOWN
  * </pre>
  */
 final class RulesetStore {
@@ -28,10 +28,12 @@ final class RulesetStore {
 
     private final Family family;
     private final Ruleset ruleset;
+    private final Nftables nft;
     private State state = State.UNSEEN;
     private long written = System.nanoTime();
 
-    RulesetStore(Family family) {
+    RulesetStore(Family family, Nftables nft) {
+        this.nft = nft;
         this.family = family;
         this.ruleset = new Ruleset(family);
     }
@@ -43,7 +45,7 @@ final class RulesetStore {
      */
     boolean apply(Map<String, Rules> changes) throws IOException {
         deleteEmptied();
-        String script = ruleset.change(changes);
+        String script = ruleset.change(changes) + ruleset.restamp();
         if (state == State.UNSEEN) {
             script = ruleset.whole(present());
         } else if (state == State.BROKEN) {
@@ -54,7 +56,7 @@ final class RulesetStore {
         }
         State before = state;
         state = State.BROKEN;
-        load(script);
+        nft.load(script);
         state = State.KNOWN;
         written = System.nanoTime();
         if (before != State.KNOWN) {
@@ -63,9 +65,12 @@ final class RulesetStore {
         return true;
     }
 
-    /** Whether the next call writes everything, because the last one failed. */
-    boolean broken() {
-        return state == State.BROKEN;
+    /** If another program has deleted, flushed or replaced the table, the next call writes everything. */
+    void verify() throws IOException {
+        if (state == State.KNOWN && !ruleset.stamp().isIntact(nft, Ruleset.table(family))) {
+            LOG.warn("Another program changed nftables table {}, restoring it", Ruleset.table(family));
+            state = State.BROKEN;
+        }
     }
 
     /** Somebody else may have changed the table: the next call writes everything. */
@@ -80,7 +85,7 @@ final class RulesetStore {
             String deletion = ruleset.deletion();
             try {
                 if (!deletion.isEmpty()) {
-                    load(deletion);
+                    nft.load(deletion);
                 }
             } catch (IOException e) {
                 LOG.debug("chains that nobody needs are still there: {}", e.getMessage());
@@ -91,23 +96,18 @@ final class RulesetStore {
 
     private Ruleset.Present present() {
         try {
-            return Ruleset.Present.of(
-                    Command.run("nft", "--terse", "list", "table", Site.keyword(family), Ruleset.NAME));
+            return Ruleset.Present.of(nft.run("--terse", "list", "table", Site.keyword(family), Ruleset.NAME));
         } catch (IOException e) {
             LOG.debug("there is no table {} yet: {}", Ruleset.table(family), e.getMessage());
             return Ruleset.Present.of("");
         }
     }
 
-    private static void load(String script) throws IOException {
-        Command.runWithInput(script, "nft", "-f", "-");
-    }
-
     /** Takes the tables away. A kernel that does not know IPv6 has none for it. */
     static void remove() throws IOException {
-        load(removal(Family.IPV4));
+        Nftables.HOST.load(removal(Family.IPV4));
         try {
-            load(removal(Family.IPV6));
+            Nftables.HOST.load(removal(Family.IPV6));
         } catch (IOException e) {
             LOG.debug("there are no IPv6 rules to remove: {}", e.getMessage());
         }

@@ -3,12 +3,14 @@ package org.nakhoda.node.proxy;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import org.nakhoda.api.net.IpAddress;
+import org.nakhoda.api.net.IpPrefix;
+import org.nakhoda.node.firewall.Protocol;
 
 /**
  * One port of a Service, for one family of addresses, and where it leads.
  *
  * @param id namespace/name:port, unique in the cluster and stable
- * @param protocol tcp, udp or sctp
  * @param clusterAddress the service's own everywhere
  * @param outside how it is reached from outside
  * @param affinity how long a client stays with an endpoint; empty without session affinity
@@ -17,9 +19,9 @@ import java.util.Optional;
  */
 record ServicePort(
         String id,
-        String protocol,
+        Protocol protocol,
         int port,
-        String clusterAddress,
+        IpAddress clusterAddress,
         Outside outside,
         Optional<Duration> affinity,
         boolean internalLocal,
@@ -28,12 +30,17 @@ record ServicePort(
     /**
      * @param addresses external IPs
      * @param balancers addresses of load balancers that hand packets on as they are
-     * @param sources who may use {@code balancers}; empty: everybody
+     * @param sources who may use {@code balancers}; absent: everybody, an empty list: nobody
      * @param nodePort 0 if there is none
      * @param local externalTrafficPolicy Local: only endpoints of this node, which see the client's address
      */
-    record Outside(List<String> addresses, List<String> balancers, List<String> sources, int nodePort, boolean local) {
-        static final Outside NONE = new Outside(List.of(), List.of(), List.of(), 0, false);
+    record Outside(
+            List<IpAddress> addresses,
+            List<IpAddress> balancers,
+            Optional<List<IpPrefix>> sources,
+            int nodePort,
+            boolean local) {
+        static final Outside NONE = new Outside(List.of(), List.of(), Optional.empty(), 0, false);
 
         boolean exists() {
             return nodePort != 0 || !addresses.isEmpty() || !balancers.isEmpty();

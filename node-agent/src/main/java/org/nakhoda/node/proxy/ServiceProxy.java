@@ -17,14 +17,18 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.concurrent.Executor;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.nakhoda.api.net.IpAddress;
+import org.nakhoda.api.net.IpPrefix;
 import org.nakhoda.api.settings.IpRange;
 import org.nakhoda.api.settings.IpRange.Family;
 import org.nakhoda.api.settings.Settings;
-import org.nakhoda.api.validation.Addresses;
+import org.nakhoda.client.event.EventRecorder;
 import org.nakhoda.client.informer.Change;
 import org.nakhoda.client.informer.Informer;
 import org.nakhoda.client.informer.Informers;
@@ -34,18 +38,22 @@ import org.nakhoda.client.queue.WorkQueue;
 import org.nakhoda.client.reconcile.ControllerRunner;
 import org.nakhoda.client.reconcile.Result;
 import org.nakhoda.node.dns.DnsAddresses;
+import org.nakhoda.node.event.ObjectWarnings;
+import org.nakhoda.node.firewall.Nftables;
+import org.nakhoda.node.firewall.TableStamp;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
  * Keeps the node's service rules, host ports and health ports in line with the cluster. Changes are only noted by name; one
  * loop looks at what was noted, so that a burst costs one transaction, and a change the price of its own service. A
- * transaction that fails is tried again, and everything is written anew each hour, lest somebody else has changed it.
+ * transaction that fails is tried again. The tables are verified every two seconds (see {@link TableStamp}) and rewritten each hour.
  */
 public final class ServiceProxy implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(ServiceProxy.class);
     private static final Backoff RETRY = new Backoff(Duration.ofMillis(500), Duration.ofSeconds(2));
-    private static final Duration TRUST = Duration.ofHours(1);
+    private static final String API_SERVICE = "default/kubernetes";
+    private static final int MAX_PROBLEMS = 5;
     private static final String BY_SERVICE = "service";
     private static final String BY_NODE = "node";
     private static final String ZONE = "topology.kubernetes.io/zone";
@@ -58,6 +66,9 @@ public final class ServiceProxy implements AutoCloseable {
     private final List<FamilyRules> families;
     private final SilentNodes silent = new SilentNodes();
     private final NodeCalls calls;
+    private final ObjectWarnings serviceWarnings;
+    private final ObjectWarnings podWarnings;
+    private final AtomicBoolean nodeAddressesChanged = new AtomicBoolean(true);
     private final HealthPorts health = new HealthPorts(() -> !behind());
 
     @GuardedBy("lock")
@@ -69,7 +80,9 @@ public final class ServiceProxy implements AutoCloseable {
     @GuardedBy("lock")
     private Noted noted = Noted.nothing();
 
-    private long trustedUntil = System.nanoTime() + TRUST.toNanos();
+    private ReservedAddresses reserved;
+    private long verifiedAt = System.nanoTime();
+    private long trustedUntil = System.nanoTime() + TableStamp.REWRITE_INTERVAL.toNanos();
 
     private volatile boolean failing;
 
@@ -85,7 +98,9 @@ public final class ServiceProxy implements AutoCloseable {
     }
 
     /** @param informers not started yet */
-    public ServiceProxy(Settings settings, Informers informers, Executor executor) {
+    public ServiceProxy(Settings settings, Informers informers, EventRecorder events, Executor executor) {
+        this.serviceWarnings = new ObjectWarnings(events, "InvalidServiceRules");
+        this.podWarnings = new ObjectWarnings(events, "InvalidHostPort");
         this.settings = settings;
         this.runner = ControllerRunner.<String>named("service-proxy", node -> turn(), executor)
                 .queue(() -> new WorkQueue<>(RETRY))
@@ -94,10 +109,13 @@ public final class ServiceProxy implements AutoCloseable {
         this.services = informers.of(Service.class);
         this.slices = informers.of(EndpointSlice.class);
         this.pods = informers.selected(Pod.class, Map.of("spec.nodeName", settings.nodeName()));
-        this.families = Stream.concat(settings.clusterCidrs().stream(), settings.serviceCidrs().stream())
+        List<Family> used = Stream.concat(settings.clusterCidrs().stream(), settings.serviceCidrs().stream())
                 .map(IpRange::family)
                 .distinct()
-                .map(family -> new FamilyRules(family, settings.nodeName(), silent::has))
+                .toList();
+        this.families = used.stream()
+                .map(family ->
+                        new FamilyRules(family, silent::has, FamilyRules.BUDGET_BYTES / used.size(), Nftables.HOST))
                 .toList();
         slices.index(
                 BY_SERVICE, slice -> ServiceTable.serviceOf(slice).map(List::of).orElse(List.of()));
@@ -126,7 +144,13 @@ public final class ServiceProxy implements AutoCloseable {
                     .ifPresent(seen.services()::add);
         }));
         nodes.onChange(change -> {
-            if (name(change).name().equals(settings.nodeName())) {
+            boolean moved = !change.before()
+                    .map(ReservedAddresses::addresses)
+                    .equals(change.after().map(ReservedAddresses::addresses));
+            if (moved) {
+                nodeAddressesChanged.set(true);
+            }
+            if (moved || name(change).name().equals(settings.nodeName())) {
                 note(seen -> {});
             }
         });
@@ -149,15 +173,16 @@ public final class ServiceProxy implements AutoCloseable {
                 .toList();
     }
 
-    private Map<String, String> otherNodes() {
-        Map<String, String> addresses = new HashMap<>();
+    private Map<String, IpAddress> otherNodes() {
+        Map<String, IpAddress> addresses = new HashMap<>();
         for (Node node : nodes.all()) {
             String name = node.getMetadata().getName();
             if (node.getStatus() != null && !name.equals(settings.nodeName())) {
                 node.getStatus().getAddresses().stream()
                         .filter(address -> "InternalIP".equals(address.getType()))
                         .map(NodeAddress::getAddress)
-                        .filter(Addresses::isIp)
+                        .flatMap(address -> IpAddress.tryParse(address).stream())
+                        .filter(IpAddress::isGlobalUnicast)
                         .findFirst()
                         .ifPresent(address -> addresses.put(name, address));
             }
@@ -167,6 +192,7 @@ public final class ServiceProxy implements AutoCloseable {
 
     /** To be called once the informers are synced: rules made of half a cluster would refuse the other half. */
     public void start() {
+
         ConnectionTracking.prepare();
         runner.start();
         runner.add(settings.nodeName());
@@ -196,7 +222,7 @@ public final class ServiceProxy implements AutoCloseable {
     private Result turn() throws IOException {
         if (System.nanoTime() - trustedUntil >= 0) {
             families.forEach(FamilyRules::doubt);
-            trustedUntil = System.nanoTime() + TRUST.toNanos();
+            trustedUntil = System.nanoTime() + TableStamp.REWRITE_INTERVAL.toNanos();
         }
         Noted changes;
         synchronized (lock) {
@@ -204,6 +230,7 @@ public final class ServiceProxy implements AutoCloseable {
             noted = Noted.nothing();
         }
         try {
+            verify(changes);
             update(changes);
             failing = false;
         } catch (IOException | RuntimeException e) {
@@ -215,7 +242,41 @@ public final class ServiceProxy implements AutoCloseable {
             }
             throw e;
         }
-        return Result.after(TRUST);
+        return Result.after(TableStamp.CHECK_INTERVAL);
+    }
+
+    private void verify(Noted changes) throws IOException {
+        // half the interval, so that a timer that fires a little early does not skip a check
+        if (System.nanoTime() - verifiedAt < TableStamp.CHECK_INTERVAL.toNanos() / 2) {
+            return;
+        }
+        verifiedAt = System.nanoTime();
+        ConnectionTracking.prepare();
+        for (FamilyRules family : families) {
+            family.verify();
+            changes.services().addAll(family.mayFit());
+        }
+    }
+
+    /** When what is reserved changes, the load balancers have to be read again. */
+    private void updateReserved(Noted changes) {
+        if (nodeAddressesChanged.getAndSet(false)
+                || !changes.pods().isEmpty()
+                || changes.services().contains(name(API_SERVICE))) {
+            ReservedAddresses now =
+                    ReservedAddresses.of(settings, nodes.all(), pods.all(), slices.indexed(BY_SERVICE, API_SERVICE));
+            if (!now.equals(reserved)) {
+                reserved = now;
+                services.all().stream()
+                        .filter(service -> service.getStatus() != null
+                                && service.getStatus().getLoadBalancer() != null
+                                && !service.getStatus()
+                                        .getLoadBalancer()
+                                        .getIngress()
+                                        .isEmpty())
+                        .forEach(service -> changes.services().add(ObjectName.of(service)));
+            }
+        }
     }
 
     private void update(Noted changes) throws IOException {
@@ -229,71 +290,79 @@ public final class ServiceProxy implements AutoCloseable {
                 pods.all().forEach(pod -> changes.pods().add(ObjectName.of(pod)));
             }
         }
+        updateReserved(changes);
+        Map<ObjectName, Integer> readyHere = new HashMap<>();
         for (ObjectName name : changes.services()) {
             Optional<Service> service = services.get(name);
             List<EndpointSlice> its = slices.indexed(BY_SERVICE, name.toString());
-            families.forEach(family -> family.set(name.toString(), service, its));
+            Set<String> problems = new TreeSet<>();
+            for (FamilyRules family : families) {
+                ServiceTable.Parsed parsed = family.set(name, service, its, reserved);
+                problems.addAll(parsed.problems());
+                readyHere.merge(name, HealthPorts.readyHere(parsed.ports()), Math::max);
+            }
+            serviceWarnings.set(name.toString(), warning(service, problems));
         }
         for (ObjectName name : changes.pods()) {
             Optional<Pod> pod = pods.get(name);
-            families.forEach(family -> family.set(name.toString(), pod));
+            Set<String> problems = new TreeSet<>();
+            families.forEach(family -> family.set(name, pod, problems::add));
+            podWarnings.set(name.toString(), warning(pod, problems));
         }
         for (FamilyRules family : families) {
             family.apply();
         }
-        Set<String> unanswered = changes.nodes().stream()
+        Set<IpAddress> unanswered = changes.nodes().stream()
                 .filter(silent::has)
                 .flatMap(this::addressesOn)
                 .collect(Collectors.toSet());
         families.forEach(family -> HalfOpenConnections.forget(family.family(), unanswered));
-        for (ObjectName name : changes.services()) {
-            tellHealth(name);
-        }
+        readyHere.forEach(this::tellHealth);
     }
 
-    private Stream<String> addressesOn(String node) {
+    private static Optional<ObjectWarnings.Warning> warning(
+            Optional<? extends HasMetadata> object, Set<String> problems) {
+        return object.filter(present -> !problems.isEmpty())
+                .map(present -> new ObjectWarnings.Warning(
+                        present, problems.stream().limit(MAX_PROBLEMS).collect(Collectors.joining(" "))));
+    }
+
+    private Stream<IpAddress> addressesOn(String node) {
         return slices.indexed(BY_NODE, node).stream()
                 .flatMap(slice -> slice.getEndpoints().stream())
                 .filter(endpoint -> node.equals(endpoint.getNodeName()))
-                .flatMap(endpoint -> endpoint.getAddresses().stream());
+                .flatMap(endpoint -> endpoint.getAddresses().stream())
+                .flatMap(address -> IpAddress.tryParse(address).stream());
     }
 
     private Site site(Family family, String zone) {
         return new Site(
                 family,
                 settings.nodeName(),
-                settings.nodeAddresses().stream()
+                IpAddress.parse(settings.nodeAddresses().stream()
                         .filter(address -> Family.of(address) == family)
                         .findFirst()
-                        .orElse(settings.nodeAddress()),
+                        .orElse(settings.nodeAddress())),
                 zone,
                 ofFamily(settings.clusterCidrs(), family),
                 ofFamily(settings.serviceCidrs(), family),
                 ofFamily(settings.nodePortAddresses(), family),
                 settings.ownNetwork(),
                 family == Family.IPV4
-                        ? settings.dnsServiceAddress()
-                        : DnsAddresses.ipv6(services).orElse(""));
+                        ? Optional.of(IpAddress.parse(settings.dnsServiceAddress()))
+                        : DnsAddresses.ipv6(services));
     }
 
-    private static List<String> ofFamily(List<IpRange> ranges, Family family) {
+    private static List<IpPrefix> ofFamily(List<IpRange> ranges, Family family) {
         return ranges.stream()
                 .filter(range -> range.family() == family)
-                .map(IpRange::toString)
+                .map(IpRange::toPrefix)
                 .toList();
     }
 
     /** A port that cannot be opened leaves the rules alone; the service's next change tries again. */
-    private void tellHealth(ObjectName name) {
-        Optional<Service> service = services.get(name);
-        int port = service.map(HealthPorts::wanted).orElse(0);
-        int ready = port == 0
-                ? 0
-                : families.stream()
-                        .mapToInt(family -> HealthPorts.readyHere(new ServiceTable(family.family(), settings.nodeName())
-                                .read(service.get(), slices.indexed(BY_SERVICE, name.toString()))))
-                        .max()
-                        .orElse(0);
+    private void tellHealth(ObjectName name, int ready) {
+        int port = services.get(name).map(HealthPorts::wanted).orElse(0);
         try {
             health.set(name.toString(), port, ready);
         } catch (IOException e) {

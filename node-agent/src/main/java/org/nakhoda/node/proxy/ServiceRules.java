@@ -3,10 +3,12 @@ package org.nakhoda.node.proxy;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.nakhoda.api.validation.Addresses;
+import org.nakhoda.api.net.IpAddress;
+import org.nakhoda.api.net.IpPrefix;
 
 /**
  * The rules of a service's ports, as kube-proxy's nftables mode decides them. Chains of a port: {@code svc-} leads to the
@@ -58,10 +60,10 @@ final class ServiceRules {
     }
 
     private void addInside(ServicePort port, String name, EndpointChoice choice) {
-        String address = port.clusterAddress();
-        boolean answeredByNode = address.equals(site.dnsAddress());
+        IpAddress address = port.clusterAddress();
+        boolean answeredByNode = site.dnsAddress().equals(Optional.of(address));
         if (!answeredByNode) {
-            rules.element(BaseRules.CLUSTER_ADDRESSES, address);
+            rules.element(BaseRules.CLUSTER_ADDRESSES, address.toString());
         }
         if (!choice.by(port.internalLocal()).isEmpty()) {
             rules.element(BaseRules.SERVICES, key(address, port), "goto " + chain(port.internalLocal()) + name);
@@ -72,7 +74,7 @@ final class ServiceRules {
 
     private void addOutside(ServicePort port, String name, EndpointChoice choice) {
         ServicePort.Outside outside = port.outside();
-        List<String> addresses = Stream.concat(outside.addresses().stream(), outside.balancers().stream())
+        List<IpAddress> addresses = Stream.concat(outside.addresses().stream(), outside.balancers().stream())
                 .distinct()
                 .toList();
         String nodePort = port.protocol() + " . " + outside.nodePort();
@@ -90,7 +92,7 @@ final class ServiceRules {
                 rules.element(BaseRules.UNSERVED_NODE_PORTS, nodePort, verdict(choice));
             }
         }
-        if (!outside.sources().isEmpty() && !outside.balancers().isEmpty()) {
+        if (outside.sources().isPresent() && !outside.balancers().isEmpty()) {
             rules.chain("from-" + name, sources(outside));
             outside.balancers()
                     .forEach(address -> rules.element(BaseRules.RESTRICTED, key(address, port), "goto from-" + name));
@@ -122,8 +124,9 @@ final class ServiceRules {
     private List<String> sources(ServicePort.Outside outside) {
         String from = site.ip() + " saddr ";
         List<String> checks = new ArrayList<>();
-        outside.sources().forEach(range -> checks.add(from + range + " return"));
-        if (outside.sources().stream().anyMatch(range -> within(site.nodeAddress(), range))) {
+        List<IpPrefix> ranges = outside.sources().orElseThrow();
+        ranges.forEach(range -> checks.add(from + range + " return"));
+        if (ranges.stream().anyMatch(range -> range.contains(site.nodeAddress()))) {
             // Where a balancer's address is the node's own, too, the node's processes come from it.
             outside.balancers().forEach(address -> checks.add(from + address + " return"));
         }
@@ -131,19 +134,11 @@ final class ServiceRules {
         return checks;
     }
 
-    private static boolean within(String address, String range) {
-        if (!Addresses.isIp(address)) {
-            return false;
-        }
-        String alone = address + (address.indexOf(':') < 0 ? "/32" : "/128");
-        return range.equals(alone) || Addresses.strictlyWithin(alone, range);
-    }
-
     private static String chain(boolean local) {
         return local ? "loc-" : "svc-";
     }
 
-    private static String key(String address, ServicePort port) {
+    private static String key(IpAddress address, ServicePort port) {
         return address + " . " + port.protocol() + " . " + port.port();
     }
 
@@ -192,6 +187,6 @@ final class ServiceRules {
     }
 
     private static String place(Endpoint endpoint) {
-        return "-" + endpoint.address().replace(':', '.') + "-" + endpoint.port();
+        return "-" + endpoint.address().toString().replace(':', '.') + "-" + endpoint.port();
     }
 }

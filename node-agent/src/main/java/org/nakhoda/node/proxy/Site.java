@@ -1,6 +1,10 @@
 package org.nakhoda.node.proxy;
 
 import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import org.nakhoda.api.net.IpAddress;
+import org.nakhoda.api.net.IpPrefix;
 import org.nakhoda.api.settings.IpRange.Family;
 
 /**
@@ -12,18 +16,18 @@ import org.nakhoda.api.settings.IpRange.Family;
  * @param serviceNetworks where cluster IPs come from
  * @param nodePortNetworks those of the node's addresses that take node ports; empty for all
  * @param masquerades whether pods reach the world by the node's address; a network of somebody else's sees to that itself
- * @param dnsAddress the cluster IP at which the node itself answers as long as its service has no endpoints; may be empty
+ * @param dnsAddress the cluster IP at which the node itself answers as long as its service has no endpoints
  */
 record Site(
         Family family,
         String nodeName,
-        String nodeAddress,
+        IpAddress nodeAddress,
         String zone,
-        List<String> podNetworks,
-        List<String> serviceNetworks,
-        List<String> nodePortNetworks,
+        List<IpPrefix> podNetworks,
+        List<IpPrefix> serviceNetworks,
+        List<IpPrefix> nodePortNetworks,
         boolean masquerades,
-        String dnsAddress) {
+        Optional<IpAddress> dnsAddress) {
 
     Site {
         podNetworks = List.copyOf(podNetworks);
@@ -46,12 +50,11 @@ record Site(
 
     /** An address with a port, as the target of a translation. */
     String target(Endpoint endpoint) {
-        return family == Family.IPV4
-                ? endpoint.address() + ":" + endpoint.port()
-                : "[" + endpoint.address() + "]:" + endpoint.port();
+        return endpoint.address().toUrlHost() + ":" + endpoint.port();
     }
 
-    static String oneOf(List<String> networks) {
-        return networks.size() == 1 ? networks.get(0) : "{ " + String.join(", ", networks) + " }";
+    static String oneOf(List<IpPrefix> networks) {
+        String all = networks.stream().map(IpPrefix::toString).collect(Collectors.joining(", "));
+        return networks.size() == 1 ? all : "{ " + all + " }";
     }
 }

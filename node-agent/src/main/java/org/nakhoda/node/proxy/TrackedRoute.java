@@ -1,22 +1,29 @@
 package org.nakhoda.node.proxy;
 
+import java.io.BufferedReader;
 import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
-import java.util.Set;
-import java.util.TreeSet;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.nakhoda.api.net.IpAddress;
 import org.nakhoda.api.settings.IpRange.Family;
 import org.nakhoda.client.host.Command;
+import org.nakhoda.node.firewall.Protocol;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** All flows that the kernel remembers from one address that clients ask to one endpoint. */
-record TrackedRoute(String address, int port, String answering, int answeringPort) implements Comparable<TrackedRoute> {
+record TrackedRoute(IpAddress address, int port, IpAddress answering, int answeringPort) {
     private static final Logger LOG = LoggerFactory.getLogger(TrackedRoute.class);
+    private static final int MAX_ROUTES = 4096;
+    private static final int TIMEOUT_SECONDS = 30;
     private static final Pattern WAY = Pattern.compile("src=(\\S+) dst=(\\S+) sport=(\\d+) dport=(\\d+)");
 
     /** @param line of {@code conntrack -L}: the way there, and the way back */
@@ -25,23 +32,46 @@ record TrackedRoute(String address, int port, String answering, int answeringPor
         if (!ways.find()) {
             return Optional.empty();
         }
-        String address = ways.group(2);
+        Optional<IpAddress> address = IpAddress.tryParse(ways.group(2));
         int port = Integer.parseInt(ways.group(4));
-        return ways.find()
-                ? Optional.of(new TrackedRoute(address, port, ways.group(1), Integer.parseInt(ways.group(3))))
-                : Optional.empty();
+        if (address.isEmpty() || !ways.find()) {
+            return Optional.empty();
+        }
+        return IpAddress.tryParse(ways.group(1))
+                .map(answering -> new TrackedRoute(address.get(), port, answering, Integer.parseInt(ways.group(3))));
     }
 
-    /** @param options further ones of {@code conntrack -L} */
-    static Set<TrackedRoute> list(Family family, String protocol, String... options) throws IOException {
-        List<String> command = new ArrayList<>(List.of("conntrack", "-L", "-f", kind(family), "-p", protocol));
+    /**
+     * Pods can fill the kernel's table with millions of flows, so the listing is filtered as it is read, and the result is bounded.
+     *
+     * @param options further ones of {@code conntrack -L}
+     */
+    static List<TrackedRoute> list(Family family, Protocol protocol, Predicate<TrackedRoute> wanted, String... options)
+            throws IOException {
+        List<String> command =
+                new ArrayList<>(List.of("conntrack", "-L", "-f", kind(family), "-p", protocol.toString()));
         command.addAll(List.of(options));
-        Set<TrackedRoute> known = new TreeSet<>();
-        Command.run(command.toArray(String[]::new)).lines().forEach(line -> of(line).ifPresent(known::add));
-        return known;
+        Process process = new ProcessBuilder(command)
+                .redirectError(ProcessBuilder.Redirect.DISCARD)
+                .start();
+        process.onExit()
+                .orTimeout(TIMEOUT_SECONDS, TimeUnit.SECONDS)
+                .exceptionally(timeout -> process.destroyForcibly());
+        try (BufferedReader lines = process.inputReader(StandardCharsets.UTF_8)) {
+            return lines.lines()
+                    .flatMap(line -> of(line).stream())
+                    .filter(wanted)
+                    .distinct()
+                    .limit(MAX_ROUTES)
+                    .toList();
+        } catch (UncheckedIOException e) {
+            throw e.getCause();
+        } finally {
+            process.destroyForcibly();
+        }
     }
 
-    void forget(Family family, String protocol) {
+    void forget(Family family, Protocol protocol) {
         try {
             Command.run(deletion(family, protocol).toArray(String[]::new));
         } catch (IOException e) {
@@ -50,30 +80,25 @@ record TrackedRoute(String address, int port, String answering, int answeringPor
     }
 
     /** The command that makes the kernel forget these flows. */
-    List<String> deletion(Family family, String protocol) {
+    List<String> deletion(Family family, Protocol protocol) {
         return List.of(
                 "conntrack",
                 "-D",
                 "-f",
                 kind(family),
                 "-p",
-                protocol,
+                protocol.toString(),
                 "--orig-dst",
-                address,
+                address.toString(),
                 "--orig-port-dst",
                 Integer.toString(port),
                 "--reply-src",
-                answering,
+                answering.toString(),
                 "--reply-port-src",
                 Integer.toString(answeringPort));
     }
 
     private static String kind(Family family) {
         return family.text().toLowerCase(Locale.ROOT);
-    }
-
-    @Override
-    public int compareTo(TrackedRoute other) {
-        return toString().compareTo(other.toString());
     }
 }

@@ -4,9 +4,12 @@ import java.io.IOException;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
-import java.util.TreeSet;
+import java.util.function.Predicate;
+import org.nakhoda.api.net.IpAddress;
 import org.nakhoda.api.settings.IpRange.Family;
+import org.nakhoda.node.firewall.Protocol;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -23,35 +26,28 @@ final class UdpFlows {
      * Where clients send to, and who may answer.
      *
      * @param address empty for any address of the node
-     * @param places {@code address port} of each endpoint that serves
+     * @param places the endpoints that serve
      */
-    record Front(String address, int port, Set<String> places) {
+    record Front(Optional<IpAddress> address, int port, Set<Place> places) {
         Front {
             places = Set.copyOf(places);
         }
-
-        static String place(String address, int port) {
-            return address + " " + port;
-        }
     }
 
-    /** Routes that lead from a front to somebody who does not serve there. A front without endpoints keeps its flows. */
-    static Set<TrackedRoute> stale(Collection<TrackedRoute> routes, Collection<Front> fronts) {
-        Map<String, Front> byPlace = new HashMap<>();
-        fronts.stream()
-                .filter(front -> !front.places().isEmpty())
-                .forEach(front -> byPlace.put(Front.place(front.address(), front.port()), front));
-        Set<TrackedRoute> stale = new TreeSet<>();
-        for (TrackedRoute route : routes) {
-            Front front = byPlace.get(Front.place(route.address(), route.port()));
-            if (front == null) {
-                front = byPlace.get(Front.place("", route.port()));
-            }
-            if (front != null && !front.places().contains(Front.place(route.answering(), route.answeringPort()))) {
-                stale.add(route);
-            }
-        }
-        return stale;
+    record Place(IpAddress address, int port) {}
+
+    /** Finds routes that lead from a front to somebody who does not serve there. A front without endpoints keeps its flows. */
+    static Predicate<TrackedRoute> stale(Collection<Front> fronts) {
+        Map<Place, Front> byPlace = new HashMap<>();
+        Map<Integer, Front> byPort = new HashMap<>();
+        fronts.stream().filter(front -> !front.places().isEmpty()).forEach(front -> front.address()
+                .ifPresentOrElse(
+                        address -> byPlace.put(new Place(address, front.port()), front),
+                        () -> byPort.put(front.port(), front)));
+        return route -> {
+            Front front = byPlace.getOrDefault(new Place(route.address(), route.port()), byPort.get(route.port()));
+            return front != null && !front.places().contains(new Place(route.answering(), route.answeringPort()));
+        };
     }
 
     /** Makes the kernel forget what is stale. What cannot be forgotten is no reason to stop. */
@@ -60,8 +56,8 @@ final class UdpFlows {
             return;
         }
         try {
-            for (TrackedRoute route : stale(TrackedRoute.list(family, "udp"), fronts)) {
-                route.forget(family, "udp");
+            for (TrackedRoute route : TrackedRoute.list(family, Protocol.UDP, stale(fronts))) {
+                route.forget(family, Protocol.UDP);
             }
         } catch (IOException e) {
             LOG.warn("UDP clients may go on asking endpoints that are gone: {}", e.getMessage());

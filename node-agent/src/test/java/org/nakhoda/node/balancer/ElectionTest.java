@@ -12,6 +12,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import org.nakhoda.api.net.IpAddress;
 import org.nakhoda.api.settings.IpRange;
 
 class ElectionTest {
@@ -42,7 +43,8 @@ class ElectionTest {
         List<Node> nodes = List.of(node("a", true), node("b", true));
         List<Service> local = List.of(service("Local", "198.51.100.7"));
 
-        assertThat(election.won("b", local, nodes, service -> Set.of("b"))).containsExactly("198.51.100.7");
+        assertThat(election.won("b", local, nodes, service -> Set.of("b")))
+                .containsExactly(IpAddress.parse("198.51.100.7"));
         assertThat(election.won("a", local, nodes, service -> Set.of("b"))).isEmpty();
         assertThat(election.won("a", local, nodes, service -> Set.of())).isEmpty();
         assertThat(election.won("b", local, nodes, service -> Set.of())).isEmpty();
@@ -59,7 +61,8 @@ class ElectionTest {
         Map<String, String> winners = new HashMap<>();
         for (String name : List.of("a", "b", "c")) {
             election.won(name, SERVICES, nodes, service -> Set.of("a"))
-                    .forEach(address -> assertThat(winners.put(address, name)).isNull());
+                    .forEach(address ->
+                            assertThat(winners.put(address.toString(), name)).isNull());
         }
         return winners;
     }

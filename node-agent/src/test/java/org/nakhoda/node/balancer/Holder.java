@@ -2,6 +2,7 @@ package org.nakhoda.node.balancer;
 
 import java.io.IOException;
 import java.util.Set;
+import org.nakhoda.api.net.IpAddress;
 
 /** A node's process, on its own in a network namespace: holds an address until the link must know it. */
 final class Holder {
@@ -9,8 +10,8 @@ final class Holder {
 
     /** @param arguments the node's own address and the one to hold */
     public static void main(String[] arguments) throws IOException, InterruptedException {
-        LinkAddresses link = new LinkAddresses(arguments[0]);
-        while (link.hold(Set.of(arguments[1]))) {
+        LinkAddresses link = new LinkAddresses(IpAddress.parse(arguments[0]));
+        while (link.hold(Set.of(IpAddress.parse(arguments[1])))) {
             Thread.sleep(1100);
         }
     }

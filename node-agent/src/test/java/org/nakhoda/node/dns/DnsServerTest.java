@@ -13,6 +13,7 @@ import java.net.DatagramSocket;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
+import java.net.Socket;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -42,6 +43,7 @@ class DnsServerTest {
     private final List<Service> services = new ArrayList<>();
     private final List<EndpointSlice> slices = new ArrayList<>();
     private final int port = FreePorts.on("127.0.0.1");
+    private final ZoneCache zone = new ZoneCache(source(), warnings -> {});
     private DnsServer server;
     private DnsServer outside;
 
@@ -91,18 +93,17 @@ class DnsServerTest {
         outside = DnsServer.start(
                 loopback,
                 outsidePort,
-                new DnsServer.Source(
-                        "example.org",
-                        List.of(IpRange.parse("10.244.0.0/16"), IpRange.parse("fd00:10:244::/56")),
-                        () -> List.of(many, service("one", "192.0.2.77")),
-                        () -> List.of(slice.build()),
-                        () -> Set.of("shop")),
+                new ZoneCache(
+                        new DnsServer.Source(
+                                "example.org",
+                                List.of(IpRange.parse("10.244.0.0/16"), IpRange.parse("fd00:10:244::/56")),
+                                () -> List.of(many, service("one", "192.0.2.77")),
+                                () -> List.of(slice.build()),
+                                () -> Set.of("shop")),
+                        warnings -> {}),
                 Path.of("/nonexistent"));
         return DnsServer.start(
-                loopback,
-                clusterPort,
-                source(),
-                new Upstream(() -> List.of(new InetSocketAddress(loopback, outsidePort))));
+                loopback, clusterPort, zone, new Upstream(() -> List.of(new InetSocketAddress(loopback, outsidePort))));
     }
 
     private DnsServer.Source source() {
@@ -115,7 +116,7 @@ class DnsServerTest {
     }
 
     private DnsServer listenAt(int port) throws IOException {
-        return DnsServer.start(InetAddress.getLoopbackAddress(), port, source(), Path.of("/nonexistent"));
+        return DnsServer.start(InetAddress.getLoopbackAddress(), port, zone, Path.of("/nonexistent"));
     }
 
     @AfterEach
@@ -177,7 +178,7 @@ class DnsServerTest {
                 .withHostname("db-0")
                 .endEndpoint()
                 .build());
-        server.changed();
+        zone.changed();
 
         assertThat(ask("web.shop.svc.cluster.local.", Type.AAAA, false)).containsExactly("fd00:96:0:0:0:0:0:50");
         assertThat(ask("db.shop.svc.cluster.local.", Type.AAAA, false)).containsExactly("fd00:10:244:0:0:0:0:7");
@@ -212,7 +213,7 @@ class DnsServerTest {
                 .isEqualTo(Rcode.NXDOMAIN);
 
         services.add(service("late", "10.96.0.60"));
-        server.changed();
+        zone.changed();
 
         assertThat(ask("late.shop.svc.cluster.local.", Type.A, false)).containsExactly("10.96.0.60");
     }
@@ -307,7 +308,7 @@ class DnsServerTest {
         external.getSpec().setType("ExternalName");
         external.getSpec().setExternalName("x".repeat(64) + ".example.org");
         services.addAll(List.of(ported, external, service("broken", "10.96.0"), service("after", "10.96.0.62")));
-        server.changed();
+        zone.changed();
 
         assertThat(ask("ported.shop.svc.cluster.local.", Type.A, false)).containsExactly("10.96.0.61");
         assertThat(ask("after.shop.svc.cluster.local.", Type.A, false)).containsExactly("10.96.0.62");
@@ -325,6 +326,22 @@ class DnsServerTest {
         assertThat(new Message(exchange(update)).getRcode()).isEqualTo(Rcode.NOTIMP);
         assertThat(new Message(exchange(cutOff)).getRcode()).isEqualTo(Rcode.FORMERR);
         assertThat(ask("web.shop.svc.cluster.local.", Type.A, false)).containsExactly("10.96.0.50");
+    }
+
+    @Test
+    void one_client_cannot_hold_all_tcp_connections() throws IOException {
+        List<Socket> held = new ArrayList<>();
+        try {
+            for (int i = 0; i < 40; i++) {
+                held.add(new Socket(InetAddress.getLoopbackAddress(), port, InetAddress.getByName("127.0.0.2"), 0));
+            }
+
+            assertThat(ask("web.shop.svc.cluster.local.", Type.A, true)).containsExactly("10.96.0.50");
+        } finally {
+            for (Socket socket : held) {
+                socket.close();
+            }
+        }
     }
 
     @Test

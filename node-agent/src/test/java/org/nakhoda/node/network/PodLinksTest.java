@@ -17,6 +17,8 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.nakhoda.api.json.Json;
+import org.nakhoda.api.net.IpAddress;
+import org.nakhoda.api.net.IpPrefix;
 import org.nakhoda.api.settings.IpRange;
 import org.nakhoda.api.settings.IpRange.Family;
 import org.nakhoda.client.host.Command;
@@ -31,7 +33,7 @@ class PodLinksTest {
     private static final Bridge BRIDGE = new Bridge(
             List.of(IpRange.parse("10.244.0.0/16"), IpRange.parse("fd00:10:244::/56")),
             List.of(IpRange.parse("10.96.0.0/16"), IpRange.parse("fd00:10:96::/112")),
-            List.of("10.96.0.10", "fd00:10:96::a"));
+            List.of(IpAddress.parse("10.96.0.10"), IpAddress.parse("fd00:10:96::a")));
 
     private final String prefix = "nkl-" + ProcessHandle.current().pid() + "-";
     private final List<String> namespaces = new ArrayList<>();
@@ -83,6 +85,17 @@ class PodLinksTest {
         assertThat(answers(pod, "fd00:10:96::a")).isTrue();
         assertThat(answers(pod, "10.244.9.9")).isFalse();
         assertThat(answers(pod, "fd00:10:244:9::9")).isFalse();
+    }
+
+    @Test
+    void the_node_accepts_no_router_advertisements_from_pods() throws IOException {
+        List<IpRange> ranges = List.of(IpRange.parse("10.244.1.0/24"));
+        String node = node(ranges, Present.NOTHING);
+        pod(node, "pod", plugins(ranges, 1500));
+
+        // the policy rules recognize a pod's link by this name too
+        assertThat(inside(node, "sh", "-c", "cat /proc/sys/net/ipv6/conf/veth*/accept_ra"))
+                .isEqualTo("0\n");
     }
 
     @Test
@@ -146,19 +159,19 @@ class PodLinksTest {
                         "address add 192.168.7." + number + "/24 dev uplink",
                         "address add fd00:7::" + number + "/64 dev uplink nodad",
                         "link set uplink up"));
-        SortedMap<String, PeerRoute> wanted = new TreeMap<>();
+        SortedMap<IpPrefix, PeerRoute> wanted = new TreeMap<>();
         for (IpRange pods : ranges(other)) {
             boolean plainIpv6 = sameLink && pods.family() == Family.IPV6;
             String at = (plainIpv6 ? "fd00:7::" : "192.168.7.") + other;
-            wanted.put(pods.toString(), new PeerRoute(pods.toString(), at, sameLink));
+            wanted.put(pods.toPrefix(), new PeerRoute(pods.toPrefix(), IpAddress.parse(at), sameLink));
         }
         run(node, NodeRoutes.device(new Uplink(1500, List.of())));
         run(node, NodeRoutes.changes(routes(node), wanted, ranges(number)));
         assertThat(routes(node)).as("what the kernel lists").isEqualTo(wanted);
     }
 
-    private static SortedMap<String, PeerRoute> routes(String node) throws IOException {
-        SortedMap<String, PeerRoute> routes = new TreeMap<>();
+    private static SortedMap<IpPrefix, PeerRoute> routes(String node) throws IOException {
+        SortedMap<IpPrefix, PeerRoute> routes = new TreeMap<>();
         for (String family : List.of("-4", "-6")) {
             routes.putAll(PeerRoute.read(inside(node, "ip", family, "route", "show", "proto", PeerRoute.PROTOCOL)));
         }

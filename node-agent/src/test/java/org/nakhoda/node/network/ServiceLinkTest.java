@@ -9,6 +9,7 @@ import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.nakhoda.api.net.IpAddress;
 import org.nakhoda.api.settings.IpRange;
 import org.nakhoda.client.host.Command;
 
@@ -32,7 +33,8 @@ class ServiceLinkTest {
 
     @Test
     void services_are_reached_by_the_nodes_own_address_and_dns_is_here_whatever_connects_the_pods() throws IOException {
-        ServiceLink link = new ServiceLink(List.of(IpRange.parse("10.96.0.0/16")), List.of("10.96.0.10"));
+        ServiceLink link =
+                new ServiceLink(List.of(IpRange.parse("10.96.0.0/16")), List.of(IpAddress.parse("10.96.0.10")));
 
         ip(link.commands(List.of("192.0.2.10"), false).toArray(String[]::new));
         ip(link.commands(List.of("192.0.2.10"), true).toArray(String[]::new));

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
+import org.nakhoda.api.net.IpAddress;
 
 class LocalPodsTest {
     private final LocalPods local = new LocalPods();
@@ -51,11 +52,11 @@ class LocalPodsTest {
 
         assertThat(local.among(List.of(relabelled))).singleElement().satisfies(pod -> {
             assertThat(pod.labels()).containsEntry("tier", "front");
-            assertThat(pod.addresses()).containsExactly("10.244.0.5");
+            assertThat(pod.addresses()).containsExactly(IpAddress.parse("10.244.0.5"));
         });
     }
 
     private static NetworkPod pod(String uid, String address) {
-        return new NetworkPod(uid, "shop", "here", Map.of(), List.of(address), Set.of());
+        return new NetworkPod(uid, "shop", "here", Map.of(), List.of(IpAddress.parse(address)), Set.of());
     }
 }

@@ -24,8 +24,15 @@ final class PodNetwork implements AutoCloseable {
             add set inet watch sent6 { type ipv6_addr . ipv6_addr . inet_proto . inet_service; }
             add set inet watch passed4 { type ipv4_addr . ipv4_addr . inet_proto . inet_service; }
             add set inet watch passed6 { type ipv6_addr . ipv6_addr . inet_proto . inet_service; }
+            add set inet watch arrived { type inet_service; }
+            add set inet watch delivered { type inet_service; }
+            add chain inet watch first { type filter hook prerouting priority -400; }
+            add chain inet watch local { type filter hook input priority 100; }
+            add rule inet watch first iifname "veth*" meta l4proto { tcp, udp } add @arrived { th dport }
+            add rule inet watch local meta l4proto { tcp, udp } add @delivered { th dport }
             add chain inet watch before { type filter hook forward priority -100; }
             add chain inet watch after { type filter hook forward priority 100; }
+            add rule inet watch after meta l4proto { tcp, udp } add @delivered { th dport }
             add rule inet watch before ct direction original add @sent4 { ip saddr . ip daddr . meta l4proto . th dport }
             add rule inet watch before ct direction original add @sent6 { ip6 saddr . ip6 daddr . meta l4proto . th dport }
             add rule inet watch after ct direction original add @passed4 { ip saddr . ip daddr . meta l4proto . th dport }
@@ -46,6 +53,12 @@ final class PodNetwork implements AutoCloseable {
         for (Map.Entry<String, List<String>> pod : pods.entrySet()) {
             link(namespace(pod.getKey()), pod.getValue().get(0), pod.getValue().get(1));
         }
+        inside(
+                node,
+                "set -e; ip link set lo up",
+                "ip address add 10.96.0.10/32 dev lo; ip address add fd00:96::a/128 dev lo",
+                "ip address add 10.244.0.1/32 dev lo",
+                "ip link add uplink type veth peer beyond; ip link set uplink up; ip link set beyond up; ip route add 192.0.2.0/24 dev uplink");
         load(WATCH);
     }
 
@@ -54,7 +67,7 @@ final class PodNetwork implements AutoCloseable {
     }
 
     private void link(String pod, String ipv4, String ipv6) throws IOException {
-        String port = "p" + ipv4.substring(ipv4.lastIndexOf('.') + 1);
+        String port = "veth" + ipv4.substring(ipv4.lastIndexOf('.') + 1);
         Command.run("ip", "netns", "add", pod);
         inside(
                 node,
@@ -122,6 +135,54 @@ final class PodNetwork implements AutoCloseable {
                 caller.destroyForcibly();
             });
         }
+    }
+
+    /**
+     * Whether the node's rules let the first packet of a call pass, to the node itself or beyond.
+     *
+     * @param source an address for the pod to send from; empty for its own
+     */
+    boolean passes(String pod, String source, String protocol, String address, int port) throws IOException {
+        load("flush set inet watch arrived\nflush set inet watch delivered\n");
+        String forged = source + " dev eth0" + (source.contains(":") ? " nodad" : "");
+        String route = address + (address.contains(":") ? " via fe80::1" : " via 169.254.1.1 onlink") + " dev eth0 src "
+                + source;
+        if (!source.isEmpty()) {
+            // the gateway is resolved from the real address first, as a forger would do
+            passes(pod, "", "udp", address, 9);
+            inside(namespace(pod), "set -e; ip address add " + forged, "ip route add " + route);
+        }
+        Process caller = new ProcessBuilder(
+                        "ip",
+                        "netns",
+                        "exec",
+                        namespace(pod),
+                        "bash",
+                        "-c",
+                        "echo > /dev/%s/%s/%d".formatted(protocol, address, port))
+                .redirectErrorStream(true)
+                .redirectOutput(ProcessBuilder.Redirect.DISCARD)
+                .start();
+        try {
+            while (!contains("arrived", port)) {
+                Thread.onSpinWait();
+            }
+            return contains("delivered", port);
+        } finally {
+            caller.destroyForcibly().onExit().join();
+            if (!source.isEmpty()) {
+                inside(
+                        namespace(pod),
+                        "ip route delete " + address,
+                        "ip address delete " + source + (source.contains(":") ? "/128" : "/32") + " dev eth0");
+            }
+        }
+    }
+
+    private boolean contains(String set, int port) throws IOException {
+        return Pattern.compile("\\b" + port + "\\b")
+                .matcher(inside(node, "nft list set inet watch " + set))
+                .find();
     }
 
     private String address(String pod, Family family) {

@@ -22,7 +22,11 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.nakhoda.api.net.IpAddress;
+import org.nakhoda.api.net.IpPrefix;
+import org.nakhoda.node.firewall.Protocol;
 import org.nakhoda.node.policy.NetworkPod.Port;
 import org.nakhoda.node.policy.PolicyRules.Cluster;
 
@@ -32,6 +36,9 @@ import org.nakhoda.node.policy.PolicyRules.Cluster;
  */
 class PolicyMatrixTest {
     private static final String HERE = "here";
+    static final List<IpPrefix> POD_NETWORKS =
+            List.of(IpPrefix.parse("10.244.0.0/16"), IpPrefix.parse("fd00:244::/56"));
+    static final List<IpAddress> DNS = List.of(IpAddress.parse("10.96.0.10"), IpAddress.parse("fd00:96::a"));
     private static final KubernetesSerialization YAML = new KubernetesSerialization();
     private static final Map<String, NetworkPod> PODS = pods();
 
@@ -60,7 +67,8 @@ class PolicyMatrixTest {
     static void linkPods() throws IOException {
         assumeTrue("root".equals(System.getProperty("user.name")), "network namespaces need root");
         Map<String, List<String>> addresses = new TreeMap<>();
-        PODS.forEach((name, pod) -> addresses.put(name, pod.addresses()));
+        PODS.forEach((name, pod) -> addresses.put(
+                name, pod.addresses().stream().map(IpAddress::toString).toList()));
         network = new PodNetwork(addresses);
     }
 
@@ -178,7 +186,7 @@ class PolicyMatrixTest {
     @MethodSource("cases")
     void pods_reach_whom_their_policies_let_them(
             String name, Reach at80, Reach at81, Collection<NetworkPolicy> policies) throws IOException {
-        network.apply(PolicyRules.of(HERE, cluster(policies, PODS.values())));
+        network.apply(PolicyRules.of(HERE, cluster(policies, PODS.values())).table());
 
         Set<String> expected = new TreeSet<>(pairs(80, at80));
         expected.addAll(pairs(81, at81));
@@ -189,10 +197,97 @@ class PolicyMatrixTest {
     @Test
     void a_policy_for_udp_opens_no_tcp() throws IOException {
         NetworkPolicy policy = policy("x", "{ingress: [{ports: [{port: 80, protocol: UDP}]}]}");
-        network.apply(PolicyRules.of(HERE, cluster(List.of(policy), PODS.values())));
+        network.apply(
+                PolicyRules.of(HERE, cluster(List.of(policy), PODS.values())).table());
 
         assertThat(network.reached(Family.IPV4, "udp", 80)).isEqualTo(pairs(80, ALL));
         assertThat(network.reached(Family.IPV4, "tcp", 80)).isEqualTo(pairs(80, (from, to) -> !in("x", to)));
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            false | false | []
+            false | false | [{to: [{namespaceSelector: {}, podSelector: {matchLabels: {k8s-app: other}}}]}]
+            false | false | [{to: [{podSelector: {matchLabels: {k8s-app: kube-dns}}}]}]
+            true  | true  | [{to: [{namespaceSelector: {matchLabels: {kubernetes.io/metadata.name: kube-system}}, podSelector: {matchLabels: {k8s-app: kube-dns}}}]}]
+            true  | false | [{ports: [{port: 53, protocol: UDP}]}]
+            true  | true  | [{ports: [{port: dns, protocol: UDP}, {port: dns-tcp}]}]
+            true  | true  | [{to: [{ipBlock: {cidr: 10.244.0.0/16}}, {ipBlock: {cidr: "fd00:244::/56"}}]}]
+            """)
+    void egress_policies_apply_to_cluster_dns_as_to_coredns_pods(boolean udp, boolean tcp, String egress)
+            throws IOException {
+        apply(policy("x", "{policyTypes: [Egress], egress: " + egress + "}"));
+
+        for (IpAddress dns : DNS) {
+            assertThat(network.passes("x/a", "", "udp", dns.toString(), 53))
+                    .as("UDP to %s", dns)
+                    .isEqualTo(udp);
+            assertThat(network.passes("x/a", "", "tcp", dns.toString(), 53))
+                    .as("TCP to %s", dns)
+                    .isEqualTo(tcp);
+        }
+    }
+
+    @Test
+    void cluster_dns_stays_open_where_the_cluster_exempts_it_and_for_pods_that_are_not_isolated() throws IOException {
+        NetworkPolicy closed = policy("x", "policyTypes: [Egress]");
+        apply(closed);
+        assertThat(network.passes("y/a", "", "udp", "10.96.0.10", 53)).isTrue();
+
+        network.apply(PolicyRules.of(
+                        HERE, new Cluster(List.of(closed), PODS.values(), Map.of(), POD_NETWORKS, ClusterDns.EXEMPT))
+                .table());
+        assertThat(network.passes("x/a", "", "udp", "10.96.0.10", 53)).isTrue();
+    }
+
+    @ParameterizedTest
+    @CsvSource(textBlock = """
+            10.244.0.22,     10.244.0.31, 80
+            10.244.0.99,     10.96.0.10,  53
+            192.0.2.7,       10.244.0.31, 80
+            fd00:244::22,    fd00:244::31, 80
+            fd00:244:0:9::9, fd00:96::a,  53
+            fe80::99,        fd00:96::a,  53
+            fe80::99,        fd00:244::31, 80
+            """)
+    void a_pod_does_not_escape_its_policy_under_another_source_address(String source, String target, int port)
+            throws IOException {
+        apply(policy("x", "policyTypes: [Egress]"));
+
+        assertThat(network.passes("x/a", source, "udp", target, port)).isFalse();
+    }
+
+    @Test
+    void a_pod_cannot_have_a_node_unwrap_its_vxlan_packets() throws IOException {
+        apply(policy("x", "policyTypes: [Ingress]"));
+
+        for (String node : List.of("169.254.1.1", "10.244.0.1", "192.0.2.11")) {
+            assertThat(network.passes("y/a", "", "udp", node, 4791)).as(node).isTrue();
+            assertThat(network.passes("y/a", "", "udp", node, 4790)).as(node).isFalse();
+        }
+        assertThat(network.passes("y/a", "", "udp", "10.244.0.22", 4790))
+                .as("another pod")
+                .isTrue();
+    }
+
+    @Test
+    void an_invalid_policy_isolates_its_pods_and_costs_no_other_policy() throws IOException {
+        NetworkPolicy invalid = policy("x", "{ingress: [{}, {from: [{ipBlock: {cidr: '10.0.0.0/8 accept'}}]}]}");
+        PolicyRules.Plan plan = PolicyRules.of(
+                HERE, cluster(List.of(invalid, policy("x", "{" + A + ", ingress: [{}]}")), PODS.values()));
+        network.apply(plan.table());
+
+        assertThat(network.reached(Family.IPV4, "tcp", 80))
+                .isEqualTo(pairs(80, (from, to) -> !in("x", to) || to.equals("x/a")));
+        assertThat(plan.warnings()).singleElement().satisfies(warning -> {
+            assertThat(warning.object()).isSameAs(invalid);
+            assertThat(warning.message()).startsWith("ipBlock.cidr is not a network");
+        });
+    }
+
+    private static void apply(NetworkPolicy policy) throws IOException {
+        network.apply(
+                PolicyRules.of(HERE, cluster(List.of(policy), PODS.values())).table());
     }
 
     @Test
@@ -200,8 +295,9 @@ class PolicyMatrixTest {
         NetworkPolicy policy = policy("x", "policyTypes: [Ingress, Egress]");
 
         assertThat(PolicyRules.of("elsewhere", cluster(List.of(policy), PODS.values()))
+                        .table()
                         .chains())
-                .isEmpty();
+                .doesNotContainKeys("ingress", "egress", "egress-dns");
     }
 
     private static Arguments same(String name, Reach reach, NetworkPolicy... policies) {
@@ -242,8 +338,10 @@ class PolicyMatrixTest {
                                 namespace,
                                 HERE,
                                 Map.of("pod", name),
-                                List.of("10.244.0." + number, "fd00:244::" + number),
-                                Set.of(new Port("serve-80-tcp", "tcp", 80), new Port("serve-81-tcp", "tcp", 81))));
+                                List.of(IpAddress.parse("10.244.0." + number), IpAddress.parse("fd00:244::" + number)),
+                                Set.of(
+                                        new Port("serve-80-tcp", Protocol.TCP, 80),
+                                        new Port("serve-81-tcp", Protocol.TCP, 81))));
             }
             network++;
         }
@@ -253,7 +351,8 @@ class PolicyMatrixTest {
     static Cluster cluster(Collection<NetworkPolicy> policies, Collection<NetworkPod> pods) {
         Map<String, Map<String, String>> namespaces = new TreeMap<>();
         pods.forEach(pod -> namespaces.put(pod.namespace(), Map.of("kubernetes.io/metadata.name", pod.namespace())));
-        return new Cluster(policies, pods, namespaces);
+        namespaces.put("kube-system", Map.of("kubernetes.io/metadata.name", "kube-system"));
+        return new Cluster(policies, pods, namespaces, POD_NETWORKS, new ClusterDns(DNS, POD_NETWORKS));
     }
 
     /** @param spec as YAML */

@@ -32,6 +32,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.nakhoda.api.net.IpAddress;
+import org.nakhoda.node.firewall.Protocol;
 import org.nakhoda.node.policy.NetworkPod.Port;
 import org.nakhoda.node.policy.RemotePods.State;
 
@@ -102,7 +104,12 @@ class RemotePodsTest {
 
     private static NetworkPod pod(String name, String address) {
         return new NetworkPod(
-                name, "shop", "there", Map.of("tier", "front"), List.of(address), Set.of(new Port("http", "tcp", 80)));
+                name,
+                "shop",
+                "there",
+                Map.of("tier", "front"),
+                List.of(IpAddress.parse(address)),
+                Set.of(new Port("http", Protocol.TCP, 80)));
     }
 
     private void known() throws InterruptedException {

@@ -2,6 +2,7 @@ package org.nakhoda.node.proxy;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.math.BigInteger;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Set;
@@ -9,6 +10,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.nakhoda.api.net.IpAddress;
 
 /** Who takes the traffic on the node {@code here} in the zone {@code east}. */
 class EndpointChoiceTest {
@@ -57,14 +59,30 @@ class EndpointChoiceTest {
     }
 
     private static Endpoint endpoint(String address, boolean local, boolean ready, boolean leaving) {
-        return new Endpoint(address, 80, local, ready, leaving, Set.of(), Set.of());
+        return new Endpoint(
+                IpAddress.of(BigInteger.valueOf(address.hashCode()), 32),
+                80,
+                local,
+                ready,
+                leaving,
+                Set.of(),
+                Set.of());
     }
 
     private static Endpoint silent(Endpoint like) {
-        return new Endpoint("silent", 80, like.local(), true, false, true, Set.of(), Set.of());
+        return new Endpoint(
+                IpAddress.of(BigInteger.valueOf("silent".hashCode()), 32),
+                80,
+                like.local(),
+                true,
+                false,
+                true,
+                Set.of(),
+                Set.of());
     }
 
     private static Endpoint hinted(Endpoint like, String address, Set<String> zones, Set<String> nodes) {
-        return new Endpoint(address, 80, like.local(), true, false, zones, nodes);
+        return new Endpoint(
+                IpAddress.of(BigInteger.valueOf(address.hashCode()), 32), 80, like.local(), true, false, zones, nodes);
     }
 }

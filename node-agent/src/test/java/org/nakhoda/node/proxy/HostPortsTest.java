@@ -4,8 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodBuilder;
+import java.util.Optional;
+import org.junit.jupiter.api.Assertions;
 import org.junit.jupiter.api.Test;
+import org.nakhoda.api.net.IpAddress;
 import org.nakhoda.api.settings.IpRange.Family;
+import org.nakhoda.node.firewall.Protocol;
 
 class HostPortsTest {
     @Test
@@ -24,15 +28,21 @@ class HostPortsTest {
                 .endSpec()
                 .build();
 
-        assertThat(HostPorts.read(running, Family.IPV4))
+        assertThat(HostPorts.read(running, Family.IPV4, Assertions::fail))
                 .containsExactly(
-                        new HostPorts.HostPort("", 8081, "tcp", "10.244.0.2", 80),
-                        new HostPorts.HostPort("127.0.0.1", 5353, "udp", "10.244.0.2", 53));
-        assertThat(HostPorts.read(running, Family.IPV6))
-                .containsExactly(new HostPorts.HostPort("", 8081, "tcp", "fd00:244::2", 80));
-        assertThat(HostPorts.read(starting, Family.IPV4)).isEmpty();
-        assertThat(HostPorts.read(finished, Family.IPV4)).isEmpty();
-        assertThat(HostPorts.read(onHost, Family.IPV4)).isEmpty();
+                        new HostPorts.HostPort(Optional.empty(), 8081, Protocol.TCP, IpAddress.parse("10.244.0.2"), 80),
+                        new HostPorts.HostPort(
+                                Optional.of(IpAddress.parse("127.0.0.1")),
+                                5353,
+                                Protocol.UDP,
+                                IpAddress.parse("10.244.0.2"),
+                                53));
+        assertThat(HostPorts.read(running, Family.IPV6, Assertions::fail))
+                .containsExactly(new HostPorts.HostPort(
+                        Optional.empty(), 8081, Protocol.TCP, IpAddress.parse("fd00:244::2"), 80));
+        assertThat(HostPorts.read(starting, Family.IPV4, Assertions::fail)).isEmpty();
+        assertThat(HostPorts.read(finished, Family.IPV4, Assertions::fail)).isEmpty();
+        assertThat(HostPorts.read(onHost, Family.IPV4, Assertions::fail)).isEmpty();
     }
 
     private static Pod pod() {

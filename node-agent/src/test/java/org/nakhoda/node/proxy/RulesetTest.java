@@ -19,8 +19,11 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.nakhoda.api.net.IpAddress;
+import org.nakhoda.api.net.IpPrefix;
 import org.nakhoda.api.settings.IpRange.Family;
 import org.nakhoda.client.host.Command;
+import org.nakhoda.node.firewall.Protocol;
 
 /** The rules, loaded by the real nft into network namespaces of the test's own. */
 class RulesetTest {
@@ -151,13 +154,15 @@ class RulesetTest {
         boolean four = site.family() == Family.IPV4;
         ServicePort port = new ServicePort(
                 "ns/service-" + i + ":http",
-                List.of("tcp", "udp", "sctp").get(i % 3),
+                Protocol.values()[i % 3],
                 80,
-                (four ? "10.96.1." : "fd00:96::") + (i + 1),
+                IpAddress.parse((four ? "10.96.1." : "fd00:96::") + (i + 1)),
                 new ServicePort.Outside(
-                        List.of(four ? "198.51.100.1" : "2001:db8::1"),
-                        List.of((four ? "198.51.100." : "2001:db8::") + (i + 2)),
-                        i % 4 == 0 ? List.of(four ? "192.0.2.0/24" : "2001:db8::/32") : List.of(),
+                        List.of(IpAddress.parse(four ? "198.51.100.1" : "2001:db8::1")),
+                        List.of(IpAddress.parse((four ? "198.51.100." : "2001:db8::") + (i + 2))),
+                        i % 4 == 0
+                                ? Optional.of(List.of(IpPrefix.parse(four ? "192.0.2.0/24" : "2001:db8::/32")))
+                                : Optional.empty(),
                         30000 + i,
                         i % 2 == 0),
                 affinity,
@@ -168,7 +173,7 @@ class RulesetTest {
 
     private static Endpoint endpoint(Site site, int n) {
         String address = (site.family() == Family.IPV4 ? "10.244.0." : "fd00:244::") + n;
-        return new Endpoint(address, 8080, n % 2 == 0, true, false, Set.of(), Set.of());
+        return new Endpoint(IpAddress.parse(address), 8080, n % 2 == 0, true, false, Set.of(), Set.of());
     }
 
     private static void load(String namespace, String script) throws IOException {

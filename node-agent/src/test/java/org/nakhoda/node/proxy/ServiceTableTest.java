@@ -2,25 +2,45 @@ package org.nakhoda.node.proxy;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.fabric8.kubernetes.api.model.ContainerPort;
+import io.fabric8.kubernetes.api.model.Node;
+import io.fabric8.kubernetes.api.model.NodeBuilder;
+import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.Service;
 import io.fabric8.kubernetes.api.model.ServiceBuilder;
 import io.fabric8.kubernetes.api.model.discovery.v1.EndpointSlice;
 import io.fabric8.kubernetes.api.model.discovery.v1.EndpointSliceBuilder;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.nakhoda.api.net.IpAddress;
+import org.nakhoda.api.net.IpPrefix;
 import org.nakhoda.api.settings.IpRange.Family;
 
 class ServiceTableTest {
-    private final ServiceTable table = new ServiceTable(Family.IPV4, "here");
+    private static List<ServicePort> read(Service service, List<EndpointSlice> slices) {
+        return read(Family.IPV4, service, slices);
+    }
+
+    private static List<ServicePort> read(Family family, Service service, List<EndpointSlice> slices) {
+        return new ServiceTable(family, "here", node -> false, Sites.RESERVED)
+                .read(service, slices, Long.MAX_VALUE)
+                .ports();
+    }
 
     @Test
     void endpoints_of_all_slices_serve_in_a_stable_order() {
-        List<ServicePort> ports = table.read(service(), List.of(slice("b", "10.244.0.9"), slice("a", "10.244.0.2")));
+        List<ServicePort> ports = read(service(), List.of(slice("b", "10.244.0.9"), slice("a", "10.244.0.2")));
 
         assertThat(ports).singleElement().satisfies(port -> {
             assertThat(port.id()).isEqualTo("shop/web:http");
-            assertThat(port.endpoints()).extracting(Endpoint::address).containsExactly("10.244.0.2", "10.244.0.9");
+            assertThat(port.endpoints())
+                    .extracting(Endpoint::address)
+                    .containsExactly(IpAddress.parse("10.244.0.2"), IpAddress.parse("10.244.0.9"));
             assertThat(port.outside().nodePort()).isEqualTo(30080);
         });
     }
@@ -39,7 +59,7 @@ class ServiceTableTest {
         EndpointSlice fresh = slice("b", "10.244.0.2");
 
         for (List<EndpointSlice> order : List.of(List.of(leaving, fresh), List.of(fresh, leaving))) {
-            assertThat(table.read(service(), order).get(0).endpoints())
+            assertThat(read(service(), order).get(0).endpoints())
                     .singleElement()
                     .matches(Endpoint::ready);
         }
@@ -64,8 +84,8 @@ class ServiceTableTest {
                 .endMetadata()
                 .build();
 
-        assertThat(List.of(headless, external, others)).allSatisfy(service -> assertThat(table.read(service, List.of()))
-                .isEmpty());
+        assertThat(List.of(headless, external, others))
+                .allSatisfy(service -> assertThat(read(service, List.of())).isEmpty());
     }
 
     @Test
@@ -81,16 +101,15 @@ class ServiceTableTest {
                 .build();
         List<EndpointSlice> slices = List.of(six, slice("four", "10.244.0.2"));
 
-        ServicePort four = table.read(both, slices).get(0);
-        ServicePort other =
-                new ServiceTable(Family.IPV6, "here").read(both, slices).get(0);
+        ServicePort four = read(both, slices).get(0);
+        ServicePort other = read(Family.IPV6, both, slices).get(0);
 
-        assertThat(four.clusterAddress()).isEqualTo("10.96.0.50");
-        assertThat(four.outside().addresses()).containsExactly("192.0.2.1");
-        assertThat(four.endpoints()).extracting(Endpoint::address).containsExactly("10.244.0.2");
-        assertThat(other.clusterAddress()).isEqualTo("fd00:96::50");
-        assertThat(other.outside().addresses()).containsExactly("2001:db8::1");
-        assertThat(other.endpoints()).extracting(Endpoint::address).containsExactly("fd00:244::2");
+        assertThat(four.clusterAddress()).isEqualTo(IpAddress.parse("10.96.0.50"));
+        assertThat(four.outside().addresses()).containsExactly(IpAddress.parse("192.0.2.1"));
+        assertThat(four.endpoints()).extracting(Endpoint::address).containsExactly(IpAddress.parse("10.244.0.2"));
+        assertThat(other.clusterAddress()).isEqualTo(IpAddress.parse("fd00:96::50"));
+        assertThat(other.outside().addresses()).containsExactly(IpAddress.parse("2001:db8::1"));
+        assertThat(other.endpoints()).extracting(Endpoint::address).containsExactly(IpAddress.parse("fd00:244::2"));
     }
 
     @Test
@@ -125,11 +144,99 @@ class ServiceTableTest {
                 .endSpec()
                 .build();
 
-        ServicePort.Outside outside = table.read(balanced, List.of()).get(0).outside();
+        ServicePort.Outside outside = read(balanced, List.of()).get(0).outside();
 
-        assertThat(outside.balancers()).containsExactly("198.51.100.1", "198.51.100.2");
-        assertThat(outside.sources()).containsExactly("192.0.2.0/24");
-        assertThat(table.read(open, List.of()).get(0).outside().sources()).isEmpty();
+        assertThat(outside.balancers())
+                .containsExactly(IpAddress.parse("198.51.100.1"), IpAddress.parse("198.51.100.2"));
+        assertThat(outside.sources()).contains(List.of(IpPrefix.parse("192.0.2.0/24")));
+        assertThat(read(open, List.of()).get(0).outside().sources()).isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            field          | annotation                       | admitted
+                           | ' 192.0.2.0/24 , 203.0.113.9/24' | [192.0.2.0/24, 203.0.113.0/24]
+            192.0.2.0/24   | 203.0.113.0/24                   | [192.0.2.0/24]
+                           | 192.0.2.0/24,everybody           | [192.0.2.0/24]
+                           | 192.0.2.1                        | []
+            2001:db8::/32  |                                  | []
+            ::/0           |                                  | []
+            """, useHeadersInDisplayName = true)
+    void source_ranges_come_from_the_field_or_the_annotation_and_fail_closed(
+            String field, String annotation, String admitted) {
+        Service service = balanced("198.51.100.1", 80);
+        service.getSpec().setLoadBalancerSourceRanges(Stream.ofNullable(field).toList());
+        service.getMetadata()
+                .setAnnotations(
+                        Collections.singletonMap("service.beta.kubernetes.io/load-balancer-source-ranges", annotation));
+
+        assertThat(read(service, List.of()).get(0).outside().sources()).get().hasToString(admitted);
+    }
+
+    @ParameterizedTest
+    @CsvSource(textBlock = """
+            192.0.2.10,    80,    true
+            192.0.2.10,    22,    false
+            192.0.2.10,    6443,  false
+            192.0.2.10,    10250, false
+            192.0.2.10,    10256, false
+            192.0.2.10,    32687, false
+            192.0.2.10,    18473, false
+            192.0.2.11,    80,    false
+            192.0.2.12,    6443,  false
+            10.96.0.1,     443,   false
+            10.244.0.2,    80,    false
+            127.0.0.1,     80,    false
+            198.51.100.1,  18473, true
+            198.51.100.1,  22,    true
+            """)
+    void a_balancer_gets_no_rules_for_what_is_reserved_whatever_its_status_says(
+            String address, int port, boolean served) {
+        Node other = new NodeBuilder()
+                .withNewMetadata()
+                .withName("there")
+                .endMetadata()
+                .withNewStatus()
+                .addNewAddress("192.0.2.11", "InternalIP")
+                .endStatus()
+                .build();
+        Pod holder = UntrustedServicesTest.pod("10.244.0.2", List.of(new ContainerPort(80, null, 18473, null, null)));
+        ReservedAddresses reserved = ReservedAddresses.of(
+                Sites.SETTINGS, List.of(other), List.of(holder), List.of(slice("masters", "192.0.2.12")));
+
+        ServicePort read = new ServiceTable(Family.IPV4, "here", node -> false, reserved)
+                .read(balanced(address, port), List.of(), Long.MAX_VALUE)
+                .ports()
+                .get(0);
+
+        assertThat(read.outside().balancers()).hasSize(served ? 1 : 0);
+    }
+
+    @Test
+    void an_external_ip_cannot_take_a_cluster_ip() {
+        Service service = service();
+        service.getSpec().setExternalIPs(List.of("10.96.0.1", "10.96.0.10", "192.0.2.10"));
+
+        assertThat(read(service, List.of()).get(0).outside().addresses())
+                .containsExactly(IpAddress.parse("192.0.2.10"));
+    }
+
+    private static Service balanced(String address, int port) {
+        return new ServiceBuilder(service())
+                .editSpec()
+                .withType("LoadBalancer")
+                .editFirstPort()
+                .withPort(port)
+                .endPort()
+                .endSpec()
+                .withNewStatus()
+                .withNewLoadBalancer()
+                .addNewIngress()
+                .withIp(address)
+                .endIngress()
+                .endLoadBalancer()
+                .endStatus()
+                .build();
     }
 
     @Test
@@ -140,7 +247,7 @@ class ServiceTableTest {
                 .endSpec()
                 .build();
 
-        assertThat(table.read(sticky, List.of()).get(0).affinity()).contains(Duration.ofHours(3));
+        assertThat(read(sticky, List.of()).get(0).affinity()).contains(Duration.ofHours(3));
     }
 
     private static Service service() {

@@ -1,7 +1,13 @@
 package org.nakhoda.node.proxy;
 
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.nakhoda.api.net.IpAddress;
+import org.nakhoda.api.net.IpPrefix;
 import org.nakhoda.api.settings.IpRange.Family;
+import org.nakhoda.api.settings.Settings;
 
 /** The node that the proxy's tests are on. */
 final class Sites {
@@ -10,13 +16,27 @@ final class Sites {
     static final Site IPV6 = new Site(
             Family.IPV6,
             "here",
-            "fd00:2::10",
+            IpAddress.parse("fd00:2::10"),
             "east",
-            List.of("fd00:244::/56"),
-            List.of("fd00:96::/108"),
+            List.of(IpPrefix.parse("fd00:244::/56")),
+            List.of(IpPrefix.parse("fd00:96::/108")),
             List.of(),
             true,
-            "fd00:96::a");
+            Optional.of(IpAddress.parse("fd00:96::a")));
+
+    static final Settings SETTINGS = Settings.of(Map.of(
+            "data-dir",
+            "/nonexistent",
+            "node-name",
+            "here",
+            "node-address",
+            "192.0.2.10,fd00:2::10",
+            "cluster-cidr",
+            "10.244.0.0/16,fd00:244::/56",
+            "service-cidr",
+            "10.96.0.0/16,fd00:96::/108"));
+
+    static final ReservedAddresses RESERVED = ReservedAddresses.of(SETTINGS, List.of(), List.of(), List.of());
 
     private Sites() {}
 
@@ -24,12 +44,12 @@ final class Sites {
         return new Site(
                 Family.IPV4,
                 "here",
-                "192.0.2.10",
+                IpAddress.parse("192.0.2.10"),
                 "east",
-                List.of("10.244.0.0/16"),
-                List.of("10.96.0.0/16"),
-                List.of(nodePortNetworks),
+                List.of(IpPrefix.parse("10.244.0.0/16")),
+                List.of(IpPrefix.parse("10.96.0.0/16")),
+                Stream.of(nodePortNetworks).map(IpPrefix::parse).toList(),
                 masquerades,
-                "10.96.0.10");
+                Optional.of(IpAddress.parse("10.96.0.10")));
     }
 }

@@ -5,18 +5,24 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.IOException;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
+import org.nakhoda.api.net.IpAddress;
+import org.nakhoda.api.net.IpPrefix;
 import org.nakhoda.api.settings.IpRange.Family;
+import org.nakhoda.node.firewall.Protocol;
 
 /** Real packets by the real rules, between a node, two pods and a client outside. */
 class TrafficTest {
@@ -129,14 +135,25 @@ class TrafficTest {
         change(Map.of(
                 "pod a",
                 HostPorts.rules(
-                        "ns/a", List.of(new HostPorts.HostPort("", 8081, "tcp", "10.244.0.2", 8080)), Sites.IPV4),
+                        "ns/a",
+                        List.of(new HostPorts.HostPort(
+                                Optional.empty(), 8081, Protocol.TCP, IpAddress.parse("10.244.0.2"), 8080)),
+                        Sites.IPV4),
                 "pod b",
                 HostPorts.rules(
-                        "ns/b", List.of(new HostPorts.HostPort("", 8081, "udp", "10.244.0.3", 8080)), Sites.IPV4),
+                        "ns/b",
+                        List.of(new HostPorts.HostPort(
+                                Optional.empty(), 8081, Protocol.UDP, IpAddress.parse("10.244.0.3"), 8080)),
+                        Sites.IPV4),
                 "pod c",
                 HostPorts.rules(
                         "ns/c",
-                        List.of(new HostPorts.HostPort("192.0.2.10", 8082, "tcp", "10.244.0.3", 8080)),
+                        List.of(new HostPorts.HostPort(
+                                Optional.of(IpAddress.parse("192.0.2.10")),
+                                8082,
+                                Protocol.TCP,
+                                IpAddress.parse("10.244.0.3"),
+                                8080)),
                         Sites.IPV4)));
 
         assertThat(network.ask(SmallNetwork.CLIENT, "tcp", "192.0.2.10", 8081)).isEqualTo("one sees 192.0.2.1");
@@ -144,6 +161,55 @@ class TrafficTest {
         assertThat(network.ask(SmallNetwork.CLIENT, "tcp", "192.0.2.10", 8082)).isEqualTo("two sees 192.0.2.1");
         assertThat(network.ask(SmallNetwork.TWO, "tcp", "10.244.0.1", 8082)).isEqualTo("refused");
         assertThat(network.ask(SmallNetwork.ONE, "tcp", "192.0.2.10", 8081)).isEqualTo("one sees 10.244.0.1");
+    }
+
+    @Test
+    void a_host_port_takes_no_traffic_of_services_cluster_dns_or_other_hosts() throws IOException {
+        serve(port("tcp", false, Optional.empty(), ONE));
+        network.in(SmallNetwork.NODE, "ip", "address", "replace", "10.96.0.10/32", "dev", "lo");
+        List<HostPorts.HostPort> ports = new ArrayList<>();
+        Stream.of(80, 53, 30080)
+                .forEach(port ->
+                        ports.add(new HostPorts.HostPort(Optional.empty(), port, Protocol.TCP, TWO.address(), 8080)));
+        Stream.of("10.96.0.10", "192.0.2.1")
+                .forEach(address -> ports.add(new HostPorts.HostPort(
+                        Optional.of(IpAddress.parse(address)), 53, Protocol.TCP, TWO.address(), 8080)));
+        change(Map.of("pod thief", HostPorts.rules("ns/thief", ports, Sites.IPV4)));
+        try {
+            assertThat(network.ask(SmallNetwork.ONE, "tcp", "192.0.2.10", 53)).startsWith("two sees ");
+            assertThat(network.ask(SmallNetwork.CLIENT, "tcp", "192.0.2.10", 30080))
+                    .startsWith("one sees ");
+            assertThat(network.ask(SmallNetwork.CLIENT, "tcp", OUTSIDE, 80)).startsWith("one sees ");
+            assertThat(network.ask(SmallNetwork.ONE, "tcp", "10.96.0.10", 53)).isEqualTo("refused");
+            assertThat(network.ask(SmallNetwork.ONE, "tcp", "192.0.2.1", 53)).isEqualTo("refused");
+        } finally {
+            change(Map.of("pod thief", Rules.NONE));
+        }
+    }
+
+    @Test
+    void neighbours_do_not_reach_the_nodes_loopback_addresses() throws IOException {
+        network.in(SmallNetwork.NODE, "sh", "-c", "echo 1 > /proc/sys/net/ipv4/conf/client/route_localnet");
+        network.in(
+                SmallNetwork.CLIENT,
+                "sh",
+                "-c",
+                "echo 1 > /proc/sys/net/ipv4/conf/eth0/route_localnet; ip route add 127.0.0.5/32 via 192.0.2.10 table local");
+        network.load("""
+                add table ip seen
+                add chain ip seen early { type filter hook prerouting priority -400; }
+                add chain ip seen late { type filter hook input priority 100; }
+                add rule ip seen early ip daddr 127.0.0.5 counter
+                add rule ip seen late ip daddr 127.0.0.5 counter
+                """);
+
+        network.in(SmallNetwork.CLIENT, "bash", "-c", "echo > /dev/udp/127.0.0.5/9");
+
+        while (network.in(SmallNetwork.NODE, "nft", "list chain ip seen early").contains("packets 0")) {
+            Thread.onSpinWait();
+        }
+        assertThat(network.in(SmallNetwork.NODE, "nft", "list chain ip seen late"))
+                .contains("packets 0");
     }
 
     @Test
@@ -172,17 +238,27 @@ class TrafficTest {
         serve(port("udp", false, Optional.empty(), ONE));
         network.ask(SmallNetwork.TWO, "udp", ADDRESS, 80);
         List<TrackedRoute> routes = routes();
-        TrackedRoute route = new TrackedRoute(ADDRESS, 80, "10.244.0.2", 8080);
+        TrackedRoute route = new TrackedRoute(IpAddress.parse(ADDRESS), 80, ONE.address(), 8080);
 
         assertThat(routes).contains(route);
-        assertThat(UdpFlows.stale(routes, List.of(new UdpFlows.Front(ADDRESS, 80, Set.of("10.244.0.2 8080")))))
+        assertThat(routes.stream()
+                        .filter(UdpFlows.stale(List.of(new UdpFlows.Front(
+                                Optional.of(route.address()),
+                                80,
+                                Set.of(new UdpFlows.Place(IpAddress.parse("10.244.0.2"), 8080)))))))
                 .isEmpty();
-        assertThat(UdpFlows.stale(routes, List.of(new UdpFlows.Front(ADDRESS, 80, Set.of("10.244.0.3 8080")))))
+        assertThat(routes.stream()
+                        .filter(UdpFlows.stale(List.of(new UdpFlows.Front(
+                                Optional.of(route.address()),
+                                80,
+                                Set.of(new UdpFlows.Place(IpAddress.parse("10.244.0.3"), 8080)))))))
                 .containsExactly(route);
-        assertThat(UdpFlows.stale(routes, List.of(new UdpFlows.Front(ADDRESS, 80, Set.of()))))
+        assertThat(routes.stream()
+                        .filter(UdpFlows.stale(
+                                List.of(new UdpFlows.Front(Optional.of(route.address()), 80, Set.of())))))
                 .isEmpty();
 
-        network.in(SmallNetwork.NODE, route.deletion(Family.IPV4, "udp").toArray(String[]::new));
+        network.in(SmallNetwork.NODE, route.deletion(Family.IPV4, Protocol.UDP).toArray(String[]::new));
         assertThat(routes()).doesNotContain(route);
     }
 
@@ -195,17 +271,20 @@ class TrafficTest {
                 ServiceRules.of(
                         List.of(new ServicePort(
                                 "shop/web:http",
-                                "tcp",
+                                Protocol.TCP,
                                 80,
-                                address,
-                                new ServicePort.Outside(List.of(), List.of(), List.of(), 30080, false),
+                                IpAddress.parse(address),
+                                new ServicePort.Outside(List.of(), List.of(), Optional.empty(), 30080, false),
                                 Optional.empty(),
                                 false,
                                 List.of(one))),
                         Sites.IPV6),
                 "pod a",
                 HostPorts.rules(
-                        "ns/a", List.of(new HostPorts.HostPort("", 8081, "tcp", "fd00:244::3", 8080)), Sites.IPV6)))));
+                        "ns/a",
+                        List.of(new HostPorts.HostPort(
+                                Optional.empty(), 8081, Protocol.TCP, IpAddress.parse("fd00:244::3"), 8080)),
+                        Sites.IPV6)))));
 
         assertThat(network.ask(SmallNetwork.TWO, "tcp", address, 80)).isEqualTo("one sees fd00:244:0:0:0:0:0:3");
         assertThat(network.ask(SmallNetwork.ONE, "tcp", address, 80)).isEqualTo("one sees fd00:244:0:0:0:0:0:1");
@@ -251,10 +330,10 @@ class TrafficTest {
             String protocol, boolean local, Optional<Duration> affinity, Endpoint... endpoints) {
         return new ServicePort(
                 "shop/web:http",
-                protocol,
+                Protocol.valueOf(protocol.toUpperCase(Locale.ROOT)),
                 80,
-                ADDRESS,
-                new ServicePort.Outside(List.of(OUTSIDE), List.of(), List.of(), 30080, local),
+                IpAddress.parse(ADDRESS),
+                new ServicePort.Outside(List.of(IpAddress.parse(OUTSIDE)), List.of(), Optional.empty(), 30080, local),
                 affinity,
                 false,
                 List.of(endpoints));
@@ -263,16 +342,21 @@ class TrafficTest {
     private static ServicePort restricted(String range) {
         return new ServicePort(
                 "shop/web:http",
-                "tcp",
+                Protocol.TCP,
                 80,
-                ADDRESS,
-                new ServicePort.Outside(List.of(), List.of(OUTSIDE), List.of(range), 30080, false),
+                IpAddress.parse(ADDRESS),
+                new ServicePort.Outside(
+                        List.of(),
+                        List.of(IpAddress.parse(OUTSIDE)),
+                        Optional.of(List.of(IpPrefix.parse(range))),
+                        30080,
+                        false),
                 Optional.empty(),
                 false,
                 List.of(ONE));
     }
 
     private static Endpoint endpoint(String address, boolean local) {
-        return new Endpoint(address, 8080, local, true, false, Set.of(), Set.of());
+        return new Endpoint(IpAddress.parse(address), 8080, local, true, false, Set.of(), Set.of());
     }
 }

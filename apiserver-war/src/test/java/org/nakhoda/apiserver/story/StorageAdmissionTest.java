@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import tools.jackson.databind.JsonNode;
 
 /** Claims and volumes: the class they get, whether they may grow, and that they stay while they are used. */
@@ -231,5 +233,33 @@ class StorageAdmissionTest {
             RunningControllers.eventually(
                     "the end of the class", () -> admin.get(attributes).status() == 404);
         }
+    }
+
+    /** Quotas charge the class in the annotation, so changing it would free the quota of a volume that still exists. */
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+                 | gold | cheap | gold  | 422
+            gold |      | cheap |       | 422
+            gold |      |       |       | 422
+            gold |      | gold  | cheap | 422
+            gold |      | gold  | gold  | 200
+            gold |      |       | gold  | 200
+            gold |      | gold  |       | 200
+            """)
+    void the_class_of_a_claim_does_not_change_through_its_annotation(
+            String annotation, String field, String newAnnotation, String newField, int status) {
+        String annotations = "annotations: {volume.beta.kubernetes.io/storage-class: %s}";
+        admin.post(
+                        root + "persistentvolumeclaims",
+                        "{metadata: {name: c, " + (annotation == null ? "" : annotations.formatted(annotation))
+                                + "}, spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Gi}}, storageClassName: "
+                                + field + "}}")
+                .expect(201);
+
+        admin.merge(
+                        root + "persistentvolumeclaims/c",
+                        "{metadata: {" + annotations.formatted(newAnnotation) + "}, spec: {storageClassName: "
+                                + newField + "}}")
+                .expect(status);
     }
 }

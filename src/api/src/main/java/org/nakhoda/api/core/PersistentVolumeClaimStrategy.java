@@ -21,6 +21,7 @@ final class PersistentVolumeClaimStrategy extends ObjectStrategy {
     private static final Set<String> SOURCES =
             Set.of("/PersistentVolumeClaim", "snapshot.storage.k8s.io/VolumeSnapshot");
     private static final FieldPath SPEC = FieldPath.of("spec");
+    private static final String CLASS_ANNOTATION = "volume.beta.kubernetes.io/storage-class";
     private static final String ATTRIBUTES = "volumeAttributesClassName";
     private static final String RESIZING = "allocatedResourceStatuses";
     private static final List<String> RESIZE_STATES = List.of(
@@ -197,9 +198,14 @@ final class PersistentVolumeClaimStrategy extends ObjectStrategy {
         if (Tree.text(before, "volumeName").isEmpty()) {
             rest.remove("volumeName");
         }
-        if (Tree.absent(before, "storageClassName")) {
+        JsonNode annotated = old.path("metadata").path("annotations").path(CLASS_ANNOTATION);
+        boolean movesToField = Tree.absent(before, "storageClassName")
+                && annotated.isString()
+                && annotated.equals(spec.path("storageClassName"));
+        if (movesToField || Tree.absent(before, "storageClassName") && annotated.isMissingNode()) {
             Tree.carry(before, rest, "storageClassName");
         }
+        classAnnotation(claim, annotated.asString(""), movesToField, errors);
         if (!Values.same(rest, before)) {
             errors.forbidden(
                     SPEC,
@@ -210,6 +216,17 @@ final class PersistentVolumeClaimStrategy extends ObjectStrategy {
             errors.invalid("volumeMode", spec.get("volumeMode"), "field is immutable");
         }
         attributes(spec, before, old.path("status"), errors);
+    }
+
+    /** The annotation overrides the field, also for quotas. It may only be removed, by the update that moves its value to the field. */
+    private static void classAnnotation(ObjectNode claim, String before, boolean movesToField, FieldErrors errors) {
+        JsonNode now = claim.path("metadata").path("annotations").path(CLASS_ANNOTATION);
+        if (!now.asString("").equals(before) && !(movesToField && now.isMissingNode())) {
+            errors.invalid(
+                    FieldPath.of("metadata").child("annotations", CLASS_ANNOTATION),
+                    now.asString(""),
+                    "field is immutable");
+        }
     }
 
     /** A class of attributes that was never applied may be taken back. */

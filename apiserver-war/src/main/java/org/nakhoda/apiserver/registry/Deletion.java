@@ -23,6 +23,9 @@ sealed interface Deletion {
     String ORPHAN = "orphan";
     String FOREGROUND = "foregroundDeletion";
 
+    /** 292 years, the longest duration in Go. A year beyond 9999 is not RFC 3339, and Go clients fail on any list that has one. */
+    long MAX_GRACE_SECONDS = Long.MAX_VALUE / 1_000_000_000;
+
     /** The object goes now; {@code lastState} is what watchers see. */
     record Remove(ObjectNode lastState) implements Deletion {}
 
@@ -39,7 +42,8 @@ sealed interface Deletion {
         if (metadata.hasNonNull("deletionTimestamp")) {
             return again(strategy, object, metadata, options, finalizersChange);
         }
-        long grace = Math.max(0, strategy.gracePeriodSeconds(object, options.gracePeriodSeconds()));
+        long grace = Math.min(
+                MAX_GRACE_SECONDS, Math.max(0, strategy.gracePeriodSeconds(object, options.gracePeriodSeconds())));
         boolean atOnce = grace == 0 && finalizers(metadata).isEmpty() && !strategy.deletionPending(object);
         if (atOnce && !strategy.endsGracefully()) {
             return new Remove(object);

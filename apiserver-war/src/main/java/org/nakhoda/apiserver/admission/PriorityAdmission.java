@@ -18,6 +18,8 @@ public final class PriorityAdmission implements AdmissionStep {
     private static final GroupResource PODS = GroupResource.core("pods");
     private static final GroupResource PRIORITY_CLASSES = new GroupResource("scheduling.k8s.io", "priorityclasses");
 
+    private static final List<String> SYSTEM_CLASSES = List.of("system-cluster-critical", "system-node-critical");
+
     private final ClusterStore store;
     private final StoredView<Optional<JsonNode>> globalDefault;
 
@@ -36,15 +38,22 @@ public final class PriorityAdmission implements AdmissionStep {
         if (!request.subresource().isEmpty()) {
             return false;
         }
+        if (request.operation() == Operation.DELETE) {
+            return request.type().resource().equals(PRIORITY_CLASSES) && SYSTEM_CLASSES.contains(request.name());
+        }
         boolean written = request.operation() == Operation.CREATE || request.operation() == Operation.UPDATE;
         return written
                 && (request.type().resource().equals(PODS)
                         || request.type().resource().equals(PRIORITY_CLASSES));
     }
 
-    /** There is one default for all pods. */
+    /** There is one default for all pods, and the system's classes stay. */
     @Override
     public void validate(AdmissionRequest request) {
+        if (request.operation() == Operation.DELETE) {
+            throw ApiException.forbidden(
+                    PRIORITY_CLASSES, request.name(), "this is a system priority class and cannot be deleted");
+        }
         if (!request.type().resource().equals(PRIORITY_CLASSES)
                 || !request.object().path("globalDefault").asBoolean(false)) {
             return;

@@ -134,7 +134,7 @@ final class Client {
         return Json.bytes(Yaml.parse(yaml));
     }
 
-    private static byte[] bytes(Body body) {
+    static byte[] bytes(Body body) {
         if (body instanceof Body.Whole whole) {
             return whole.bytes();
         }

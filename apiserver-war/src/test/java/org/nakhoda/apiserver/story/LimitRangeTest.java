@@ -127,4 +127,17 @@ class LimitRangeTest {
                         "{spec: {containers: [{name: a, resources: {requests: {cpu: 1}, limits: {cpu: 1}}}]}}")
                 .expect(200);
     }
+
+    @Test
+    void a_claim_outside_newer_bounds_can_still_be_deleted() {
+        String path = root + "persistentvolumeclaims/c";
+        claim("c", "6Gi").expect(201);
+        admin.merge(path, "{metadata: {finalizers: [example.com/keep]}}").expect(200);
+        limit("{type: PersistentVolumeClaim, max: {storage: 5Gi}}");
+        admin.delete(path).expect(200);
+
+        admin.merge(path, "{metadata: {finalizers: null}}").expect(200);
+
+        admin.get(path).expect(404);
+    }
 }

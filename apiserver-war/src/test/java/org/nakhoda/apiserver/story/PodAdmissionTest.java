@@ -216,4 +216,12 @@ class PodAdmissionTest {
                 .refused(422, "Invalid", "volumeDevices");
         pod("p", ", hostUsers: false" + unmasked).expect(201);
     }
+
+    @Test
+    void the_system_priority_classes_cannot_be_deleted() {
+        for (String name : new String[] {"system-node-critical", "system-cluster-critical"}) {
+            admin.delete("/apis/scheduling.k8s.io/v1/priorityclasses/" + name + "?dryRun=All")
+                    .refused(403, "Forbidden", "system priority class");
+        }
+    }
 }

@@ -11,8 +11,8 @@ final class RbacUser {
     static final String RBAC = "/apis/rbac.authorization.k8s.io/v1/";
 
     final String namespace = RunningApi.namespace();
-    final Client client =
-            RunningApi.client(new UserInfo(namespace, "", Set.of(UserInfo.GROUP_AUTHENTICATED), Map.of()));
+    final UserInfo user = new UserInfo(namespace, "", Set.of(UserInfo.GROUP_AUTHENTICATED), Map.of());
+    final Client client = RunningApi.client(user);
 
     private int grants;
 

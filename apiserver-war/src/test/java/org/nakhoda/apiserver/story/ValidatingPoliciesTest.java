@@ -530,4 +530,20 @@ class ValidatingPoliciesTest {
                         + "\"\\} 1")
                 .containsPattern("apiserver_validating_admission_policy_check_total\\{enforcement_action=\"allow\"");
     }
+
+    /** CVE-2020-8554, for which Kubernetes has no fix but a policy. */
+    @Test
+    void a_policy_forbids_external_ips() {
+        policy(
+                "services",
+                "validations: [{expression: \"object == null || !has(object.spec.externalIPs)\", message: no external IPs}]");
+        bind("validationActions: [Deny]");
+        String services = "/api/v1/namespaces/" + namespace + "/services";
+
+        admin.post(services, "{metadata: {name: s}, spec: {ports: [{port: 80}], externalIPs: [192.0.2.1]}}")
+                .refused(422, "Invalid", "no external IPs");
+        admin.post(services, "{metadata: {name: s}, spec: {ports: [{port: 80}]}}")
+                .expect(201);
+        admin.merge(services + "/s", "{spec: {externalIPs: [192.0.2.1]}}").refused(422, "Invalid", "no external IPs");
+    }
 }

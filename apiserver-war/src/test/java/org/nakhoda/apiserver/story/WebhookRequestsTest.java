@@ -468,4 +468,20 @@ class WebhookRequestsTest {
         assertThat(pod.at("/spec/ephemeralContainers/0/image").asString()).isEqualTo("mirrored");
         assertThat(pod.at("/spec/hostPID").asBoolean(false)).isFalse();
     }
+
+    @Test
+    void a_hook_cannot_remove_the_overhead_of_a_runtime_class() {
+        String classes = "/apis/node.k8s.io/v1/runtimeclasses";
+        made.add(classes + "/" + namespace);
+        admin.post(classes, "{metadata: {name: " + namespace + "}, handler: h, overhead: {podFixed: {cpu: 1}}}")
+                .expect(201);
+        configure(MUTATING, "pods", "reinvocationPolicy: IfNeeded", "/a");
+        server.at("/a", HookServer.patch("[{\"op\": \"remove\", \"path\": \"/spec/overhead\"}]"));
+
+        admin.post(
+                        url("pods"),
+                        "{metadata: {name: a}, spec: {runtimeClassName: " + namespace
+                                + ", containers: [{name: c, image: i}]}}")
+                .refused(403, "Forbidden", "Overhead doesn't match");
+    }
 }

@@ -48,7 +48,12 @@ public final class LimitRanger implements AdmissionStep {
                 || resource.equals(CLAIMS)
                         && request.subresource().isEmpty()
                         && (request.operation() == Operation.CREATE || request.operation() == Operation.UPDATE);
-        return bounded && !store.list(RANGES, request.namespace()).objects().isEmpty();
+        // an object that is being deleted must be able to lose its finalizers
+        boolean deleted =
+                request.old() != null && request.old().path("metadata").has("deletionTimestamp");
+        return bounded
+                && !(deleted && resource.equals(CLAIMS))
+                && !store.list(RANGES, request.namespace()).objects().isEmpty();
     }
 
     @Override

@@ -41,6 +41,8 @@ import javax.net.ssl.SSLHandshakeException;
 import javax.net.ssl.SSLSocket;
 import javax.net.ssl.TrustManagerFactory;
 import org.bouncycastle.asn1.x500.X500Name;
+import org.bouncycastle.asn1.x509.BasicConstraints;
+import org.bouncycastle.asn1.x509.Extension;
 import org.bouncycastle.cert.jcajce.JcaX509CertificateConverter;
 import org.bouncycastle.cert.jcajce.JcaX509v3CertificateBuilder;
 import org.bouncycastle.operator.jcajce.JcaContentSignerBuilder;
@@ -49,6 +51,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.nakhoda.api.x509.Pem;
 import org.nakhoda.node.activity.Activity;
 import org.nakhoda.node.cgroup.GroupReader;
 import org.nakhoda.node.cgroup.PodCgroups;
@@ -62,6 +65,7 @@ import org.nakhoda.node.volume.PodFiles;
 
 /** Asks the agent's real server, which has no pods and no runtime, as a client without a certificate. */
 class AgentServerTest {
+    private static final String CLIENT_CA = "CN=client-ca";
     private static final PodLookup NO_PODS = new PodLookup() {
         @Override
         public Optional<Pod> find(String namespace, String name) {
@@ -95,6 +99,7 @@ class AgentServerTest {
     @TempDir
     private Path folder;
 
+    private KeyPair caKeys;
     private SelfSignedCertificate certificate;
     private Cri cri;
     private NodeFigures figures;
@@ -120,8 +125,12 @@ class AgentServerTest {
                 clock);
         RuntimeReader reader = new RuntimeReader(cri);
         Path file = certificate.certificate().toPath();
+        caKeys = KeyPairGenerator.getInstance("EC").generateKeyPair();
+        Path ca = Files.writeString(
+                folder.resolve("ca.crt"),
+                Pem.encode(Pem.CERTIFICATE, signed(CLIENT_CA, caKeys, true).getEncoded()));
         server = new AgentServer(
-                new AgentServer.Identity(file, certificate.privateKey().toPath(), file),
+                new AgentServer.Identity(file, certificate.privateKey().toPath(), ca),
                 new TokenAccess(REVIEWS, clock),
                 new Pages(
                         NO_PODS,
@@ -149,19 +158,24 @@ class AgentServerTest {
         return get(path, token, null);
     }
 
+    private X509Certificate signed(String subject, KeyPair keys, boolean ca) throws Exception {
+        X509Certificate like = certificate.cert();
+        return new JcaX509CertificateConverter()
+                .getCertificate(new JcaX509v3CertificateBuilder(
+                                new X500Name(CLIENT_CA),
+                                BigInteger.TWO,
+                                like.getNotBefore(),
+                                like.getNotAfter(),
+                                new X500Name(subject),
+                                keys.getPublic())
+                        .addExtension(Extension.basicConstraints, true, new BasicConstraints(ca))
+                        .build(new JcaContentSignerBuilder("SHA256withECDSA").build(caKeys.getPrivate())));
+    }
+
     /** A client certificate of the CA that the server trusts. */
     private KeyManager[] client(String subject) throws Exception {
         KeyPair keys = KeyPairGenerator.getInstance("EC").generateKeyPair();
-        X509Certificate issuer = certificate.cert();
-        X509Certificate signed = new JcaX509CertificateConverter()
-                .getCertificate(new JcaX509v3CertificateBuilder(
-                                issuer,
-                                BigInteger.TWO,
-                                issuer.getNotBefore(),
-                                issuer.getNotAfter(),
-                                new X500Name(subject),
-                                keys.getPublic())
-                        .build(new JcaContentSignerBuilder(issuer.getSigAlgName()).build(certificate.key())));
+        X509Certificate signed = signed(subject, keys, false);
         KeyStore store = KeyStore.getInstance("PKCS12");
         store.load(null, null);
         store.setKeyEntry("client", keys.getPrivate(), new char[0], new X509Certificate[] {signed});

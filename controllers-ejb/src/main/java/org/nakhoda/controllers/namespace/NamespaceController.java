@@ -80,18 +80,19 @@ public final class NamespaceController implements Reconciler<ObjectName> {
     private Remains empty(String namespace) {
         Remains remains = new Remains();
         Discovery discovery = Discovery.of(client);
-        remains.undiscovered(discovery.failures());
+
         List<ServedResource> contents = discovery.resources().stream()
                 .filter(ServedResource::namespaced)
                 .filter(resource -> resource.allows("list", "delete"))
                 .toList();
-        // what runs stops before what it needs goes
+        // what runs stops before what it needs, or what isolates it, goes
         contents.stream().filter(NamespaceController::isPods).forEach(pods -> remove(pods, namespace, remains));
-        if (remains.isEmpty() || !discovery.failures().isEmpty()) {
+        if (remains.isEmpty()) {
             contents.stream()
                     .filter(resource -> !isPods(resource))
                     .forEach(resource -> remove(resource, namespace, remains));
         }
+        remains.undiscovered(discovery.failures());
         return remains;
     }
 

@@ -57,6 +57,9 @@ public final class NodeNetwork implements AutoCloseable {
     private static final Backoff RETRY = new Backoff(Duration.ofMillis(500), TableStamp.CHECK_INTERVAL);
     private static final int DNS_PORT = 53;
 
+    /** For what {@link NetworkState} does not show: the CNI configuration, and a route that could not be set. */
+    private static final Duration FULL_SETUP_INTERVAL = Duration.ofMinutes(1);
+
     private final Settings settings;
     private final Informers informers;
     private final ServiceProxy proxy;
@@ -75,6 +78,8 @@ public final class NodeNetwork implements AutoCloseable {
 
     /** What the kernel's network is to be; null until the node has a pod network. */
     private Plan plan;
+
+    private long setUpAt;
 
     private final AtomicBoolean clusterChanged = new AtomicBoolean();
 
@@ -152,6 +157,9 @@ public final class NodeNetwork implements AutoCloseable {
         if (clusterChanged.getAndSet(false) || plan != null && !uplink.equals(plan.uplink())) {
             plan(uplink).filter(next -> !next.equals(plan)).ifPresent(this::follow);
         }
+        if (System.nanoTime() - setUpAt > FULL_SETUP_INTERVAL.toNanos()) {
+            repair.invalidate();
+        }
         if (plan != null) {
             repair.run(plan.podCidrs(), this::setUp);
         }
@@ -211,6 +219,7 @@ public final class NodeNetwork implements AutoCloseable {
     }
 
     private Set<String> setUp() throws IOException {
+        setUpAt = System.nanoTime();
         if (!settings.ownNetwork()) {
             Set<String> options =
                     new ServiceLink(settings.serviceCidrs(), plan.dnsAddresses()).ensure(settings.nodeAddresses());

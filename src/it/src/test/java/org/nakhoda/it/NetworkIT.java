@@ -18,6 +18,9 @@ import org.nakhoda.it.cluster.TestCluster;
 class NetworkIT {
     private static final int CURL_TIMED_OUT = 28;
 
+    /** The exit code of {@code timeout}. */
+    private static final int TIMED_OUT = 124;
+
     private TestCluster cluster;
     private Kubectl kubectl;
     private String namespace;
@@ -153,6 +156,37 @@ class NetworkIT {
                 .isEqualTo(cluster.nodeAddress()));
         eventually(() -> assertThat(Manifests.fetch(cluster.onNode(), "http://" + cluster.nodeAddress() + ":8099/"))
                 .startsWith("web-"));
+    }
+
+    @Test
+    void an_egress_policy_stops_dns_and_a_firewall_reload_removes_neither_it_nor_services() {
+        String policy = """
+                apiVersion: networking.k8s.io/v1
+                kind: NetworkPolicy
+                metadata: {name: no-dns, namespace: %s}
+                spec: {podSelector: {}, policyTypes: [Egress], egress: [{ports: [{port: 8080}]}]}
+                """;
+        kubectl.apply(policy.formatted(namespace));
+        try {
+            eventually(this::assertNoDns);
+
+            cluster.onNode()
+                    .run("nft", "delete table ip nakhoda; flush table inet nakhoda-policies")
+                    .orFail();
+
+            eventually(() ->
+                    assertThat(inPod("curl -sS -m 1 http://" + clusterIp + "/")).startsWith("web-"));
+            eventually(this::assertNoDns);
+        } finally {
+            kubectl.ok("-n %s delete networkpolicy no-dns", namespace);
+            eventually(() -> assertThat(fetchFromPod("web").exit()).isZero());
+        }
+    }
+
+    private void assertNoDns() {
+        assertThat(kubectl.call("-n %s exec client -- timeout 1 getent hosts web", namespace)
+                        .exit())
+                .isEqualTo(TIMED_OUT);
     }
 
     @Test

@@ -144,7 +144,9 @@ class LargeInputsIT {
                         .replace("metadata:\n", "metadata:\n  labels: {app: projected}\n"))
                 .collect(Collectors.joining("---\n")));
 
-        eventually(() -> assertThat(events("projected-11")).contains("more than 32 MiB"));
+        // Which of the two limits a pod meets first depends on the others.
+        eventually(() ->
+                assertThat(events("projected-11")).containsAnyOf("more than 32 MiB", "writing other large volumes"));
         kubectl.ok("-n %s delete pod -l app=projected", namespace);
     }
 

@@ -81,7 +81,7 @@ final class Create {
                             call.key(name),
                             document,
                             call.origins().of(object),
-                            WritePriorities.ofCreation(call, call.key(name))));
+                            WritePriorities.ofCreation(call.request().caller().name(), call.key(name))));
             if (outcome instanceof Outcome.Committed made) {
                 end = Reservation::committed;
                 return made.object().json();

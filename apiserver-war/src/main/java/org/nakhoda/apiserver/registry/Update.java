@@ -268,7 +268,12 @@ final class Update {
                                 current.revision(),
                                 document,
                                 call.origins().ofChange(admitted.old(), object),
-                                WritePriorities.ofUpdate(call, admitted.old(), object, document)));
+                                WritePriorities.ofUpdate(
+                                        call.request().caller().name(),
+                                        key.resource(),
+                                        admitted.old(),
+                                        object,
+                                        document.json().length)));
         if (outcome instanceof Outcome.Committed committed) {
             return Optional.of(committed.object().json());
         }

@@ -3,7 +3,6 @@ package org.nakhoda.apiserver.registry;
 import java.util.Set;
 import org.nakhoda.api.meta.GroupResource;
 import org.nakhoda.api.meta.ResourceKey;
-import org.nakhoda.db.store.Document;
 import org.nakhoda.db.store.Write;
 import tools.jackson.databind.JsonNode;
 
@@ -26,29 +25,24 @@ final class WritePriorities {
 
     private WritePriorities() {}
 
-    static Write.Priority ofCreation(Call call, ResourceKey key) {
-        return priority(
-                byApiServer(call) || key.resource().equals(LEASES) && SYSTEM_NAMESPACES.contains(key.namespace()));
+    static Write.Priority ofCreation(String user, ResourceKey key) {
+        return priority(user.equals(API_SERVER)
+                || key.resource().equals(LEASES) && SYSTEM_NAMESPACES.contains(key.namespace()));
     }
 
-    static Write.Priority ofUpdate(Call call, JsonNode old, JsonNode object, Document document) {
-        GroupResource resource = call.type().storageResource();
+    static Write.Priority ofUpdate(String user, GroupResource resource, JsonNode old, JsonNode object, int bytes) {
         boolean terminating = old.path("metadata").hasNonNull("deletionTimestamp");
         boolean finishesDeletion = terminating && (resource.equals(NAMESPACES) || fewer("finalizers", old, object))
                 || fewer("ownerReferences", old, object);
         boolean keepsAlive = KEPT_CURRENT.contains(resource)
                 || !old.path("status").equals(object.path("status"))
                         && old.path("spec").equals(object.path("spec"));
-        return priority(finishesDeletion || byApiServer(call) || keepsAlive && document.json().length <= LARGEST_BYTES);
+        return priority(finishesDeletion || user.equals(API_SERVER) || keepsAlive && bytes <= LARGEST_BYTES);
     }
 
     private static boolean fewer(String list, JsonNode old, JsonNode object) {
         return object.path("metadata").path(list).size()
                 < old.path("metadata").path(list).size();
-    }
-
-    private static boolean byApiServer(Call call) {
-        return call.request().caller().name().equals(API_SERVER);
     }
 
     private static Write.Priority priority(boolean essential) {

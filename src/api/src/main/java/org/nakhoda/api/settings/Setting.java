@@ -173,7 +173,10 @@ public enum Setting {
     AUDIT_WEBHOOK_INITIAL_BACKOFF(
             "audit-webhook-initial-backoff", "10s", "the first pause before audit events are sent again"),
     HISTORY_AGE("history-age", "168h", "how long the cluster's history is kept"),
-    HISTORY_SIZE("history-size", "2Gi", "how much room the history may take; the oldest goes sooner otherwise"),
+    HISTORY_SIZE(
+            "history-size",
+            "2Gi",
+            "how much room the history may take; the namespaces that write most lose theirs first"),
     SESSION_IDLE("session-idle", "12h", "after how long without use a session of the console ends"),
     SESSION_LIFETIME("session-lifetime", "168h", "after how long a session of the console ends even if it is used"),
     OIDC_ISSUER_URL("oidc-issuer-url", "", "https URL of the OpenID Connect provider whose ID tokens are taken"),

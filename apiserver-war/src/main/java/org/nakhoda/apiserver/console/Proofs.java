@@ -1,7 +1,6 @@
 package org.nakhoda.apiserver.console;
 
 import java.security.cert.X509Certificate;
-import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
@@ -57,11 +56,10 @@ public final class Proofs implements Witness {
         return user(new Credentials(null, token));
     }
 
-    /** A session of an earlier release does not name its certificate, so only a revocation of its user ends it. */
+    /** A session of an earlier release does not name its certificate, which may be one that is rejected now, so it ends. */
     @Override
     public boolean isRevoked(Proof proof) {
-        return revoked.test(proof.certificate()
-                .orElseGet(() -> new CertificateId("unknown", proof.user().name(), Instant.EPOCH)));
+        return proof.certificate().map(revoked::test).orElse(true);
     }
 
     private Optional<UserInfo> user(Credentials credentials) {

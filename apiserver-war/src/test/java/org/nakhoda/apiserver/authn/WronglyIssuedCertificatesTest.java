@@ -11,6 +11,7 @@ import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Date;
+import java.util.Optional;
 import org.bouncycastle.asn1.x500.X500Name;
 import org.bouncycastle.asn1.x509.ExtendedKeyUsage;
 import org.bouncycastle.asn1.x509.Extension;
@@ -19,8 +20,11 @@ import org.bouncycastle.cert.jcajce.JcaX509CertificateConverter;
 import org.bouncycastle.cert.jcajce.JcaX509v3CertificateBuilder;
 import org.bouncycastle.operator.jcajce.JcaContentSignerBuilder;
 import org.junit.jupiter.api.Test;
+import org.nakhoda.api.revocation.CertificateId;
 import org.nakhoda.api.status.ApiException;
 import org.nakhoda.apiserver.authn.Authenticator.Credentials;
+import org.nakhoda.apiserver.console.Proofs;
+import org.nakhoda.apiserver.session.Proof;
 import org.nakhoda.db.identity.MasterIdentity;
 
 /** Certificates that earlier releases could be tricked into signing authenticate nobody. */
@@ -48,6 +52,18 @@ class WronglyIssuedCertificatesTest {
                     .isInstanceOf(ApiException.class)
                     .hasMessageContaining("cannot be in the group");
         }
+    }
+
+    @Test
+    void aConsoleSessionThatDoesNotNameItsCertificateEnds() throws Exception {
+        Proofs proofs = new Proofs(null, Optional.empty(), id -> false);
+        X509Certificate certificate = signed("CN=x");
+        UserInfo user = authenticate(certificate);
+
+        assertThat(proofs.isRevoked(new Proof(user, "", "", Proof.NO_END, Optional.empty())))
+                .isTrue();
+        assertThat(proofs.isRevoked(new Proof(user, "", "", Proof.NO_END, CertificateId.ifReadable(certificate))))
+                .isFalse();
     }
 
     @Test

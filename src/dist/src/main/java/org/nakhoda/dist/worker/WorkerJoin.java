@@ -203,7 +203,7 @@ public final class WorkerJoin {
         } catch (RefusedCertificateException e) {
             throw new Failure("the cluster gives this machine no certificate: " + e.getMessage()
                     + (e.reason() == RefusedCertificateException.Reason.UNANSWERED
-                            ? ". Its controllers do that; see `nakhoda status` and `nakhoda logs master` there"
+                            ? ". Its controllers do that; see `kubectl describe csr`, `nakhoda status` and `nakhoda logs master` there"
                             : ""));
         }
         Optional<String> fault = requests.made().flatMap(there -> Clocks.fault(api.server(), clock.instant(), there));

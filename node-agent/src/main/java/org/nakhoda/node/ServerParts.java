@@ -15,8 +15,10 @@ import org.nakhoda.node.pod.PodWorkers;
 import org.nakhoda.node.pod.StatusSink;
 import org.nakhoda.node.runtime.RuntimeReader;
 import org.nakhoda.node.server.AgentServer;
+import org.nakhoda.node.server.CertificateAccess;
 import org.nakhoda.node.server.Checkpoints;
 import org.nakhoda.node.server.ClusterReviews;
+import org.nakhoda.node.server.ClusterRevocations;
 import org.nakhoda.node.server.ContainerLogs;
 import org.nakhoda.node.server.KubeletConfig;
 import org.nakhoda.node.server.Pages;
@@ -77,8 +79,10 @@ final class ServerParts {
                 client.getKubernetesSerialization());
         around.keep(new UnreadInput(cri, executor)).start();
         TokenAccess tokens = new TokenAccess(new ClusterReviews(client, settings.nodeName()), clock);
-        AgentServer server =
-                around.keep(new AgentServer(identity, tokens, pages, new Streams(pods, reader, cri), executor));
+        CertificateAccess certificates =
+                around.keep(new ClusterRevocations(client, executor)).start();
+        AgentServer server = around.keep(
+                new AgentServer(identity, tokens, certificates, pages, new Streams(pods, reader, cri), executor));
         server.start(settings.kubeletPort());
         return server;
     }

@@ -37,6 +37,7 @@ public final class AgentServer implements AutoCloseable {
     private final StreamLimits limits = new StreamLimits();
     private final Identity identity;
     private final TokenAccess tokens;
+    private final CertificateAccess certificates;
     private final Pages pages;
     private final Streams streams;
     private final Executor executor;
@@ -61,10 +62,17 @@ public final class AgentServer implements AutoCloseable {
      * @param identity without its certificate at first, if the node is new: nobody can connect until {@link #renewed}
      * @param executor may block
      */
-    public AgentServer(Identity identity, TokenAccess tokens, Pages pages, Streams streams, Executor executor)
+    public AgentServer(
+            Identity identity,
+            TokenAccess tokens,
+            CertificateAccess certificates,
+            Pages pages,
+            Streams streams,
+            Executor executor)
             throws IOException {
         this.identity = identity;
         this.tokens = tokens;
+        this.certificates = certificates;
         this.pages = pages;
         this.streams = streams;
         this.executor = executor;
@@ -102,7 +110,8 @@ public final class AgentServer implements AutoCloseable {
                                 .addLast("whole", new HttpObjectAggregator(MAX_BODY))
                                 .addLast(
                                         "requests",
-                                        new RequestHandler(anonymous, limits, tokens, pages, streams, executor));
+                                        new RequestHandler(
+                                                anonymous, limits, tokens, certificates, pages, streams, executor));
                     }
                 });
         try {

@@ -37,6 +37,7 @@ final class RequestHandler extends SimpleChannelInboundHandler<FullHttpRequest> 
     private final AnonymousConnections anonymous;
     private final StreamLimits limits;
     private final TokenAccess tokens;
+    private final CertificateAccess certificates;
     private final Pages pages;
     private final Streams streams;
     private final Executor executor;
@@ -48,12 +49,14 @@ final class RequestHandler extends SimpleChannelInboundHandler<FullHttpRequest> 
             AnonymousConnections anonymous,
             StreamLimits limits,
             TokenAccess tokens,
+            CertificateAccess certificates,
             Pages pages,
             Streams streams,
             Executor executor) {
         this.anonymous = anonymous;
         this.limits = limits;
         this.tokens = tokens;
+        this.certificates = certificates;
         this.pages = pages;
         this.streams = streams;
         this.executor = executor;
@@ -137,6 +140,7 @@ final class RequestHandler extends SimpleChannelInboundHandler<FullHttpRequest> 
                     && !subject.organizations().contains(Subject.ADMINISTRATORS)) {
                 throw new HttpProblem(HttpResponseStatus.FORBIDDEN, "Forbidden (user=" + subject.commonName() + ")");
             }
+            certificates.check(context.channel(), client);
         } catch (SSLPeerUnverifiedException e) {
             tokens.check(request.headers().get(HttpHeaderNames.AUTHORIZATION), route.endpoint());
         } catch (CertificateParsingException e) {

@@ -32,6 +32,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import javax.net.ssl.KeyManager;
@@ -52,6 +53,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.nakhoda.api.x509.Pem;
+import org.nakhoda.api.revocation.IssuedCertificate;
+import org.nakhoda.api.revocation.Revocation;
 import org.nakhoda.node.activity.Activity;
 import org.nakhoda.node.cgroup.GroupReader;
 import org.nakhoda.node.cgroup.PodCgroups;
@@ -96,6 +99,19 @@ class AgentServerTest {
 
     private final ExecutorService executor = Executors.newCachedThreadPool();
 
+    private final Map<String, Revocation> revocations = new ConcurrentHashMap<>();
+    private final CertificateAccess certificates = new CertificateAccess(new Revocation.Lookup() {
+        @Override
+        public Optional<Revocation> revocation(String name) {
+            return Optional.ofNullable(revocations.get(name));
+        }
+
+        @Override
+        public Optional<IssuedCertificate> issued(String serialNumber) {
+            return Optional.empty();
+        }
+    });
+
     @TempDir
     private Path folder;
 
@@ -132,6 +148,7 @@ class AgentServerTest {
         server = new AgentServer(
                 new AgentServer.Identity(file, certificate.privateKey().toPath(), ca),
                 new TokenAccess(REVIEWS, clock),
+                certificates,
                 new Pages(
                         NO_PODS,
                         new ContainerLogs(NO_PODS, null, reader, cri, clock),
@@ -142,6 +159,7 @@ class AgentServerTest {
                         new KubernetesSerialization()),
                 new Streams(NO_PODS, reader, cri),
                 executor);
+        certificates.update();
         port = server.start(0);
     }
 
@@ -288,8 +306,8 @@ class AgentServerTest {
     @Test
     void aClientThatPipelinesGetsOneThreadAndIsDisconnected() {
         List<Runnable> threads = new ArrayList<>();
-        EmbeddedChannel channel = new EmbeddedChannel(
-                new RequestHandler(new AnonymousConnections(), new StreamLimits(), null, null, null, threads::add));
+        EmbeddedChannel channel = new EmbeddedChannel(new RequestHandler(
+                new AnonymousConnections(), new StreamLimits(), null, null, null, null, threads::add));
 
         for (int i = 0; i < 100 && channel.isOpen(); i++) {
             channel.writeInbound(new DefaultFullHttpRequest(HttpVersion.HTTP_1_1, HttpMethod.GET, "/metrics"));

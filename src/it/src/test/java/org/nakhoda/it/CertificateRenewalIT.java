@@ -14,7 +14,9 @@ import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
+import java.util.stream.Stream;
 import javax.net.ssl.SSLSocket;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -46,6 +48,45 @@ class CertificateRenewalIT {
         }
         eventually(() -> assertThat(endOfNew()).isAfter(inTwoDays()));
         assertThat(master).hasContent(process);
+    }
+
+    @Test
+    void the_commands_list_revoke_and_unrevoke_and_replace_what_the_master_uses(@TempDir Path work) throws Exception {
+        String file = "kubelet-client";
+        for (String name : List.of("ca.crt", file + ".crt", file + ".key")) {
+            Files.copy(pki.resolve(name), work.resolve(name));
+        }
+        String serial = ((X509Certificate) Pki.certificate(work.resolve(file + ".crt")))
+                .getSerialNumber()
+                .toString(16);
+        assertThat(answer(work, file)).startsWith("HTTP/1.1 200");
+
+        assertThat(certificate("revoke", "--file", work.resolve(file + ".crt").toString(), "--reason", "a stray copy"))
+                .contains("Replaced pki/kubelet-client.crt", "Revoked the certificate " + serial);
+
+        assertThat(answer(work, file)).startsWith("HTTP/1.1 401");
+        assertThat(answer(pki, file)).startsWith("HTTP/1.1 200");
+        assertThat(certificate("list"))
+                .containsPattern(serial + " +system:node:.* revoked +formerly pki/kubelet-client.crt")
+                .containsPattern("kubernetes-admin +system:masters .* valid +pki/admin.crt")
+                .contains("a stray copy");
+
+        certificate("unrevoke", "--serial", serial.toUpperCase(Locale.ROOT));
+        assertThat(answer(work, file)).startsWith("HTTP/1.1 200");
+    }
+
+    private String certificate(String... arguments) {
+        return cluster.nakhoda(Stream.concat(Stream.of("certificate"), Stream.of(arguments))
+                        .toList())
+                .orFail();
+    }
+
+    private String answer(Path directory, String file) throws IOException {
+        try (Socket socket = Pki.contextOf(directory, file)
+                .getSocketFactory()
+                .createSocket(cluster.server().getHost(), cluster.server().getPort())) {
+            return answer(socket);
+        }
     }
 
     /** As the supervisor does it, but that it would last for a year. */

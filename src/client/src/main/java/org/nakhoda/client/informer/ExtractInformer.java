@@ -35,9 +35,21 @@ public final class ExtractInformer<T> {
             Executor executor,
             Function<byte[], Optional<T>> extract,
             Runnable changed) {
+        this(client, path, "", executor, extract, changed);
+    }
+
+    /** Follows only the objects that match a field selector. */
+    public ExtractInformer(
+            KubernetesClient client,
+            String path,
+            String fieldSelector,
+            Executor executor,
+            Function<byte[], Optional<T>> extract,
+            Runnable changed) {
         this.extract = extract;
         this.changed = changed;
-        this.reflector = new Reflector(client, Reflector.Collection.whole(path, ""), executor, new Extracts());
+        this.reflector =
+                new Reflector(client, Reflector.Collection.whole(path, fieldSelector), executor, new Extracts());
     }
 
     public void start() {
@@ -52,6 +64,11 @@ public final class ExtractInformer<T> {
     /** Whether everything that existed at the start is known. */
     public boolean isSynced() {
         return synced;
+    }
+
+    /** What is kept of one object. */
+    public Optional<T> get(ObjectName name) {
+        return Optional.ofNullable(extracts.get(name));
     }
 
     /** What is kept now; goes with the changes. */

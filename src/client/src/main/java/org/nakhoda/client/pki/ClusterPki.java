@@ -38,6 +38,10 @@ public final class ClusterPki {
 
     private static final String SERVING = "kubelet";
 
+    /** The base names of the client certificates that {@link #replace} takes. */
+    public static final List<String> REPLACEABLE =
+            List.of("admin", "apiserver-kubelet-client", "controller-manager", "kubelet-client", "scheduler");
+
     private final Path directory;
     private final Clock clock;
 
@@ -95,6 +99,28 @@ public final class ClusterPki {
         return made;
     }
 
+    /**
+     * Issues client certificates again, with new keys, however long the present ones are valid.
+     *
+     * @param files some of {@link #REPLACEABLE}
+     */
+    public void replace(Settings settings, List<String> files) throws IOException, GeneralSecurityException {
+        CertificateAuthority.Issued ca = load("ca");
+        List<Identity> identities = new ArrayList<>(clients());
+        identities.add(nodeClient(settings));
+        for (Identity identity : identities) {
+            if (files.contains(identity.file())) {
+                store(
+                        identity.file(),
+                        new CertificateAuthority(ca.certificate(), ca.key()).issue(identity, clock.instant()));
+            }
+        }
+    }
+
+    private static Identity nodeClient(Settings settings) {
+        return Identity.client("kubelet-client", "system:node:" + settings.nodeName(), "system:nodes");
+    }
+
     private void master(Settings settings, Span needed, List<String> made)
             throws IOException, GeneralSecurityException {
         CertificateAuthority.Issued authority = authority("ca", "nakhoda-ca", made);
@@ -128,7 +154,7 @@ public final class ClusterPki {
     private void node(Settings settings, Span needed, List<String> made) throws IOException, GeneralSecurityException {
         CertificateAuthority.Issued authority = load("ca");
         String name = "system:node:" + settings.nodeName();
-        ensure(Identity.client("kubelet-client", name, "system:nodes"), authority, needed, made);
+        ensure(nodeClient(settings), authority, needed, made);
         X509Certificate kubeletCa = kubeletCa(authority, made);
         List<String> names = Stream.of(settings.nodeName(), settings.nodeAddress())
                 .distinct()

@@ -41,7 +41,7 @@ final class MastersCommand extends ClusterCommand {
             name = "remove",
             mixinStandardHelpOptions = true,
             sortOptions = false,
-            description = "Takes a master out for good, also one that is dead.")
+            description = "Takes a master out for good, also one that is dead, and revokes its certificates.")
     static final class Remove extends ClusterCommand {
         @Parameters(paramLabel = "NAME", description = "who is no master any more")
         private String name;
@@ -51,6 +51,8 @@ final class MastersCommand extends ClusterCommand {
             MastersApi.of(layout()).remove(name);
             System.out.println(
                     name + " is no master any more; if it still runs, stop it there with `nakhoda down --purge`.");
+            System.out.println(
+                    "Its certificates are revoked, and with them the kubeconfigs from that machine. Its copies of the cluster's CA keys stay valid.");
             return 0;
         }
     }

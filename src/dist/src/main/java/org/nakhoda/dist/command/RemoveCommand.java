@@ -10,7 +10,8 @@ import picocli.CommandLine.Parameters;
         name = "remove",
         mixinStandardHelpOptions = true,
         sortOptions = false,
-        description = "Takes a worker out of the cluster, after its pods have moved; also one that is dead.")
+        description =
+                "Takes a worker out of the cluster, also a dead one, after its pods have moved, and revokes its certificates.")
 final class RemoveCommand extends ClusterCommand {
     @Parameters(paramLabel = "NAME", description = "the node; `nakhoda nodes` shows them")
     private String name;

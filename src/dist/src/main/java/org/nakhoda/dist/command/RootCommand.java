@@ -39,6 +39,7 @@ import picocli.CommandLine.Command;
             StatusCommand.class,
             LogsCommand.class,
             KubeconfigCommand.class,
+            CertificateCommand.class,
             BackupCommand.class,
             RestoreCommand.class,
             PrepareCommand.class,

@@ -1,6 +1,7 @@
 package org.nakhoda.dist.supervise;
 
 import java.io.IOException;
+import java.net.HttpURLConnection;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -39,14 +40,18 @@ final class MasterWatch implements Runnable {
 
     private final PidFile pidFile;
     private final Supplier<ApiProbe> probe;
+    private final Runnable reloadProbe;
     private final Path masters;
     private final boolean mayRestorePriority;
 
     /**
      * @param probe asked for each time, for its certificate is renewed
+     * @param reloadProbe makes the probe use the certificate that is on disk now
      * @param masters the folder that is there if this master is one of several
      */
-    MasterWatch(PidFile pidFile, Supplier<ApiProbe> probe, Path masters, boolean mayRestorePriority) {
+    MasterWatch(
+            PidFile pidFile, Supplier<ApiProbe> probe, Runnable reloadProbe, Path masters, boolean mayRestorePriority) {
+        this.reloadProbe = reloadProbe;
         this.masters = masters;
         this.pidFile = pidFile;
         this.probe = probe;
@@ -78,15 +83,14 @@ final class MasterWatch implements Runnable {
             if (!serving && mayRestorePriority && !lowered) {
                 lowered = changePriority(master, true);
             }
-            if (!serving && api.ready()) {
+            if (!serving && ask(api, "/readyz").ok()) {
                 serving = true;
                 LOG.info("master is ready");
                 if (lowered) {
                     changePriority(master, false);
                 }
             }
-            boolean lives =
-                    (serving || Files.isDirectory(masters)) && api.get("/livez").isPresent();
+            boolean lives = (serving || Files.isDirectory(masters)) && lives(api);
             if (lives) {
                 signs.answered(now());
             } else if (!serving) {
@@ -107,6 +111,24 @@ final class MasterWatch implements Runnable {
             Duration untilReady = lives ? WAITING_POLL : BOOT_POLL;
             Thread.sleep((serving ? SERVING_POLL : untilReady).toMillis());
         }
+    }
+
+    /** A master that rejects the probe's certificate is alive: an administrator has replaced and revoked that certificate. */
+    private boolean lives(ApiProbe api) throws InterruptedException {
+        ApiProbe.Answer answer = ask(api, "/livez");
+        return answer.ok() || answer.code() == HttpURLConnection.HTTP_UNAUTHORIZED;
+    }
+
+    private ApiProbe.Answer ask(ApiProbe api, String path) throws InterruptedException {
+        ApiProbe.Answer answer = api.answer(path);
+        if (answer.code() == HttpURLConnection.HTTP_UNAUTHORIZED) {
+            try {
+                reloadProbe.run();
+            } catch (IllegalStateException e) {
+                LOG.warn("Failed to read the administrator's certificate, retrying", e);
+            }
+        }
+        return answer;
     }
 
     private static Duration now() {

@@ -104,18 +104,23 @@ public final class Supervisor {
     private static void startMasterWatch(Layout layout, Settings settings)
             throws IOException, GeneralSecurityException {
         AtomicReference<ApiProbe> probe = new AtomicReference<>(ApiProbe.of(settings, layout));
-        CertificateRenewal renewal = new CertificateRenewal(layout, settings, Clock.systemUTC(), () -> {
+        Runnable reload = () -> {
             try {
                 probe.set(ApiProbe.of(settings, layout));
             } catch (IOException | GeneralSecurityException e) {
                 throw new IllegalStateException("the administrator's new certificate cannot be read", e);
             }
-        });
+        };
+        CertificateRenewal renewal = new CertificateRenewal(layout, settings, Clock.systemUTC(), reload);
         boolean root = "root".equals(System.getProperty("user.name"));
         begin(
                 "master watch",
                 new MasterWatch(
-                        new PidFile(layout.run(), ClusterProcesses.MASTER), probe::get, layout.masters(), root));
+                        new PidFile(layout.run(), ClusterProcesses.MASTER),
+                        probe::get,
+                        reload,
+                        layout.masters(),
+                        root));
         begin("certificates", renewal);
     }
 

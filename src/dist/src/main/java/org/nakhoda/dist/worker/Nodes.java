@@ -13,11 +13,14 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import org.nakhoda.api.json.Json;
+import org.nakhoda.api.revocation.Revocation;
 import org.nakhoda.api.settings.Settings;
 import org.nakhoda.api.text.Printable;
+import org.nakhoda.api.x509.Subject;
 import org.nakhoda.client.host.Failure;
 import org.nakhoda.client.host.Layout;
 import org.nakhoda.client.join.ApiCalls;
+import org.nakhoda.dist.certificate.RevocationApi;
 import org.nakhoda.dist.cluster.ApiProbe;
 import org.nakhoda.dist.cluster.StartedMaster;
 import org.nakhoda.dist.masters.MastersApi;
@@ -98,7 +101,7 @@ public final class Nodes {
         new Drain(this, progress, Drain.PATIENCE).run(node, force);
     }
 
-    /** Takes a worker out for good, after its pods have left it; from one that is dead nobody can ask them to. */
+    /** Takes a worker out for good and revokes its certificates, after its pods have left it; from one that is dead nobody can ask them to. */
     public void remove(String node, boolean force, Progress progress) throws Failure, InterruptedException {
         if (masters.contains(node)) {
             throw new Failure(
@@ -109,6 +112,12 @@ public final class Nodes {
         } else {
             progress.say(
                     "  " + node + " is not ready: its pods are made anew elsewhere without having been stopped there");
+        }
+        // first, so that its agent cannot register the node again
+        if (!new RevocationApi(api).revoke(Revocation.ofUser(Subject.NODE_PREFIX + node, "the node was removed"))) {
+            progress.say(
+                    "  its certificate stays valid, because a master runs an earlier release; after the upgrade, run"
+                            + " `nakhoda certificate revoke --user " + Subject.NODE_PREFIX + node + "`");
         }
         ApiCalls.Answer answer = send("DELETE", PATH + "/" + encoded(node), Optional.empty());
         if (!answer.ok() && answer.code() != NOT_FOUND) {

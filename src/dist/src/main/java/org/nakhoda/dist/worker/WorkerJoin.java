@@ -26,7 +26,9 @@ import org.nakhoda.client.certificate.SignedKey;
 import org.nakhoda.client.host.CommandLock;
 import org.nakhoda.client.host.Failure;
 import org.nakhoda.client.host.Layout;
+import org.nakhoda.client.host.PidFile;
 import org.nakhoda.client.host.PrivateFiles;
+import org.nakhoda.client.host.ProcessRef;
 import org.nakhoda.client.join.ApiCalls;
 import org.nakhoda.client.join.AuthorityHash;
 import org.nakhoda.client.join.BootstrapToken;
@@ -36,6 +38,7 @@ import org.nakhoda.client.join.Join;
 import org.nakhoda.client.join.ServerVersion;
 import org.nakhoda.client.settings.SettingsFile;
 import org.nakhoda.dist.cluster.ApiProbe;
+import org.nakhoda.dist.cluster.ClusterProcesses;
 import org.nakhoda.dist.progress.Progress;
 import tools.jackson.databind.JsonNode;
 
@@ -97,6 +100,11 @@ public final class WorkerJoin {
             PrivateFiles.write(authorityFile(), Pem.encode("CERTIFICATE", authority.getEncoded()));
             new CertificateFiles(layout.pki(), IDENTITY).replace(identity);
             SettingsFile.writeChosen(layout.chosenSettings(), agreed);
+            // The agent of a removed worker may still be running. The supervisor restarts it with the new certificate.
+            Optional<ProcessRef> agent = new PidFile(layout.run(), ClusterProcesses.NODE).running();
+            if (agent.isPresent()) {
+                agent.get().stop(LIMIT);
+            }
         }
         progress.done("joined", "this is the worker " + agreed.nodeName());
         return agreed;
@@ -106,8 +114,9 @@ public final class WorkerJoin {
         return layout.pki().resolve("ca.crt");
     }
 
-    /** Whether nothing is left to do. A worker that was away until its certificate ended has to join again. */
-    private boolean joined(AuthorityHash hash) throws IOException, GeneralSecurityException, Failure {
+    /** Whether nothing is left to do. A worker that was away until its certificate ended, or was removed, has to join again. */
+    private boolean joined(AuthorityHash hash)
+            throws IOException, GeneralSecurityException, Failure, InterruptedException {
         if (SettingsFile.readChosen(layout.chosenSettings())
                 .get(Setting.MASTER_URL)
                 .isEmpty()) {
@@ -121,7 +130,8 @@ public final class WorkerJoin {
         }
         X509Certificate identity =
                 Pem.certificate(Files.readString(new CertificateFiles(layout.pki(), IDENTITY).certificate()));
-        return clock.instant().isBefore(identity.getNotAfter().toInstant());
+        return clock.instant().isBefore(identity.getNotAfter().toInstant())
+                && ApiProbe.of(settings, layout).answer("/version").code() != UNAUTHORIZED;
     }
 
     private void requireNoMaster() throws Failure {

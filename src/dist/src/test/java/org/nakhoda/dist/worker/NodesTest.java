@@ -14,6 +14,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.nakhoda.api.json.Json;
+import org.nakhoda.api.revocation.RevocationKind;
 import org.nakhoda.client.host.Failure;
 import org.nakhoda.client.join.ApiCalls;
 import org.nakhoda.dist.masters.SpeakingServer;
@@ -126,11 +127,13 @@ class NodesTest {
 
     @Test
     void aWorkerIsRemovedAfterItsPodsHaveLeft() throws Exception {
-        server.says("GET " + WEB, 404, SpeakingServer.status("gone"));
+        server.says("GET " + WEB, 404, SpeakingServer.status("gone")).says("POST " + RevocationKind.PATH, 201, "{}");
 
         nodes.remove("w1", false, progress);
 
-        assertThat(server.askedFor()).containsSubsequence("GET " + WEB, "DELETE /api/v1/nodes/w1");
+        assertThat(server.askedFor())
+                .containsSubsequence("GET " + WEB, "POST " + RevocationKind.PATH, "DELETE /api/v1/nodes/w1");
+        assertThat(server.asked()).anyMatch(asked -> asked.body().contains("\"user\":\"system:node:w1\""));
     }
 
     @Test

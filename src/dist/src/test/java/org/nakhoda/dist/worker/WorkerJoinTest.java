@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.ByteArrayOutputStream;
+import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -26,6 +27,7 @@ import org.nakhoda.api.settings.Settings;
 import org.nakhoda.client.host.Failure;
 import org.nakhoda.client.join.AuthorityHash;
 import org.nakhoda.client.join.BootstrapToken;
+import org.nakhoda.client.join.ServerVersion;
 import org.nakhoda.client.settings.Machine;
 import org.nakhoda.client.settings.SettingsResolver;
 import org.nakhoda.dist.masters.SpeakingServer;
@@ -87,6 +89,13 @@ class WorkerJoinTest {
         return Settings.of(values);
     }
 
+    /** The server returns a prepared certificate, so a TLS connection with it needs that certificate's key. */
+    private void matchKey() throws IOException {
+        Files.writeString(
+                data.resolve("pki/kubelet-client.key"),
+                Files.readString(server.pki().resolve("kubelet-client.key")));
+    }
+
     private Settings join(AuthorityHash hash) throws Exception {
         return new WorkerJoin(settings(Map.of()), progress, () -> now).run(TOKEN, hash, () -> {});
     }
@@ -145,12 +154,13 @@ class WorkerJoinTest {
     }
 
     @Test
-    void theSameCommandAgainAsksNobodyUntilTheCertificateHasEnded() throws Exception {
+    void theSameCommandAgainUsesNoTokenUntilTheCertificateHasEnded() throws Exception {
         Settings agreed = join(server.hash());
+        matchKey();
         int asked = server.asked().size();
 
         join(server.hash());
-        assertThat(server.asked()).hasSize(asked);
+        assertThat(server.askedFor().subList(asked, server.asked().size())).containsExactly("GET /version");
         assertThat(agreed.worker()).isTrue();
         assertThatThrownBy(() -> join(AuthorityHash.parse("0a".repeat(32))))
                 .isInstanceOf(Failure.class)
@@ -158,6 +168,19 @@ class WorkerJoinTest {
 
         now = now.plus(Duration.ofDays(400));
         assertThatThrownBy(() -> join(server.hash())).hasMessageContaining("clock");
+    }
+
+    @Test
+    void aWorkerWhoseCertificateIsRejectedJoinsAgain() throws Exception {
+        join(server.hash());
+        matchKey();
+        String key = Files.readString(data.resolve("pki/kubelet-client.key"));
+        server.saysInstead("GET /version", 401, SpeakingServer.status("Unauthorized"))
+                .says("GET /version", 200, "{\"gitVersion\":\"v1.36.0+nakhoda-" + ServerVersion.OURS + "\"}");
+
+        join(server.hash());
+
+        assertThat(Files.readString(data.resolve("pki/kubelet-client.key"))).isNotEqualTo(key);
     }
 
     @Test

@@ -12,7 +12,7 @@ final class Lanes {
     static final String API = ".*\\.(ApiOverHttps|Backup|CertificateRenewal|ClientMatrix|Machines)IT";
 
     /** Masters that find no processor take each other for dead, and pressure is measured on the whole machine. */
-    static final String ALONE = ".*\\.(masters\\..*|TenMachines|Pressure|ConsoleOfThreeMasters|Servers)IT";
+    static final String ALONE = ".*\\.(masters\\..*|TenMachines|Revocation|Pressure|ConsoleOfThreeMasters|Servers)IT";
 
     /** Those of {@code TestCluster.shared()} whose outcome depends on the runtime. */
     static final String OF_THE_RUNTIME = ".*\\.(Faults|Isolation|Lifecycle|Network|Node|Restarts|Volumes)IT";

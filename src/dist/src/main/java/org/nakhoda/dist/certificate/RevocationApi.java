@@ -1,0 +1,109 @@
+package org.nakhoda.dist.certificate;
+
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.nakhoda.api.catalogue.Columns;
+import org.nakhoda.api.json.Json;
+import org.nakhoda.api.revocation.IssuedCertificate;
+import org.nakhoda.api.revocation.IssuedCertificateKind;
+import org.nakhoda.api.revocation.Revocation;
+import org.nakhoda.api.revocation.RevocationKind;
+import org.nakhoda.client.host.Failure;
+import org.nakhoda.client.join.ApiCalls;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
+
+/** The inventory and the revocations, through one API server. */
+public final class RevocationApi {
+    private static final Duration TIMEOUT = Duration.ofSeconds(30);
+    private static final int UNAUTHORIZED = 401;
+    private static final int NOT_FOUND = 404;
+    private static final int CONFLICT = 409;
+
+    private final ApiCalls api;
+
+    public RevocationApi(ApiCalls api) {
+        this.api = api;
+    }
+
+    List<IssuedCertificate> inventory() throws Failure, InterruptedException {
+        return items(IssuedCertificateKind.PATH).map(IssuedCertificate::read).toList();
+    }
+
+    List<Revocation> revocations() throws Failure, InterruptedException {
+        return items(RevocationKind.PATH).map(Revocation::read).toList();
+    }
+
+    private Stream<JsonNode> items(String path) throws Failure, InterruptedException {
+        ApiCalls.Answer answer = send("GET", path, Optional.empty());
+        if (answer.code() == NOT_FOUND) {
+            throw unsupported();
+        }
+        return require(answer).path("items").valueStream();
+    }
+
+    /** Empty also while the API server does not accept the caller's new certificate yet. */
+    Optional<IssuedCertificate> issued(String serialNumber) throws Failure, InterruptedException {
+        ApiCalls.Answer answer = send("GET", IssuedCertificateKind.PATH + "/" + serialNumber, Optional.empty());
+        return answer.code() == NOT_FOUND || answer.code() == UNAUTHORIZED
+                ? Optional.empty()
+                : Optional.of(IssuedCertificate.read(require(answer)));
+    }
+
+    /**
+     * Creates a revocation. An earlier one of the same user is replaced, so that it covers the certificates issued since.
+     *
+     * @return false if the leading master is of a release that cannot revoke
+     */
+    public boolean revoke(ObjectNode revocation) throws Failure, InterruptedException {
+        ApiCalls.Answer answer = send("POST", RevocationKind.PATH, Optional.of(revocation));
+        if (answer.code() == NOT_FOUND) {
+            return false;
+        }
+        if (answer.code() != CONFLICT) {
+            require(answer);
+        } else if (revocation.path("spec").has("user")) {
+            require(send("PUT", RevocationKind.PATH + "/" + Columns.name(revocation), Optional.of(revocation)));
+        }
+        return true;
+    }
+
+    /** @return false if there is no such revocation */
+    boolean delete(String name) throws Failure, InterruptedException {
+        ApiCalls.Answer answer = send("DELETE", RevocationKind.PATH + "/" + name, Optional.empty());
+        if (answer.code() == NOT_FOUND) {
+            return false;
+        }
+        require(answer);
+        return true;
+    }
+
+    static Failure unsupported() {
+        return new Failure("a master runs a release that cannot revoke certificates; upgrade all masters first");
+    }
+
+    private static JsonNode require(ApiCalls.Answer answer) throws Failure {
+        if (answer.code() == UNAUTHORIZED) {
+            throw new Failure(
+                    "the cluster rejects this master's administrator certificate; if this machine is still a master,"
+                            + " `nakhoda certificate renew` issues a new one");
+        }
+        if (!answer.ok()) {
+            throw new Failure(answer.message());
+        }
+        return answer.json().orElseGet(Json::object);
+    }
+
+    private ApiCalls.Answer send(String method, String path, Optional<JsonNode> body)
+            throws Failure, InterruptedException {
+        try {
+            return api.callAgain(method, path, body, TIMEOUT);
+        } catch (IOException e) {
+            throw new Failure("the API server at " + api.server() + " does not respond (" + e.getMessage()
+                    + "); run the same command again, or on another master");
+        }
+    }
+}

@@ -7,6 +7,8 @@ import static org.nakhoda.db.Samples.key;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.SQLException;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletionException;
@@ -130,7 +132,19 @@ class SeveralMastersTest {
         masters.first();
         threeMasters();
 
-        masters.leader().masters().orElseThrow().remove("m3");
+        try (Connection atLeader = masters.connect("m3", "m1");
+                Connection atFollower = masters.connect("m3", "m2")) {
+            masters.leader().masters().orElseThrow().remove("m3");
+
+            // its certificate opens no database any more
+            for (Connection connection : List.of(atLeader, atFollower)) {
+                awaitClosed(connection);
+            }
+        }
+        for (String member : List.of("m1", "m2")) {
+            assertThatThrownBy(() -> masters.connect("m3", member))
+                    .hasMessageContaining("certificate authentication failed");
+        }
         masters.stop("m3");
         masters.leader().masters().orElseThrow().remove("m2");
         masters.stop("m2");
@@ -199,6 +213,11 @@ class SeveralMastersTest {
                         .isLessThan(1 << 20);
             });
         });
+    }
+
+    private static void awaitClosed(Connection connection) {
+        assertThatThrownBy(() -> connection.createStatement().execute("select pg_sleep(60)"))
+                .isInstanceOf(SQLException.class);
     }
 
     private static Outcome.Committed acknowledged(ClusterStore store, Write write) {

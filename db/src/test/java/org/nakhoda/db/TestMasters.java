@@ -4,6 +4,9 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.sql.Connection;
+import java.sql.DriverManager;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.Collections;
@@ -16,6 +19,7 @@ import java.util.concurrent.CompletableFuture;
 import org.nakhoda.api.encryption.EncryptionConfiguration;
 import org.nakhoda.api.settings.FreePorts;
 import org.nakhoda.api.settings.Settings;
+import org.nakhoda.api.x509.Pem;
 import org.nakhoda.db.identity.MasterIdentity;
 import org.nakhoda.db.masters.Comparisons;
 import org.nakhoda.db.masters.Masters;
@@ -110,6 +114,18 @@ final class TestMasters implements AutoCloseable {
                         place.self(),
                         shared.map(database -> new ExternalPostgres(database, options.socketTimeout())),
                         options));
+    }
+
+    /** Opens a connection to one master's database with the certificate of another. */
+    Connection connect(String from, String to) throws Exception {
+        Path pki = places.get(from).pki();
+        Path key = Files.write(
+                base.resolve(from + ".pk8"),
+                Pem.privateKey(Files.readString(pki.resolve("master.key"))).getEncoded());
+        Files.setPosixFilePermissions(key, PosixFilePermissions.fromString("rw-------"));
+        Member member = places.get(to).self();
+        return DriverManager.getConnection("jdbc:postgresql://" + member.address() + ":" + member.databasePort()
+                + "/postgres?user=nakhoda&sslmode=require&sslcert=" + pki.resolve("master.crt") + "&sslkey=" + key);
     }
 
     void stop(String name) {

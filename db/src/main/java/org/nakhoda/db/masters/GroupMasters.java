@@ -119,6 +119,7 @@ final class GroupMasters implements Masters {
     public Admission admit(Member member) throws MastersException {
         requireLeading();
         record(roster -> new Change.Joined(roster.version(), member));
+        group.access().changed();
         List<Member> members = List.copyOf(group.roster().members().values());
         return new Admission(group.id().toString(), members);
     }
@@ -170,6 +171,7 @@ final class GroupMasters implements Masters {
         }
         record(roster -> new Change.Left(roster.version(), name));
         awaitGone(name);
+        group.access().changed();
     }
 
     private void awaitGone(String name) throws MastersException {

@@ -54,6 +54,7 @@ public final class MasterGroup implements AutoCloseable {
     private final RoleChanges changes;
     private final CurrentReads reads;
     private final FollowerChores chores;
+    private final DatabaseAccess access;
     private final Opening opening;
 
     /** What comes after the end is left undone. */
@@ -96,6 +97,7 @@ public final class MasterGroup implements AutoCloseable {
                         present.warmUp();
                     }
                 });
+        this.access = new DatabaseAccess(self.name(), replica, this::roster);
         this.opening = opening;
         this.server = new PeerServer(tls, self.address(), self.peerPort(), new GroupService(this, store, keeper, work));
         try {
@@ -106,6 +108,7 @@ public final class MasterGroup implements AutoCloseable {
         }
         follower.start();
         changes.start();
+        access.start();
         chores.start(Daemons.named("masters-chores"), this::reopenConsensus);
     }
 
@@ -168,6 +171,10 @@ public final class MasterGroup implements AutoCloseable {
 
     Consensus consensus() {
         return consensus;
+    }
+
+    DatabaseAccess access() {
+        return access;
     }
 
     Peers peers() {
@@ -240,6 +247,7 @@ public final class MasterGroup implements AutoCloseable {
         }
         changes.close();
         chores.close();
+        access.close();
         List<AutoCloseable> parts = new ArrayList<>(List.of(follower::stop, server, consensus, peers, delegations));
         for (AutoCloseable part : parts) {
             try {

@@ -10,6 +10,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.SortedSet;
 import java.util.function.LongConsumer;
 import javax.sql.DataSource;
 import org.nakhoda.db.postgres.ReplicatedPostgres;
@@ -129,6 +130,11 @@ public final class PostgresReplica implements Replica {
     @Override
     public void renewCertificate() throws SQLException {
         told(server::renewCertificate);
+    }
+
+    @Override
+    public void acceptOnly(SortedSet<String> masters) throws SQLException {
+        told(() -> server.acceptOnly(masters));
     }
 
     @Override

@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.sql.SQLException;
 import java.util.Collection;
 import java.util.List;
+import java.util.SortedSet;
 import java.util.function.LongConsumer;
 import org.nakhoda.db.postgres.DatabaseServer;
 
@@ -73,6 +74,9 @@ public interface Replica extends DatabaseServer {
 
     /** Takes over this master's certificate if it has been renewed; cheap if not. */
     void renewCertificate() throws SQLException;
+
+    /** Lets only these masters connect and replicate, and disconnects others; cheap if nothing changes. */
+    void acceptOnly(SortedSet<String> masters) throws SQLException;
 
     /** Run, on a thread of its own, when a primary has died without being told to. */
     void onDeath(Runnable told);

@@ -6,6 +6,7 @@ import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.Collection;
 import java.util.List;
+import java.util.SortedSet;
 import java.util.function.LongConsumer;
 import javax.sql.DataSource;
 import org.nakhoda.db.postgres.DatabaseServer;
@@ -105,6 +106,11 @@ public final class SharedDatabase implements Replica {
     @Override
     public void renewCertificate() {
         // it has certificates of its own
+    }
+
+    @Override
+    public void acceptOnly(SortedSet<String> masters) {
+        // its administrator decides who may connect
     }
 
     @Override

@@ -7,6 +7,7 @@ import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 import java.util.Optional;
+import java.util.SortedSet;
 
 /**
  * The files that make a server one that replicates. Its certificates are copied beside the data, because the server's
@@ -66,8 +67,16 @@ record ReplicaFiles(DatabaseFolder folder, ReplicaSettings replica) {
                 && Files.readString(settings).equals(ServerSettings.replica(replica, this))
                 && Files.exists(hba())
                 && Files.readString(hba()).equals(ServerSettings.hba())
-                && Files.exists(ident())
-                && Files.readString(ident()).equals(ServerSettings.ident());
+                && Files.exists(ident());
+    }
+
+    /** Whether the rules of access name exactly these masters. */
+    boolean accepts(SortedSet<String> masters) throws IOException {
+        return Files.exists(ident()) && Files.readString(ident()).equals(ServerSettings.ident(masters));
+    }
+
+    void writeAccepted(SortedSet<String> masters) throws IOException {
+        write(ident(), ServerSettings.ident(masters));
     }
 
     /** Before the server starts: settings and rules of access. */

@@ -7,6 +7,7 @@ import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
+import java.util.SortedSet;
 import java.util.function.Consumer;
 import javax.sql.DataSource;
 import org.nakhoda.db.postgres.ReplicationException.Reason;
@@ -57,6 +58,9 @@ public final class ReplicatedPostgres implements DatabaseServer {
 
     /** Whether the server has still to read a certificate that was copied for it. */
     private volatile boolean unread;
+
+    /** Whether the accepted masters have been written and are not in force yet. */
+    private volatile boolean accessPending;
 
     private volatile Optional<Upstream> following = Optional.empty();
 
@@ -220,6 +224,27 @@ public final class ReplicatedPostgres implements DatabaseServer {
             replication.reload();
             unread = false;
             LOG.info("PostgreSQL has the master's new certificate");
+        });
+    }
+
+    /**
+     * Accepts connections with the certificates of these masters only, and ends those of others. Cheap if nothing changes. A server
+     * that has just started accepts every master until this is called again.
+     *
+     * @param masters not empty
+     */
+    public void acceptOnly(SortedSet<String> masters) {
+        carryOut(() -> {
+            if (hasData() && (accessPending || !server.files().accepts(masters))) {
+                exclusively(() -> {
+                    requireData();
+                    accessPending = true;
+                    server.files().writeAccepted(masters);
+                    replication.reload();
+                    replication.disconnectAllBut(masters);
+                    accessPending = false;
+                });
+            }
         });
     }
 

@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.concurrent.ConcurrentLinkedDeque;
 import java.util.stream.Collectors;
 import javax.sql.DataSource;
+import org.nakhoda.api.x509.Subject;
 import org.nakhoda.db.postgres.ReplicationException.Reason;
 import org.nakhoda.db.schema.SchemaMigration;
 import org.slf4j.Logger;
@@ -145,6 +146,18 @@ final class Replication {
     /** Lets the server read its files again, certificates among them; new connections have to do with what it finds. */
     void reload() throws InterruptedException {
         work(statement -> statement.execute("select pg_reload_conf()"));
+    }
+
+    /** Ends the sessions and replication streams of all masters but these. */
+    void disconnectAllBut(Collection<String> masters) throws InterruptedException {
+        String prefix = "/CN=" + Subject.MASTER_PREFIX;
+        // PostgreSQL truncates the subject in this view to the length of a name
+        String kept = masters.stream()
+                .map(name -> ServerSettings.quote(prefix + name) + "::name::text")
+                .collect(Collectors.joining(", "));
+        work(statement ->
+                statement.execute("select pg_terminate_backend(pid) from pg_stat_ssl where starts_with(client_dn, "
+                        + ServerSettings.quote(prefix) + ") and client_dn not in (" + kept + ")"));
     }
 
     boolean inRecovery() throws InterruptedException {

@@ -1,5 +1,9 @@
 package org.nakhoda.db.postgres;
 
+import java.util.SortedSet;
+import java.util.stream.Collectors;
+import org.nakhoda.api.x509.Subject;
+
 /**
  * What the embedded server runs with: nothing that could lose an acknowledged write is switched off, and nobody but this
  * machine's holder of the password can connect.
@@ -105,6 +109,14 @@ final class ServerSettings {
                 """.formatted(DatabaseFolder.USER);
     }
 
+    /** Accepts the certificates of these masters only. Their names are DNS names. */
+    static String ident(SortedSet<String> masters) {
+        return masters.stream()
+                .map(name -> "masters \"" + Subject.MASTER_PREFIX + name + "\" " + DatabaseFolder.USER + "\n")
+                .collect(Collectors.joining("", "# Written by Nakhoda whenever the masters change.\n", ""));
+    }
+
+    /** Accepts every master's certificate, until the members are known. */
     static String ident() {
         return """
                 # Written by Nakhoda at every start.

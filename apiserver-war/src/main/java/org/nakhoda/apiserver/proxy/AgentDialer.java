@@ -16,6 +16,7 @@ import javax.net.ssl.TrustManager;
 import javax.net.ssl.X509ExtendedTrustManager;
 import org.nakhoda.client.connect.HttpClients;
 import org.nakhoda.client.pki.KubeletCa;
+import org.nakhoda.db.identity.RenewedIdentity;
 
 /**
  * Connects to agents with the API server's kubelet-client certificate. An agent must show a certificate for the address and the node
@@ -24,7 +25,7 @@ import org.nakhoda.client.pki.KubeletCa;
 public final class AgentDialer {
     private static final int MAX_POOLS = 8;
 
-    private final KeyManager identity;
+    private final RenewedIdentity identity;
     private final X509ExtendedTrustManager authorities;
     private final Executor executor;
     private final Object poolsLock = new Object();
@@ -33,10 +34,14 @@ public final class AgentDialer {
     @GuardedBy("poolsLock")
     private final Deque<Pool> pools = new ArrayDeque<>();
 
+    /** How often the client certificate had been replaced when the pools were created. */
+    @GuardedBy("poolsLock")
+    private int renewals;
+
     /** Connections and TLS sessions that were all verified by the same bindings. */
     private record Pool(AgentTrust trust, HttpClient http, Dialer dialer) {}
 
-    private AgentDialer(KeyManager identity, X509ExtendedTrustManager authorities, Executor executor) {
+    private AgentDialer(RenewedIdentity identity, X509ExtendedTrustManager authorities, Executor executor) {
         this.identity = identity;
         this.authorities = authorities;
         this.executor = executor;
@@ -72,7 +77,13 @@ public final class AgentDialer {
     }
 
     private Pool pool(Agent agent) {
+        int current = identity.renewals();
         synchronized (poolsLock) {
+            if (current > renewals) {
+                // connections and resumed sessions would keep the former certificate, which may be revoked
+                renewals = current;
+                pools.clear();
+            }
             for (Pool pool : pools) {
                 if (pool.trust().bind(agent)) {
                     return pool;

@@ -26,6 +26,7 @@ import java.security.KeyPair;
 import java.security.KeyPairGenerator;
 import java.security.KeyStore;
 import java.security.cert.X509Certificate;
+import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -247,6 +248,23 @@ class AgentServerTest {
         assertThat(get("/metrics/probes", "", client("O=system:nodes,CN=system:node:w," + apiServer))
                         .statusCode())
                 .isEqualTo(401);
+    }
+
+    @Test
+    void aRevokedCertificateGetsNothingAndItsConnectionsAreClosed() throws Exception {
+        KeyManager[] admin = client("CN=admin,O=system:masters");
+        try (Socket open = tls(admin).getSocketFactory().createSocket("localhost", port)) {
+            open.setSoTimeout(30_000);
+            open.getOutputStream().write("GET /pods HTTP/1.1\r\nHost: a\r\n\r\n".getBytes(StandardCharsets.US_ASCII));
+            assertThat(open.getInputStream().readNBytes(12)).asString().isEqualTo("HTTP/1.1 200");
+
+            Revocation revocation = new Revocation("2", "", "", Instant.now(), Instant.MAX);
+            revocations.put(revocation.name(), revocation);
+            certificates.update();
+
+            open.getInputStream().readAllBytes(); // returns when the agent has closed the connection
+        }
+        assertThat(get("/pods", "", admin).statusCode()).isEqualTo(401);
     }
 
     @Test

@@ -74,11 +74,13 @@ class DefaultPermissionsTest {
     void nodes_also_read_what_kube_proxy_coredns_and_a_policy_engine_read() {
         assertThat(addedFor(UserInfo.GROUP_NODES))
                 .containsExactly(
+                        "certificaterevocations.nakhoda.org [list, watch]",
                         "certificatesigningrequests/selfnodeclient.certificates.k8s.io [create]",
                         "endpoints [list, watch]",
                         "endpointslices.discovery.k8s.io [list, watch]",
                         "events [create, patch, update]",
                         "events.events.k8s.io [create, patch, update]",
+                        "issuedcertificates.nakhoda.org [list, watch]",
                         "namespaces [list, watch]",
                         "networkpods.nakhoda.org [list, watch]",
                         "networkpolicies.networking.k8s.io [list, watch]",

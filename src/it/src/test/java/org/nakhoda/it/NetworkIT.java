@@ -74,6 +74,12 @@ class NetworkIT {
         assertThat(kubectl.call(proxied + "/services/%s/proxy/", "web:81").err())
                 .contains("no service port 81 found for service \"web\"");
         assertThat(kubectl.call(proxied + "/pods/%s/proxy/nothing", pod).exit()).isNotZero();
+
+        String address = kubectl.ok("-n %s get pod %s -o jsonpath={.status.podIP}", namespace, pod);
+        kubectl.ok("-n %s create service externalname by-address --external-name %s", namespace, address);
+        assertThat(kubectl.call(proxied + "/services/%s/proxy/", "by-address:8080")
+                        .err())
+                .contains("no endpoints available");
     }
 
     @Test

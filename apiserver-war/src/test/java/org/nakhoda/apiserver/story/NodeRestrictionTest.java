@@ -121,7 +121,6 @@ class NodeRestrictionTest {
             volumes: [{name: v, projected: {sources: [{downwardAPI: {items: []}}]}}]   |
             serviceAccountName: default                                                | service account
             imagePullSecrets: [{name: s}]                                              | secrets
-            resourceClaims: [{name: c, resourceClaimTemplateName: t}]                  | resourceclaims
             volumes: [{name: v, configMap: {name: m}}]                                 | configmaps
             volumes: [{name: v, cinder: {volumeID: i, secretRef: {name: s}}}]          | secrets
             volumes: [{name: v, persistentVolumeClaim: {claimName: c}}]                | persistentvolumeclaims

@@ -109,6 +109,9 @@ final class PodStrategy extends ObjectStrategy {
                     mirror,
                     "must set spec.nodeName if mirror pod annotation is set");
         }
+        if (!mirror.isMissingNode() && !Tree.isEmpty(spec.path("resourceClaims"))) {
+            errors.forbidden(path.child("resourceClaims"), "cannot be set in a mirror pod");
+        }
         if (!Tree.isEmpty(spec.path("ephemeralContainers"))) {
             errors.forbidden(path.child("ephemeralContainers"), "cannot be set on create");
         }

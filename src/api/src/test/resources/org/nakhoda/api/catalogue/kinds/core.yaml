@@ -156,6 +156,7 @@
     "spec.ephemeralContainers[0].targetContainerName": {spec: {ephemeralContainers: [{name: e, image: "i:1", targetContainerName: x}]}}
     "spec.ephemeralContainers[0].volumeMounts[0].subPath": {spec: {volumes: [{name: v}], ephemeralContainers: [{name: e, image: "i:1", volumeMounts: [{name: v, mountPath: /x, subPath: file}]}]}}
     spec.ephemeralContainers: {spec: {ephemeralContainers: [{name: e, image: "i:1"}]}}
+    spec.resourceClaims: {metadata: {annotations: {kubernetes.io/config.mirror: x}}, spec: {nodeName: host, resourceClaims: [{name: a, resourceClaimName: a}]}}
     spec.nodeName: {spec: {nodeName: host, schedulingGates: [{name: example.com/g}]}}
     "spec.schedulingGates[0]": {spec: {schedulingGates: [{name: "a b"}]}}
     "spec.schedulingGates[1]": {spec: {schedulingGates: [{name: g}, {name: g}]}}

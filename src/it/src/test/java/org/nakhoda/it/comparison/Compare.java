@@ -3,7 +3,9 @@ package org.nakhoda.it.comparison;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
+import org.nakhoda.it.cluster.ApiCaller;
 
 /** {@code src/it/compare OURS THEIRS [WORDS] [SHARE]}, which says what these are. */
 public final class Compare {
@@ -14,20 +16,34 @@ public final class Compare {
         int share = arguments.length > 3 ? Integer.parseInt(arguments[3]) : 1;
         Report report = new Report(Reasons.stated());
         Recording recording = new Recording();
+        Report access = new Report(Reasons.stated());
+        AccessRecording accessRecording = new AccessRecording();
+        Predicate<Question> named = question -> words.matcher(question.key()).find();
         try (LiveServer ours = new LiveServer(Path.of(arguments[0]));
                 LiveServer theirs = new LiveServer(Path.of(arguments[1]))) {
-            new Round(
-                            ours,
-                            theirs,
-                            question -> question.isAmong(share)
-                                    && words.matcher(question.key()).find(),
-                            report)
-                    .run(recording::add);
+            new Round(ours, theirs, named.and(question -> question.isAmong(share)), report).run(recording::add);
+            try (Tenants here = Tenants.at(ours, Path.of(arguments[0]));
+                    Tenants there = Tenants.at(theirs, Path.of(arguments[1]))) {
+                new AccessRound(here, there, named, access).run(accessRecording::add);
+            }
         }
-        report.print(new PrintStream(System.out, true, StandardCharsets.UTF_8));
+        PrintStream out = new PrintStream(System.out, true, StandardCharsets.UTF_8);
+        report.print(out);
+        out.println("\nAs callers without full rights:");
+        access.print(out);
         String file = System.getProperty("nakhoda.record");
         if (file != null) {
             recording.write(Path.of(file));
         }
+        String accessFile = System.getProperty("nakhoda.record.access");
+        if (accessFile != null) {
+            String version = ApiCaller.of(Path.of(arguments[1]))
+                    .get("/version")
+                    .json()
+                    .path("gitVersion")
+                    .asString();
+            accessRecording.write(Path.of(accessFile), version);
+        }
+        System.exit(access.lines().isEmpty() ? 0 : 1);
     }
 }

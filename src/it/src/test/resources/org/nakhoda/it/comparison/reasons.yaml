@@ -172,3 +172,30 @@
 - why: An autoscaler's use of processors, as the older version tells it, is not told again in an annotation.
   where:
   - '^HorizontalPodAutoscaler\(autoscaling/v1\) \| status .*current-metrics'
+# As callers without full rights: KIND | access | REQUEST | as CALLER || MORE ALLOWED or less allowed, here CODE, there CODE
+- why: >-
+    The agent is also its node's service proxy, DNS server and NetworkPolicy enforcer, so a node may read what kube-proxy, CoreDNS
+    and a network plugin read.
+  where:
+  - '^(Endpoints|EndpointSlice|Namespace|NetworkPolicy|Node|ServiceCIDR) \| access \| (list|watch|list all namespaces) \| as node \|\|'
+  - '^(Node \| access \| get|\(guard\) \| access \| get the far node) \| as node \|\|'
+  - '^\(path\) \| access \| GET /api/v1/watch/namespaces/default \| as node \|\|'
+  - '^\(path\) \| access \| \w+ /api/v1/(watch/)?namespaces/default(/namespaces|/nodes|/nodes/far)? \| as node \|\| MORE ALLOWED here 40[45],'
+- why: A path with an empty segment, a dot segment or an encoded slash is rejected with 400 before authentication.
+  where:
+  - '^\(path\) \| access \| \w+ \S*(//|/\.\.?[/ ]|%2[eF]|%00).* here 400,'
+- why: A path that neither server has is denied here before it is looked up.
+  where:
+  - '^\(path\) \| access \| \w+ /api/v1/(watch|proxy/\S+) \|.* less allowed here 40[13], there (404|500)'
+- why: /healthz/ is the same path as /healthz, which everyone may read.
+  where:
+  - '^\(path\) \| access \| GET /healthz/ \|'
+- why: A list that selects two names is authorized for the first. It is empty, since no object has both.
+  where:
+  - '^\(guard\) \| access \| list Secrets by two names \| as node \|\|'
+- why: An invalid object is rejected before admission can deny it.
+  where:
+  - '^\(guard\) \| access \| (create a mirror pod with a (token|resource claim)|evict a far pod under a near name) \|.* here (400|422), there 403'
+- why: A certificate request with two common names is invalid here.
+  where:
+  - '^\(guard\) \| access \| request a certificate with two common names \|.* here 422,'

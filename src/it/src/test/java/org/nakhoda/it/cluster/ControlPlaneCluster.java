@@ -29,6 +29,7 @@ public final class ControlPlaneCluster implements AutoCloseable {
 
     private static ControlPlaneCluster shared;
     private static ControlPlaneCluster quiet;
+    private static ExtensionAddress extensions;
 
     private final Shell shell = new Shell(List.of(), Map.of(), HOME);
     private final Path data;
@@ -50,12 +51,22 @@ public final class ControlPlaneCluster implements AutoCloseable {
     /** One for all tests that leave it as they find it; purged when the test JVM ends. Its master is called m1. */
     public static synchronized ControlPlaneCluster shared() {
         if (shared == null) {
-            shared = start("shared", "--node-name", "m1");
+            extensions = ExtensionAddress.create(
+                    HOME.resolve("src/it/target/extensions"), "127.0.0.1", FreePorts.on("127.0.0.1"));
+            List<String> flags = new ArrayList<>(List.of("--node-name", "m1"));
+            flags.addAll(extensions.masterFlags());
+            shared = new ControlPlaneCluster("shared", flags);
             Runtime.getRuntime().addShutdownHook(new Thread(shared::close));
             // pods are admitted only once their service account is there
             shared.awaitServiceAccount("default");
         }
         return shared;
+    }
+
+    /** Where the {@link #shared} cluster expects its OpenID Connect provider. */
+    public static synchronized ExtensionAddress sharedExtensions() {
+        shared();
+        return extensions;
     }
 
     /** The same without a scheduler and controllers, so that objects stay as they are written. */

@@ -31,6 +31,11 @@ public final class Pki {
 
     /** Presents the certificate in the files of this name. */
     public static SSLContext contextOf(Path pki, String name) {
+        return contextOf(pki, name, pki.resolve("ca.crt"));
+    }
+
+    /** The same, trusting the CA in another file. */
+    public static SSLContext contextOf(Path pki, String name, Path ca) {
         try {
             KeyStore store = KeyStore.getInstance("PKCS12");
             store.load(null, null);
@@ -39,7 +44,7 @@ public final class Pki {
             });
             KeyManagerFactory keys = KeyManagerFactory.getInstance(KeyManagerFactory.getDefaultAlgorithm());
             keys.init(store, NO_PASSWORD);
-            return context(pki, keys.getKeyManagers());
+            return context(ca, keys.getKeyManagers());
         } catch (GeneralSecurityException e) {
             throw new AssertionError(e);
         } catch (IOException e) {
@@ -50,7 +55,7 @@ public final class Pki {
     /** Trusts the cluster and presents nothing. */
     static SSLContext trustingContext(Path pki) {
         try {
-            return context(pki, null);
+            return context(pki.resolve("ca.crt"), null);
         } catch (GeneralSecurityException e) {
             throw new AssertionError(e);
         } catch (IOException e) {
@@ -58,10 +63,10 @@ public final class Pki {
         }
     }
 
-    private static SSLContext context(Path pki, KeyManager[] keys) throws GeneralSecurityException, IOException {
+    private static SSLContext context(Path ca, KeyManager[] keys) throws GeneralSecurityException, IOException {
         KeyStore trusted = KeyStore.getInstance("PKCS12");
         trusted.load(null, null);
-        trusted.setCertificateEntry("ca", certificate(pki.resolve("ca.crt")));
+        trusted.setCertificateEntry("ca", certificate(ca));
         TrustManagerFactory trust = TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
         trust.init(trusted);
         SSLContext context = SSLContext.getInstance("TLS");

@@ -9,10 +9,11 @@ final class Lanes {
     static final String ALL = ".*IT";
 
     /** Those of {@code ControlPlaneCluster.shared()}, and those with machines. */
-    static final String API = ".*\\.(ApiOverHttps|Backup|CertificateRenewal|ClientMatrix|Machines)IT";
+    static final String API = ".*\\.(Access|ApiOverHttps|Backup|CertificateRenewal|ClientMatrix|Machines)IT";
 
     /** Masters that find no processor take each other for dead, and pressure is measured on the whole machine. */
-    static final String ALONE = ".*\\.(masters\\..*|TenMachines|Revocation|Pressure|ConsoleOfThreeMasters|Servers)IT";
+    static final String ALONE =
+            ".*\\.(masters\\..*|TenMachines|Revocation|Pressure|AccessOfThreeMasters|ConsoleOfThreeMasters|Servers)IT";
 
     /** Those of {@code TestCluster.shared()} whose outcome depends on the runtime. */
     static final String OF_THE_RUNTIME = ".*\\.(Faults|Isolation|Lifecycle|Network|Node|Restarts|Volumes)IT";

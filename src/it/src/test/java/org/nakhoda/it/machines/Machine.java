@@ -106,7 +106,7 @@ public final class Machine {
     }
 
     /** What its programs said, for who looks into a failure. */
-    void keepLogs() {
+    public void keepLogs() {
         Path kept = HOME.resolve("src/it/target/cluster-logs").resolve(name());
         shell.run("rm", "-rf", kept.toString());
         shell.run("mkdir", "-p", kept.getParent().toString());

@@ -10,11 +10,11 @@ import java.util.stream.Collectors;
 import org.nakhoda.it.cluster.Shell;
 
 /** A JVM in the masters' network, of the classes that this one has. */
-final class ClientProcess {
+public final class ClientProcess {
     private ClientProcess() {}
 
     /** @param network a shell in the masters' network */
-    static Process start(Shell network, Class<?> main, String... arguments) throws IOException {
+    public static Process start(Shell network, Class<?> main, String... arguments) throws IOException {
         List<String> command = new ArrayList<>(List.of(
                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                 "-Xmx384m",

@@ -53,14 +53,14 @@ class ComponentsOverHttpsIT {
             // given a master that runs neither, a node that nobody looks after, and a deployment
             admin.resource(new NodeBuilder()
                             .withNewMetadata()
-                            .withName("far")
+                            .withName("remote")
                             .endMetadata()
                             .build())
                     .create();
             admin.resource(deployment()).create();
             // the master signs what is approved, for it alone has the authority's key, and does nothing else
             admin.resource(certificateRequest()).create();
-            var request = admin.certificates().v1().certificateSigningRequests().withName("far");
+            var request = admin.certificates().v1().certificateSigningRequests().withName("remote");
             request.approve(new CertificateSigningRequestConditionBuilder()
                     .withType("Approved")
                     .withStatus("True")
@@ -109,15 +109,15 @@ class ComponentsOverHttpsIT {
                 // then the deployment has its pods, and they have their node
                 eventually(() -> assertThat(admin.pods()
                                 .inNamespace("default")
-                                .withLabel("app", "far")
+                                .withLabel("app", "remote")
                                 .list()
                                 .getItems())
                         .as("pods; the last trouble of the heart: %s", lastTrouble.get())
                         .extracting(pod -> pod.getSpec().getNodeName(), pod -> pod.getMetadata()
                                 .getDeletionTimestamp())
-                        .containsExactly(tuple("far", null), tuple("far", null)));
+                        .containsExactly(tuple("remote", null), tuple("remote", null)));
                 eventually(() -> assertThat(
-                                admin.nodes().withName("far").get().getSpec().getPodCIDR())
+                                admin.nodes().withName("remote").get().getSpec().getPodCIDR())
                         .startsWith("10.244."));
             } finally {
                 heart.shutdownNow();
@@ -132,7 +132,7 @@ class ComponentsOverHttpsIT {
 
     /** Stands in for the node's agent, whose heartbeat this story is not about. */
     private static void keepReady(KubernetesClient admin) {
-        admin.nodes().withName("far").editStatus(node -> new NodeBuilder(node)
+        admin.nodes().withName("remote").editStatus(node -> new NodeBuilder(node)
                 .withNewStatus()
                 .withCapacity(
                         Map.of("cpu", new Quantity("4"), "memory", new Quantity("8Gi"), "pods", new Quantity("110")))
@@ -151,7 +151,7 @@ class ComponentsOverHttpsIT {
     private static CertificateSigningRequest certificateRequest() throws Exception {
         KeyPair keys = KeyPairGenerator.getInstance("EC").generateKeyPair();
         PKCS10CertificationRequest request = new JcaPKCS10CertificationRequestBuilder(
-                        new X500Name("CN=far"), keys.getPublic())
+                        new X500Name("CN=remote"), keys.getPublic())
                 .build(new JcaContentSignerBuilder("SHA256withECDSA").build(keys.getPrivate()));
         StringWriter pem = new StringWriter();
         try (JcaPEMWriter writer = new JcaPEMWriter(pem)) {
@@ -159,7 +159,7 @@ class ComponentsOverHttpsIT {
         }
         return new CertificateSigningRequestBuilder()
                 .withNewMetadata()
-                .withName("far")
+                .withName("remote")
                 .endMetadata()
                 .withNewSpec()
                 .withSignerName("kubernetes.io/kube-apiserver-client")
@@ -173,16 +173,16 @@ class ComponentsOverHttpsIT {
         return new DeploymentBuilder()
                 .withNewMetadata()
                 .withNamespace("default")
-                .withName("far")
+                .withName("remote")
                 .endMetadata()
                 .withNewSpec()
                 .withReplicas(2)
                 .withNewSelector()
-                .addToMatchLabels("app", "far")
+                .addToMatchLabels("app", "remote")
                 .endSelector()
                 .withNewTemplate()
                 .withNewMetadata()
-                .addToLabels("app", "far")
+                .addToLabels("app", "remote")
                 .endMetadata()
                 .withNewSpec()
                 .addNewContainer()

@@ -26,7 +26,7 @@ public final class AgentDialer {
     private static final int MAX_POOLS = 8;
 
     private final RenewedIdentity identity;
-    private final X509ExtendedTrustManager authorities;
+    private final X509ExtendedTrustManager caTrust;
     private final Executor executor;
     private final Object poolsLock = new Object();
 
@@ -41,9 +41,9 @@ public final class AgentDialer {
     /** Connections and TLS sessions that were all verified by the same bindings. */
     private record Pool(AgentTrust trust, HttpClient http, Dialer dialer) {}
 
-    private AgentDialer(RenewedIdentity identity, X509ExtendedTrustManager authorities, Executor executor) {
+    private AgentDialer(RenewedIdentity identity, X509ExtendedTrustManager caTrust, Executor executor) {
         this.identity = identity;
-        this.authorities = authorities;
+        this.caTrust = caTrust;
         this.executor = executor;
     }
 
@@ -100,7 +100,7 @@ public final class AgentDialer {
     }
 
     private Pool newPool() {
-        AgentTrust trust = new AgentTrust(authorities);
+        AgentTrust trust = new AgentTrust(caTrust);
         SSLContext tls;
         try {
             tls = SSLContext.getInstance("TLS");

@@ -24,12 +24,12 @@ import org.nakhoda.api.x509.Subject;
 final class AgentTrust extends X509ExtendedTrustManager {
     private static final int MAX_BINDINGS = 16_384;
 
-    private final X509ExtendedTrustManager authorities;
+    private final X509ExtendedTrustManager caTrust;
     private final Map<String, String> nodes = new ConcurrentHashMap<>();
 
-    /** @param authorities checks the chain and the address */
-    AgentTrust(X509ExtendedTrustManager authorities) {
-        this.authorities = authorities;
+    /** @param caTrust checks the chain and the address */
+    AgentTrust(X509ExtendedTrustManager caTrust) {
+        this.caTrust = caTrust;
     }
 
     /** @return false if the agent's host and port are bound to another node, or there is no capacity left */
@@ -56,13 +56,13 @@ final class AgentTrust extends X509ExtendedTrustManager {
 
     @Override
     public void checkServerTrusted(X509Certificate[] chain, String type, Socket socket) throws CertificateException {
-        authorities.checkServerTrusted(chain, type, socket);
+        caTrust.checkServerTrusted(chain, type, socket);
         requireNode(chain[0], ((SSLSocket) socket).getHandshakeSession());
     }
 
     @Override
     public void checkServerTrusted(X509Certificate[] chain, String type, SSLEngine engine) throws CertificateException {
-        authorities.checkServerTrusted(chain, type, engine);
+        caTrust.checkServerTrusted(chain, type, engine);
         requireNode(chain[0], engine.getHandshakeSession());
     }
 
@@ -88,6 +88,6 @@ final class AgentTrust extends X509ExtendedTrustManager {
 
     @Override
     public X509Certificate[] getAcceptedIssuers() {
-        return authorities.getAcceptedIssuers();
+        return caTrust.getAcceptedIssuers();
     }
 }

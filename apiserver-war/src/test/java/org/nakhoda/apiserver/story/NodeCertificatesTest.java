@@ -33,6 +33,7 @@ import org.nakhoda.api.x509.Subject;
 import org.nakhoda.apiserver.authn.Authenticator.Credentials;
 import org.nakhoda.apiserver.invm.InVmControlPlane;
 import org.nakhoda.apiserver.proxy.TestCertificates;
+import org.nakhoda.client.certificate.NodeNameGroup;
 import org.nakhoda.client.reconcile.LoopObserver;
 import org.nakhoda.controllers.ClusterFacts;
 import org.nakhoda.controllers.ControllerManager;
@@ -42,6 +43,8 @@ import org.nakhoda.controllers.certificates.ClusterAuthority;
 class NodeCertificatesTest {
     private static final String REQUESTS = "/apis/certificates.k8s.io/v1/certificatesigningrequests";
     private static final String KUBELET_CA = "/api/v1/namespaces/kube-public/configmaps/kubelet-serving-ca";
+    private static final String TOKEN =
+            "CN=system:bootstrap:abcdef,O=system:bootstrappers,O=system:bootstrappers:nakhoda:workers";
     private static final String CLIENT = "kube-apiserver-client-kubelet";
     private static final String SERVING = "kubelet-serving";
 
@@ -119,16 +122,32 @@ class NodeCertificatesTest {
 
     @Test
     void aJoinTokenGetsNeitherAMastersIdentityNorThatOfAReadyNode() throws Exception {
-        Client token = as("CN=system:bootstrap:abcdef,O=system:bootstrappers:nakhoda:workers");
+        Client token = as(TOKEN);
         Client node = register("w4", "10.0.0.10");
         node.merge("/api/v1/nodes/w4/status", "{status: {conditions: [{type: Ready, status: 'True'}]}}")
                 .expect(200);
         issued(request(node, SERVING, subject("w4"), address("10.0.0.10")));
 
-        pending(request(token, CLIENT, subject("b")), "b is the name of a master");
-        pending(request(token, CLIENT, subject("w4")), "w4 exists and is ready");
+        denied(request(token, CLIENT, subject("b")), "b is the name of a master");
+        denied(request(token, CLIENT, subject("w4")), "w4 exists and is ready");
+        denied(request(tokenFor("w4"), CLIENT, subject("w4")), "w4 exists and is ready");
+        pending(request(admin, CLIENT, subject("w4")), "w4 exists and is ready");
         issued(request(node, CLIENT, subject("w4")));
         issued(request(token, CLIENT, subject("new")));
+    }
+
+    @Test
+    void onlyATokenForItsNameReplacesANodeThatIsNotReady() throws Exception {
+        Client node = register("w6.example", "10.0.0.12");
+        // once this is issued, the controllers know the Node
+        issued(request(node, SERVING, subject("w6.example"), address("10.0.0.12")));
+
+        denied(request(as(TOKEN), CLIENT, subject("w6.example")), "--node-name w6.example");
+        denied(request(tokenFor("w7"), CLIENT, subject("w6.example")), "for another node name");
+        Client bound = tokenFor("w6.example");
+        denied(request(bound, CLIENT, subject("unused")), "for another node name");
+        denied(request(bound, CLIENT, subject("w6:example")), "not a valid DNS subdomain");
+        issued(request(bound, CLIENT, subject("w6.example")));
     }
 
     @Test
@@ -166,6 +185,10 @@ class NodeCertificatesTest {
 
     private static Client as(String subject) {
         return cluster.node("a").client(new Credentials(SeveralMasters.certificate(subject, "ca"), null));
+    }
+
+    private static Client tokenFor(String node) {
+        return as(TOKEN + ",O=" + NodeNameGroup.of(node));
     }
 
     private static Client register(String name, String... addresses) {
@@ -212,6 +235,13 @@ class NodeCertificatesTest {
                 .json()
                 .at("/status/certificate")
                 .asString()));
+    }
+
+    private static void denied(String name, String reason) {
+        eventually(() -> admin.get(REQUESTS + "/" + name).json().path("status").has("conditions"));
+        assertThat(admin.get(REQUESTS + "/" + name).text())
+                .contains("Denied", reason)
+                .doesNotContain("Approved");
     }
 
     private static void pending(String name, String reason) {

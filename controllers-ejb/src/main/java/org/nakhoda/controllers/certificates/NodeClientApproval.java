@@ -10,8 +10,11 @@ import io.fabric8.kubernetes.client.readiness.Readiness;
 import java.security.cert.CertificateParsingException;
 import java.time.InstantSource;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Optional;
+import org.nakhoda.api.validation.Names;
 import org.nakhoda.api.x509.CertificateRequest;
+import org.nakhoda.client.certificate.NodeNameGroup;
 import org.nakhoda.client.informer.Informer;
 import org.nakhoda.client.informer.Lister;
 import org.nakhoda.client.queue.ObjectName;
@@ -24,10 +27,13 @@ import org.nakhoda.controllers.ControllerContext;
 /**
  * Approves nodes' requests for their own client certificate, if whoever asks may have that: {@code create} on
  * {@code certificatesigningrequests/selfnodeclient} for a node that renews its certificate, on {@code .../nodeclient} for a
- * machine that becomes a node. Unlike in Kubernetes, the latter does not cover the name of a master or of a node that is ready, so
- * that a join token cannot take over their identity. All other requests are left to people.
+ * machine that becomes a node. Unlike in Kubernetes, the latter does not cover the name of a master or of an existing node, so
+ * that a join token cannot take over their identity. The exception is a token for one node ({@link NodeNameGroup}) that is not ready.
+ * All other requests are left to people.
  */
 public final class NodeClientApproval implements Reconciler<ObjectName> {
+    private static final String JOIN_TOKENS = "system:bootstrappers";
+
     private final Lister<CertificateSigningRequest> requests;
     private final Lister<Node> nodes;
     private final KubernetesClient client;
@@ -76,18 +82,40 @@ public final class NodeClientApproval implements Reconciler<ObjectName> {
         if (wanted.subject().commonName().equals(spec.getUsername()) && mayHave(spec, "selfnodeclient")) {
             approve(request, "Approved: a node renews its own client certificate.");
         } else if (mayHave(spec, "nodeclient")) {
-            String node = wanted.subject().nodeName().orElseThrow();
-            if (locations.masters().stream().anyMatch(master -> master.name().equals(node))) {
-                return pending.keep(request, node + " is the name of a master");
+            Optional<String> objection = objection(wanted.subject().nodeName().orElseThrow(), spec.getGroups());
+            if (objection.isEmpty()) {
+                approve(request, "Approved: the sender may have client certificates of nodes.");
+            } else if (spec.getGroups().contains(JOIN_TOKENS)) {
+                // A pending request would be approved once the Node is gone, even after its token has expired.
+                statuses.add(request, "approval", "Denied", "NodeNameNotAllowed", objection.get(), clock.instant());
+            } else {
+                return pending.keep(request, objection.get());
             }
-            if (nodes.get(ObjectName.clusterScoped(node))
-                    .filter(Readiness::isNodeReady)
-                    .isPresent()) {
-                return pending.keep(request, "the node " + node + " exists and is ready");
-            }
-            approve(request, "Approved: the sender may have client certificates of nodes.");
         }
         return Result.done();
+    }
+
+    /** @return why a sender in these groups may not become this node; empty if it may */
+    private Optional<String> objection(String node, List<String> groups) {
+        if (Names.subdomain(node) != null) {
+            return Optional.of("the node name is not a valid DNS subdomain");
+        }
+        boolean boundToNode = groups.contains(NodeNameGroup.of(node));
+        if (!boundToNode && NodeNameGroup.isAmong(groups)) {
+            return Optional.of("the join token is for another node name than " + node);
+        }
+        if (locations.masters().stream().anyMatch(master -> master.name().equals(node))) {
+            return Optional.of(node + " is the name of a master");
+        }
+        Optional<Node> existing = nodes.get(ObjectName.clusterScoped(node));
+        if (existing.filter(Readiness::isNodeReady).isPresent()) {
+            return Optional.of("the node " + node + " exists and is ready");
+        }
+        return existing.isPresent() && !boundToNode
+                ? Optional.of("the node " + node
+                        + " exists; replacing its machine needs a token from `nakhoda token --worker --node-name "
+                        + node + "`")
+                : Optional.empty();
     }
 
     private boolean mayHave(CertificateSigningRequestSpec spec, String subresource) {

@@ -5,8 +5,10 @@ import java.security.SecureRandom;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.Base64;
+import java.util.Optional;
 import java.util.regex.Pattern;
 import org.nakhoda.api.json.Json;
+import org.nakhoda.client.certificate.NodeNameGroup;
 import org.nakhoda.client.host.Failure;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
@@ -61,8 +63,12 @@ public record BootstrapToken(String id, String secret) {
         return text.toString();
     }
 
-    /** The Secret that makes this token valid, for joining in one way and nothing else. */
-    public JsonNode asSecret(Joiner joiner, Instant expiration, String description) {
+    /**
+     * The Secret that makes this token valid, for joining in one way and nothing else.
+     *
+     * @param nodeName the only name that a worker may join under; empty for any unused name
+     */
+    public JsonNode asSecret(Joiner joiner, Optional<String> nodeName, Instant expiration, String description) {
         ObjectNode secret = Json.object();
         secret.put("apiVersion", "v1").put("kind", "Secret").put("type", TYPE);
         secret.putObject("metadata").put("name", NAME_PREFIX + id).put("namespace", NAMESPACE);
@@ -70,7 +76,11 @@ public record BootstrapToken(String id, String secret) {
         put(data, "token-id", id);
         put(data, "token-secret", this.secret);
         put(data, "usage-bootstrap-authentication", "true");
-        put(data, "auth-extra-groups", joiner.group);
+        put(
+                data,
+                "auth-extra-groups",
+                joiner.group
+                        + nodeName.map(name -> "," + NodeNameGroup.of(name)).orElse(""));
         put(data, "expiration", expiration.truncatedTo(ChronoUnit.SECONDS).toString());
         put(data, "description", description);
         return secret;

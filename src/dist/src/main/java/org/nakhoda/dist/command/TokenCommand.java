@@ -4,6 +4,7 @@ import java.net.URI;
 import java.nio.file.Files;
 import java.time.Clock;
 import java.time.Duration;
+import java.util.Optional;
 import org.nakhoda.api.settings.Settings;
 import org.nakhoda.api.x509.Pem;
 import org.nakhoda.client.host.Layout;
@@ -24,15 +25,20 @@ import picocli.CommandLine.Parameters;
         description = "Prints the command by which another machine joins: as a master, or with --worker as a worker.",
         subcommands = {TokenCommand.Create.class, TokenCommand.Listing.class, TokenCommand.Delete.class})
 final class TokenCommand extends ClusterCommand {
+    private static final String NODE_NAME_HELP = "only for the worker of this name; needed if its Node already exists";
+
     @Option(names = "--ttl", defaultValue = "1h", description = "for how long it is valid (${DEFAULT-VALUE})")
     private String ttl;
 
     @Option(names = "--worker", description = "for a machine that only runs pods")
     private boolean worker;
 
+    @Option(names = "--node-name", paramLabel = "NAME", description = NODE_NAME_HELP)
+    private Optional<String> nodeName = Optional.empty();
+
     @Override
     public Integer call() throws Exception {
-        return create(layout(), worker, ttl, "made by nakhoda token");
+        return create(layout(), worker, nodeName, ttl, "made by nakhoda token");
     }
 
     @Command(
@@ -54,9 +60,12 @@ final class TokenCommand extends ClusterCommand {
         @Option(names = "--worker", description = "for a machine that only runs pods")
         private boolean worker;
 
+        @Option(names = "--node-name", paramLabel = "NAME", description = NODE_NAME_HELP)
+        private Optional<String> nodeName = Optional.empty();
+
         @Override
         public Integer call() throws Exception {
-            return create(layout(), worker, ttl, description);
+            return create(layout(), worker, nodeName, ttl, description);
         }
     }
 
@@ -92,15 +101,17 @@ final class TokenCommand extends ClusterCommand {
         }
     }
 
-    private static Integer create(Layout layout, boolean worker, String ttl, String description) throws Exception {
+    private static Integer create(
+            Layout layout, boolean worker, Optional<String> nodeName, String ttl, String description) throws Exception {
         Duration lifetime = Tokens.lifetime(ttl);
         Settings settings = StartedMaster.settings(layout);
         Joiner joiner = worker ? Joiner.WORKER : Joiner.MASTER;
         AuthorityHash hash =
                 AuthorityHash.of(Pem.certificate(Files.readString(layout.pki().resolve("ca.crt"))));
-        BootstrapToken token = tokens(layout, settings).create(joiner, lifetime, description);
+        BootstrapToken token = tokens(layout, settings).create(joiner, nodeName, lifetime, description);
         System.out.println("nakhoda join --token " + token + " --ca-hash " + hash + " " + settings.apiServerForOthers()
-                + (worker ? "" : " --control-plane"));
+                + (worker ? "" : " --control-plane")
+                + nodeName.map(name -> " --node-name " + name).orElse(""));
         System.err.println(
                 "Run this on the machine that is to be a " + (worker ? "worker" : "master") + ", within " + ttl + ".");
         return 0;

@@ -16,6 +16,7 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.nakhoda.api.validation.Names;
 import org.nakhoda.client.host.Failure;
 import org.nakhoda.client.join.ApiCalls;
 import org.nakhoda.client.join.BootstrapToken;
@@ -39,10 +40,20 @@ public final class Tokens {
     /** @param groups as whose members the token's bearer is taken besides those of every token */
     record Entry(String id, Optional<Instant> expiration, String groups, String description) {}
 
-    public BootstrapToken create(BootstrapToken.Joiner joiner, Duration lifetime, String description)
+    public BootstrapToken create(
+            BootstrapToken.Joiner joiner, Optional<String> nodeName, Duration lifetime, String description)
             throws Failure, IOException, InterruptedException {
+        if (nodeName.isPresent() && joiner != BootstrapToken.Joiner.WORKER) {
+            throw new Failure("--node-name needs --worker: a token for masters cannot be restricted");
+        }
+        if (nodeName.filter(name -> Names.subdomain(name) != null).isPresent()) {
+            throw new Failure("--node-name " + nodeName.get() + " is not a valid node name");
+        }
         BootstrapToken token = BootstrapToken.random();
-        ask("POST", SECRETS, Optional.of(token.asSecret(joiner, clock.instant().plus(lifetime), description)));
+        ask(
+                "POST",
+                SECRETS,
+                Optional.of(token.asSecret(joiner, nodeName, clock.instant().plus(lifetime), description)));
         return token;
     }
 

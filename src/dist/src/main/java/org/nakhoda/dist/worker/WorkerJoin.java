@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import javax.net.ssl.SSLContext;
+import org.nakhoda.api.json.Json;
 import org.nakhoda.api.settings.InvalidSettingsException;
 import org.nakhoda.api.settings.Setting;
 import org.nakhoda.api.settings.Settings;
@@ -21,6 +22,7 @@ import org.nakhoda.api.x509.Pem;
 import org.nakhoda.client.certificate.CertificateFiles;
 import org.nakhoda.client.certificate.CertificateOrder;
 import org.nakhoda.client.certificate.NodeCertificate;
+import org.nakhoda.client.certificate.NodeNameGroup;
 import org.nakhoda.client.certificate.RefusedCertificateException;
 import org.nakhoda.client.certificate.SignedKey;
 import org.nakhoda.client.host.CommandLock;
@@ -55,6 +57,7 @@ public final class WorkerJoin {
     private static final Duration LIMIT = Duration.ofSeconds(30);
 
     private static final String CLUSTER_SETTINGS = "/api/v1/namespaces/kube-system/configmaps/nakhoda-worker-settings";
+    private static final String SELF_REVIEWS = "/apis/authentication.k8s.io/v1/selfsubjectreviews";
     private static final int UNAUTHORIZED = 401;
     private static final int FORBIDDEN = 403;
     private static final int NOT_FOUND = 404;
@@ -192,14 +195,25 @@ public final class WorkerJoin {
         }
     }
 
-    /** One that is there and not ready may be this machine before it was made anew. */
+    /** Checks beforehand what the cluster enforces when it approves the certificate request. */
     private void requireFreeName(ApiCalls api) throws Failure, InterruptedException {
-        if (ask(api, "/api/v1/nodes/" + settings.nodeName())
-                .filter(ApiProbe::isReadyNode)
-                .isPresent()) {
-            throw new Failure("the cluster has a node " + settings.nodeName()
+        String name = settings.nodeName();
+        Optional<JsonNode> node = ask(api, "/api/v1/nodes/" + name);
+        if (node.filter(ApiProbe::isReadyNode).isPresent()) {
+            throw new Failure("the cluster has a node " + name
                     + " already, and it is ready; give this machine another name with --node-name");
         }
+        if (node.isPresent() && !isTokenFor(api, name)) {
+            throw new Failure("the cluster has a node " + name
+                    + " already. If this machine replaces it, get a token with `nakhoda token --worker --node-name "
+                    + name + "` on a master; otherwise give this machine another name with --node-name");
+        }
+    }
+
+    private static boolean isTokenFor(ApiCalls api, String nodeName) throws Failure, InterruptedException {
+        return ask(api, "POST", SELF_REVIEWS, Optional.of(Json.object())).stream()
+                .flatMap(review -> review.at("/status/userInfo/groups").valueStream())
+                .anyMatch(group -> group.asString("").equals(NodeNameGroup.of(nodeName)));
     }
 
     private SignedKey certified(ApiCalls api) throws Failure, InterruptedException, GeneralSecurityException {
@@ -225,9 +239,14 @@ public final class WorkerJoin {
 
     /** @return empty if it is not there */
     private static Optional<JsonNode> ask(ApiCalls api, String path) throws Failure, InterruptedException {
+        return ask(api, "GET", path, Optional.empty());
+    }
+
+    private static Optional<JsonNode> ask(ApiCalls api, String method, String path, Optional<JsonNode> body)
+            throws Failure, InterruptedException {
         ApiCalls.Answer answer;
         try {
-            answer = api.callAgain("GET", path, Optional.empty(), LIMIT);
+            answer = api.callAgain(method, path, body, LIMIT);
         } catch (IOException e) {
             throw new Failure(
                     "no answer from " + api.server() + " (" + e.getMessage() + "); run the same command again");

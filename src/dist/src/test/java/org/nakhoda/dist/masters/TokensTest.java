@@ -10,6 +10,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.util.Base64;
+import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -46,7 +47,7 @@ class TokensTest {
     void aTokenIsASecretThatLetsJoinAsAMasterForAWhile() throws Exception {
         server.says("POST " + SECRETS, 201, "{}");
 
-        BootstrapToken token = tokens.create(Joiner.MASTER, Duration.ofHours(1), "for two");
+        BootstrapToken token = tokens.create(Joiner.MASTER, Optional.empty(), Duration.ofHours(1), "for two");
 
         assertThat(BootstrapToken.parse(token.toString())).isEqualTo(token);
         assertThat(server.asked().get(0).client()).contains("CN=kubernetes-admin,O=system:masters");
@@ -65,10 +66,24 @@ class TokensTest {
     void aWorkersTokenLetsNobodyJoinAsAMaster() throws Exception {
         server.says("POST " + SECRETS, 201, "{}");
 
-        tokens.create(Joiner.WORKER, Duration.ofHours(1), "for w1");
+        tokens.create(Joiner.WORKER, Optional.empty(), Duration.ofHours(1), "for w1");
 
         JsonNode secret = Json.parse(server.asked().get(0).body());
         assertThat(decoded(secret, "auth-extra-groups")).isEqualTo("system:bootstrappers:nakhoda:workers");
+    }
+
+    @Test
+    void onlyAWorkersTokenIsBoundToANodeName() throws Exception {
+        server.says("POST " + SECRETS, 201, "{}");
+
+        tokens.create(Joiner.WORKER, Optional.of("w1.example"), Duration.ofHours(1), "");
+
+        assertThat(decoded(Json.parse(server.asked().get(0).body()), "auth-extra-groups"))
+                .isEqualTo("system:bootstrappers:nakhoda:workers,system:bootstrappers:nakhoda:node:w1:example");
+        assertThatThrownBy(() -> tokens.create(Joiner.MASTER, Optional.of("w1"), Duration.ofHours(1), ""))
+                .hasMessageContaining("needs --worker");
+        assertThatThrownBy(() -> tokens.create(Joiner.WORKER, Optional.of("a,b"), Duration.ofHours(1), ""))
+                .hasMessageContaining("not a valid node name");
     }
 
     @Test
@@ -76,7 +91,7 @@ class TokensTest {
         server.says("POST " + SECRETS, 503, SpeakingServer.status("no master leads at present"))
                 .says("POST " + SECRETS, 201, "{}");
 
-        tokens.create(Joiner.MASTER, Duration.ofHours(1), "for two");
+        tokens.create(Joiner.MASTER, Optional.empty(), Duration.ofHours(1), "for two");
 
         assertThat(server.askedFor()).containsExactly("POST " + SECRETS, "POST " + SECRETS);
     }
@@ -86,9 +101,9 @@ class TokensTest {
         ObjectNode list = Json.object();
         var items = list.putArray("items");
         items.add(new BootstrapToken("aaaaaa", "0123456789abcdef")
-                .asSecret(Joiner.MASTER, NOW.plusSeconds(5400), "soon"));
-        items.add(
-                new BootstrapToken("bbbbbb", "0123456789abcdef").asSecret(Joiner.MASTER, NOW.minusSeconds(5), "gone"));
+                .asSecret(Joiner.MASTER, Optional.empty(), NOW.plusSeconds(5400), "soon"));
+        items.add(new BootstrapToken("bbbbbb", "0123456789abcdef")
+                .asSecret(Joiner.MASTER, Optional.empty(), NOW.minusSeconds(5), "gone"));
         server.says("GET " + SECRETS + "?fieldSelector=type%3Dbootstrap.kubernetes.io%2Ftoken", 200, list.toString());
 
         String table = tokens.table();

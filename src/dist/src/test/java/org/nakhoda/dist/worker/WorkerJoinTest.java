@@ -248,6 +248,19 @@ class WorkerJoinTest {
     }
 
     @Test
+    void aNodeThatIsNotReadyIsReplacedOnlyWithATokenForItsName() throws Exception {
+        String review = "POST /apis/authentication.k8s.io/v1/selfsubjectreviews";
+        String groups = "{\"status\": {\"userInfo\": {\"groups\": [\"system:bootstrappers:nakhoda:%s\"]}}}";
+        server.says("GET /api/v1/nodes/w1", 200, "{}").says(review, 201, groups.formatted("workers"));
+        assertThatThrownBy(() -> join(server.hash()))
+                .isInstanceOf(Failure.class)
+                .hasMessageContaining("nakhoda token --worker --node-name w1");
+
+        server.saysInstead(review, 201, groups.formatted("node:w1"));
+        assertThat(join(server.hash()).nodeName()).isEqualTo("w1");
+    }
+
+    @Test
     void whyThereIsNoCertificateIsSaid() {
         server.saysInstead(
                 "POST " + REQUESTS,

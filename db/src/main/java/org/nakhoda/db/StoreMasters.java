@@ -3,6 +3,7 @@ package org.nakhoda.db;
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -11,6 +12,10 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import org.nakhoda.api.masters.MasterKind;
+import org.nakhoda.api.meta.ResourceKey;
+import org.nakhoda.api.revocation.CertificateId;
+import org.nakhoda.api.revocation.Revocation;
+import org.nakhoda.api.revocation.RevocationKind;
 import org.nakhoda.api.settings.Settings;
 import org.nakhoda.db.identity.MasterIdentity;
 import org.nakhoda.db.masters.Consensus;
@@ -123,7 +128,7 @@ final class StoreMasters implements MasterAccess {
                                 id,
                                 self,
                                 founder ? Optional.of(List.of(self)) : Optional.empty(),
-                                RaftTls.in(place.pki()),
+                                RaftTls.in(place.pki()).withRevoked(StoreMasters.this::isRevoked),
                                 listener,
                                 place.options().patience());
                     }
@@ -135,6 +140,12 @@ final class StoreMasters implements MasterAccess {
                 });
         observers.forEach(observer -> group.masters().observe(observer));
         group.masters().perform(delegate);
+    }
+
+    /** By serial number only: a revocation by user could cover the new certificate of a master that has joined again. */
+    private boolean isRevoked(X509Certificate certificate) {
+        String name = Revocation.nameOfSerial(CertificateId.serialNumber(certificate));
+        return store.get(new ResourceKey(RevocationKind.RESOURCE, "", name)).isPresent();
     }
 
     private void survived() {

@@ -81,9 +81,10 @@ final class RaftSettings {
         return properties;
     }
 
-    static Parameters parameters(RaftTls tls, Contacts contacts) throws IOException {
+    static Parameters parameters(RaftTls tls, CallerFilter callers, Contacts contacts) throws IOException {
         Parameters parameters = new Parameters();
         GrpcConfigKeys.TLS.setConf(parameters, tls.config());
+        GrpcConfigKeys.Server.setServicesCustomizer(parameters, (server, types) -> server.intercept(callers));
         ContactRpc.set(parameters, contacts);
         return parameters;
     }

@@ -3,6 +3,8 @@ package org.nakhoda.db.raft;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
+import java.security.cert.X509Certificate;
+import java.util.function.Predicate;
 import org.apache.ratis.grpc.GrpcTlsConfig;
 import org.apache.ratis.security.TlsConf.CertificatesConf;
 import org.apache.ratis.thirdparty.io.netty.handler.ssl.SslProvider;
@@ -18,11 +20,20 @@ import org.nakhoda.db.identity.RenewedIdentity;
  * @param authority the masters' authority
  * @param certificate this master's, for server and client authentication
  * @param key its private key, PKCS#8
+ * @param revoked whether a caller's certificate is revoked; must not block
  */
-public record RaftTls(Path authority, Path certificate, Path key) {
+public record RaftTls(Path authority, Path certificate, Path key, Predicate<X509Certificate> revoked) {
+    public RaftTls(Path authority, Path certificate, Path key) {
+        this(authority, certificate, key, any -> false);
+    }
+
     /** The files' names in the folder of keys. */
     public static RaftTls in(Path pki) {
         return new RaftTls(pki.resolve("masters-ca.crt"), pki.resolve("master.crt"), pki.resolve("master.key"));
+    }
+
+    public RaftTls withRevoked(Predicate<X509Certificate> isRevoked) {
+        return new RaftTls(authority, certificate, key, isRevoked);
     }
 
     /**

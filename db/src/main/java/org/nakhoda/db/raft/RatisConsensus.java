@@ -3,6 +3,7 @@ package org.nakhoda.db.raft;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -23,9 +24,11 @@ import org.apache.ratis.protocol.RaftGroup;
 import org.apache.ratis.protocol.RaftGroupId;
 import org.apache.ratis.protocol.RaftPeer;
 import org.apache.ratis.protocol.RaftPeerId;
+import org.apache.ratis.server.RaftConfiguration;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.storage.RaftStorage;
 import org.apache.ratis.util.ExitUtils;
+import org.nakhoda.db.identity.MasterIdentity;
 import org.nakhoda.db.masters.Change;
 import org.nakhoda.db.masters.Consensus;
 import org.nakhoda.db.masters.ConsensusException;
@@ -37,7 +40,8 @@ import org.slf4j.LoggerFactory;
 /**
  * {@link Consensus} by a Ratis server of one group within this process.
  *
- * <p>A member that was removed while it could not be told learns so from the leader when it next asks for a vote; its server then
+ * <p>A member that was removed while it could not be told learns so from the leader when it next asks for a vote, unless its
+ * certificate is revoked by then; its server then
  * takes no part any more, and it stays a follower of nobody until it is closed. So does a member whose log or snapshot cannot be
  * read on, and one whose log cannot be written, which {@link #failed} tells.
  */
@@ -175,7 +179,7 @@ public final class RatisConsensus implements Consensus {
         final Standing standing;
         final Contacts contacts;
         final RosterMachine machine;
-        RaftServer server;
+        volatile RaftServer server;
 
         Opening(RaftPeerId self, RaftGroupId group, Listener listener) {
             this.self = self;
@@ -190,12 +194,13 @@ public final class RatisConsensus implements Consensus {
                 Path directory, RaftSettings.Pace pace, Member member, List<RaftPeer> founders, RaftTls tls)
                 throws IOException {
             RaftProperties properties = RaftSettings.properties(directory, member, pace);
+            CallerFilter callers = new CallerFilter(caller -> tls.revoked().test(caller) && !isMember(caller));
             server = RaftServer.newBuilder()
                     .setServerId(self)
                     .setGroup(RaftGroup.valueOf(group, founders))
                     .setOption(RaftStorage.StartupOption.RECOVER)
                     .setProperties(properties)
-                    .setParameters(RaftSettings.parameters(tls, contacts))
+                    .setParameters(RaftSettings.parameters(tls, callers, contacts))
                     .setStateMachine(machine)
                     .build();
             server.start();
@@ -206,6 +211,22 @@ public final class RatisConsensus implements Consensus {
             threads.watch().scheduleAtFixedRate(contacts::beat, beat, beat, TimeUnit.MILLISECONDS);
             threads.leader().execute(new LeaderWatch(consensus.division, pace));
             return consensus;
+        }
+
+        /**
+         * Neither condition is enough to reject a caller. A member that is behind does not know a new leader yet, and a removal may
+         * need the vote of the member that is removed.
+         */
+        private boolean isMember(X509Certificate caller) {
+            try {
+                RaftConfiguration members = server.getDivision(group).getRaftConf();
+                return MasterIdentity.nameOf(caller)
+                        .map(name ->
+                                members.getPeer(RaftPeerId.valueOf(name), RaftPeerRole.FOLLOWER, RaftPeerRole.LISTENER))
+                        .isPresent();
+            } catch (IOException groupNotOpen) {
+                return false;
+            }
         }
 
         void close() {

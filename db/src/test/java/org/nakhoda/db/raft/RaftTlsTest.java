@@ -12,10 +12,21 @@ import java.security.KeyStore;
 import java.security.cert.CertificateFactory;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLSocket;
 import javax.net.ssl.TrustManagerFactory;
+import org.apache.ratis.client.RaftClient;
+import org.apache.ratis.client.api.GroupManagementApi;
+import org.apache.ratis.conf.Parameters;
+import org.apache.ratis.conf.RaftProperties;
+import org.apache.ratis.grpc.GrpcConfigKeys;
+import org.apache.ratis.proto.RaftProtos.RaftPeerRole;
+import org.apache.ratis.protocol.RaftGroup;
+import org.apache.ratis.protocol.RaftGroupId;
+import org.apache.ratis.protocol.RaftPeerId;
+import org.apache.ratis.retry.RetryPolicies;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -33,11 +44,14 @@ class RaftTlsTest {
 
     private Voyage voyage;
     private RatisConsensus leader;
+    private volatile boolean allRevoked;
 
     @BeforeEach
     void begin() throws Exception {
         voyage = new Voyage(directory);
-        leader = voyage.found("a");
+        leader = voyage.open(
+                "a", Optional.of(List.of(voyage.member("a"))), voyage.tls("a").withRevoked(any -> allRevoked));
+        Voyage.until(() -> leader.leadingTerm().isPresent());
     }
 
     @AfterEach
@@ -76,6 +90,34 @@ class RaftTlsTest {
     @Test
     void a_certificate_for_another_address_is_refused() throws Exception {
         isNotTakenIn(RaftTls.in(voyage.authority.issue(directory.resolve("elsewhere"), "b", "127.0.0.99")));
+    }
+
+    @Test
+    void a_revoked_certificate_is_refused_on_an_open_connection_once_its_master_is_removed() throws Exception {
+        voyage.open("b");
+        try (RaftClient client = RaftClient.newBuilder()
+                .setRaftGroup(RaftGroup.valueOf(
+                        RaftGroupId.valueOf(voyage.group), Membership.peer(voyage.member("a"), RaftPeerRole.FOLLOWER)))
+                .setProperties(new RaftProperties())
+                .setParameters(tlsOf("b"))
+                .setRetryPolicy(RetryPolicies.noRetry())
+                .build()) {
+            GroupManagementApi port = client.getGroupManagementApi(RaftPeerId.valueOf("a"));
+            assertThat(port.list().getGroupIds()).as("unknown, but not revoked").hasSize(1);
+
+            leader.addLearner(voyage.member("b"), Voyage.LIMIT);
+            allRevoked = true;
+            assertThat(port.list().getGroupIds()).as("revoked, but a member").hasSize(1);
+
+            leader.remove("b", Voyage.LIMIT);
+            assertThatThrownBy(port::list).hasStackTraceContaining("its certificate is revoked");
+        }
+    }
+
+    private Parameters tlsOf(String name) throws IOException {
+        Parameters parameters = new Parameters();
+        GrpcConfigKeys.TLS.setConf(parameters, voyage.tls(name).config());
+        return parameters;
     }
 
     @Test

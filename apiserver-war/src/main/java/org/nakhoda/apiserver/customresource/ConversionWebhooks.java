@@ -11,10 +11,10 @@ import org.nakhoda.api.apiextensions.VersionConverter;
 import org.nakhoda.api.catalogue.Tree;
 import org.nakhoda.api.status.ApiException;
 import org.nakhoda.api.status.Reason;
-import org.nakhoda.apiserver.extension.BoundedBody;
 import org.nakhoda.apiserver.extension.ClientConfig;
 import org.nakhoda.apiserver.extension.ExtensionClient;
 import org.nakhoda.apiserver.extension.ServiceEndpoints;
+import org.nakhoda.client.connect.BoundedBody;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 

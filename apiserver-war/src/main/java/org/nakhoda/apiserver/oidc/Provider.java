@@ -24,6 +24,7 @@ import org.nakhoda.api.settings.LoginSettings.Oidc;
 import org.nakhoda.api.status.ApiException;
 import org.nakhoda.api.status.Reason;
 import org.nakhoda.api.x509.Pem;
+import org.nakhoda.client.connect.BoundedBody;
 import org.nakhoda.client.connect.HttpClients;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JsonNode;
@@ -33,6 +34,7 @@ import tools.jackson.databind.node.MissingNode;
 public final class Provider {
     static final Duration PATIENCE = Duration.ofSeconds(10);
     private static final int OK = 200;
+    private static final int MAX_RESPONSE_BYTES = 1 << 20;
 
     private final Oidc settings;
     private final Executor executor;
@@ -111,7 +113,7 @@ public final class Provider {
                         request.header("Accept", "application/json")
                                 .timeout(PATIENCE)
                                 .build(),
-                        HttpResponse.BodyHandlers.ofByteArray());
+                        BoundedBody.bytes(MAX_RESPONSE_BYTES));
         try {
             HttpResponse<byte[]> response = asked.get(PATIENCE.toMillis(), TimeUnit.MILLISECONDS);
             return new Answer(response.statusCode(), json(response.body()));

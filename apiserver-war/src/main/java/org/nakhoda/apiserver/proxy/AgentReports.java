@@ -9,7 +9,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
 import org.nakhoda.api.status.ApiException;
-import org.nakhoda.apiserver.extension.BoundedBody;
+import org.nakhoda.client.connect.BoundedBody;
 import org.nakhoda.db.store.ClusterStore;
 
 /** Reads an agent's pages for the master's own use: whole, short, and in time or not at all. No thread waits for one. */

@@ -43,6 +43,7 @@ final class IdentityProvider implements AutoCloseable {
     final Set<String> refreshTokens = ConcurrentHashMap.newKeySet();
     volatile RSAKey key = KEYS.get(0);
     volatile boolean down;
+    volatile String padding = "";
     volatile InstantSource clock = InstantSource.system();
 
     private final HttpsServer server =
@@ -127,6 +128,7 @@ final class IdentityProvider implements AutoCloseable {
                         default ->
                             Json.object()
                                     .put("issuer", issuer())
+                                    .put("padding", padding)
                                     .put("jwks_uri", issuer() + "/keys")
                                     .put("authorization_endpoint", issuer() + "/auth")
                                     .put("token_endpoint", issuer() + "/token");

@@ -121,6 +121,14 @@ class OpenIdConnectTest {
     }
 
     @Test
+    void an_oversized_response_of_the_provider_is_not_read() {
+        provider.padding = "x".repeat(1 << 20);
+
+        browser.logIn("{token: " + provider.token("{}") + "}").refused(503, "ServiceUnavailable", provider.issuer());
+        assertThat(provider.keyFetches).hasValue(0);
+    }
+
+    @Test
     void a_session_of_a_pasted_token_ends_with_it() {
         assertThat(browser.loggedIn(provider.token("{}")).user()).isEqualTo(ADA);
 

@@ -20,6 +20,7 @@ import java.util.concurrent.TimeoutException;
 import org.nakhoda.api.catalogue.Tree;
 import org.nakhoda.api.json.Json;
 import org.nakhoda.api.schedulerconfig.ExtenderConfiguration;
+import org.nakhoda.client.connect.BoundedBody;
 import org.nakhoda.client.connect.HttpClients;
 import org.nakhoda.client.connect.KeyAlgorithm;
 import tools.jackson.core.JacksonException;
@@ -28,6 +29,9 @@ import tools.jackson.databind.node.MissingNode;
 
 /** The way to one extender. */
 final class ExtenderServer {
+    /** A response may repeat the nodes of the request, so its limit is twice the request's size plus this. */
+    private static final long MAX_ADDED_BYTES = 4 << 20;
+
     private final ExtenderConfiguration configuration;
     private final HttpClient client;
 
@@ -64,12 +68,13 @@ final class ExtenderServer {
      */
     JsonNode ask(String verb, JsonNode question) {
         URI url = URI.create(configuration.urlPrefix() + "/" + verb);
+        byte[] request = Json.bytes(question);
         CompletableFuture<HttpResponse<byte[]>> sent = client.sendAsync(
                 HttpRequest.newBuilder(url)
                         .header("Content-Type", "application/json")
-                        .POST(HttpRequest.BodyPublishers.ofByteArray(Json.bytes(question)))
+                        .POST(HttpRequest.BodyPublishers.ofByteArray(request))
                         .build(),
-                HttpResponse.BodyHandlers.ofByteArray());
+                BoundedBody.bytes(MAX_ADDED_BYTES + 2L * request.length));
         String fault;
         try {
             HttpResponse<byte[]> response = sent.get(configuration.timeout().toNanos(), TimeUnit.NANOSECONDS);

@@ -133,4 +133,16 @@ class HttpExtenderTest {
         assertThat(stage.victims).containsExactly("on-c");
         assertThat(questions.get("preempt").path("NodeNameToVictims")).hasSize(3);
     }
+
+    @Test
+    void an_oversized_response_is_a_failure() {
+        server.createContext("/x/large", exchange -> {
+            try (exchange) {
+                exchange.sendResponseHeaders(200, 0);
+                exchange.getResponseBody().write(new byte[5 << 20]);
+            }
+        });
+
+        assertThat(stage("filterVerb: large").pod("p").why("p")).contains("longer than");
+    }
 }

@@ -19,11 +19,11 @@ import org.nakhoda.apiserver.admission.AdmissionObserver;
 import org.nakhoda.apiserver.admission.AdmissionStep.AdmissionRequest;
 import org.nakhoda.apiserver.admission.webhook.Hooks.Match;
 import org.nakhoda.apiserver.admission.webhook.Review.Answer;
-import org.nakhoda.apiserver.extension.BoundedBody;
 import org.nakhoda.apiserver.extension.ExtensionClient;
 import org.nakhoda.apiserver.extension.ExtensionClient.Peer;
 import org.nakhoda.apiserver.extension.ServiceEndpoints;
 import org.nakhoda.apiserver.extension.ServiceEndpoints.Endpoint;
+import org.nakhoda.client.connect.BoundedBody;
 import tools.jackson.databind.JsonNode;
 
 /** Asks hooks over HTTPS. So many questions are on their way at once; further ones wait within their own timeout. */

@@ -1,4 +1,4 @@
-package org.nakhoda.apiserver.extension;
+package org.nakhoda.client.connect;
 
 import java.io.IOException;
 import java.net.http.HttpResponse.BodyHandler;

@@ -1,4 +1,4 @@
-package org.nakhoda.apiserver.extension;
+package org.nakhoda.client.connect;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

@@ -237,10 +237,10 @@ final class Exchange {
             LOG.debug(
                     "the answer to {} {} broke off: {}",
                     head.method(),
-                    head.uri().path(),
+                    head.uri().pathForLog(),
                     fault.toString());
         } else {
-            LOG.error("the answer to {} {} broke off", head.method(), head.uri().path(), fault);
+            LOG.error("the answer to {} {} broke off", head.method(), head.uri().pathForLog(), fault);
         }
         abort();
     }

@@ -79,7 +79,7 @@ public final class Visit {
         LOG.error(
                 "{} {} failed outside of the pipeline",
                 head.method(),
-                head.uri().path(),
+                head.uri().pathForLog(),
                 fault);
         refuse(Refusals.internal());
     }

@@ -8,6 +8,7 @@ import java.util.HexFormat;
  * @param query without its question mark; null if there is no such mark
  */
 public record RequestUri(String path, String query) {
+    private static final String CONSOLE = "/console/";
     private static final HexFormat ESCAPES = HexFormat.of().withUpperCase();
 
     public static RequestUri of(String text) {
@@ -61,6 +62,12 @@ public record RequestUri(String path, String query) {
             at = path.indexOf('/', at + 1);
         }
         return new RequestUri(at < 0 ? "" : path.substring(at), query);
+    }
+
+    /** The path without what may be a secret: below {@code /console}, as in {@code /console/port/SECRET/}, only one segment is kept. */
+    public String pathForLog() {
+        int end = path.startsWith(CONSOLE) ? path.indexOf('/', CONSOLE.length()) : -1;
+        return end < 0 ? path : path.substring(0, end) + "/...";
     }
 
     @Override

@@ -7,6 +7,7 @@ import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
+import org.nakhoda.api.text.Printable;
 import org.nakhoda.client.host.PidFile;
 import org.nakhoda.client.host.ProcessRef;
 import org.slf4j.Logger;
@@ -96,7 +97,8 @@ final class Child implements Runnable {
     /** Where one looks for what a process has to say about its end. */
     private void sayInLog(String line) {
         try {
-            Files.writeString(spec.log(), line + "\n", StandardOpenOption.CREATE, StandardOpenOption.APPEND);
+            Files.writeString(
+                    spec.log(), Printable.line(line) + "\n", StandardOpenOption.CREATE, StandardOpenOption.APPEND);
         } catch (IOException e) {
             LOG.warn("{} cannot be written: {}", spec.log(), e.getMessage());
         }

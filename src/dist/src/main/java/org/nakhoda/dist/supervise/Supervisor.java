@@ -23,6 +23,7 @@ import org.nakhoda.dist.cluster.ApiProbe;
 import org.nakhoda.dist.cluster.ClusterProcesses;
 import org.nakhoda.dist.cluster.Distribution;
 import org.nakhoda.dist.cluster.Predecessor;
+import org.nakhoda.dist.output.LogFormatter;
 import org.nakhoda.dist.runtime.Containerd;
 import org.nakhoda.dist.runtime.Strays;
 import org.slf4j.Logger;
@@ -44,6 +45,7 @@ public final class Supervisor {
     private Supervisor() {}
 
     public static void main(String[] args) throws IOException, InterruptedException {
+        LogFormatter.install(java.util.logging.Logger.getLogger(""));
         Layout layout = new Layout(Path.of(args[0]));
         Settings settings = SettingsFile.read(layout.settingsFile());
         try (Lock lock = Lock.take(layout.run().resolve("supervisor.lock"));

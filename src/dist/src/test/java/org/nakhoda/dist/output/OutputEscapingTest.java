@@ -8,6 +8,9 @@ import java.io.PrintStream;
 import java.util.Random;
 import java.util.logging.Level;
 import java.util.logging.LogRecord;
+import java.util.logging.Logger;
+import java.util.logging.SimpleFormatter;
+import java.util.logging.StreamHandler;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -79,5 +82,20 @@ class OutputEscapingTest {
         new EscapingPrintStream(new PrintStream(terminal, true, UTF_8)).println("Grüße\t😀 \u001b[31m");
 
         assertThat(terminal.toString(UTF_8)).isEqualTo("Grüße\t😀 \\u001b[31m\n");
+    }
+
+    @Test
+    void a_process_without_a_logging_configuration_escapes_its_log_too() {
+        ByteArrayOutputStream log = new ByteArrayOutputStream();
+        StreamHandler handler = new StreamHandler(log, new SimpleFormatter());
+        Logger logger = Logger.getAnonymousLogger();
+        logger.setUseParentHandlers(false);
+        logger.addHandler(handler);
+
+        LogFormatter.install(logger);
+        logger.warning("a\u001b[2J\nFORGED");
+        handler.close();
+
+        assertThat(log.toString(UTF_8)).doesNotContainPattern(CONTROL).contains("\n    FORGED");
     }
 }

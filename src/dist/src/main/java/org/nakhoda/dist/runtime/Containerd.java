@@ -130,7 +130,9 @@ public final class Containerd {
             disabled_plugins = [
               "io.containerd.snapshotter.v1.aufs", "io.containerd.snapshotter.v1.btrfs",
               "io.containerd.snapshotter.v1.devmapper", "io.containerd.snapshotter.v1.zfs",
-              "io.containerd.internal.v1.tracing", "io.containerd.tracing.processor.v1.otlp"
+              "io.containerd.internal.v1.tracing", "io.containerd.tracing.processor.v1.otlp",
+              # the restart monitor of 1.x and 2.x, which runs programs that an image's labels name (CVE-2026-53488)
+              "io.containerd.internal.v1.restart", "io.containerd.monitor.container.v1.restart"
             ]
 
             [grpc]

@@ -36,6 +36,14 @@ class ContainerdTest {
     }
 
     @Test
+    void theRestartMonitorIsDisabled() {
+        String config = new Containerd(new Layout(Path.of("/data"))).render(settings("/data"), false, false);
+
+        assertThat(config.substring(config.indexOf("disabled_plugins"), config.indexOf("[grpc]")))
+                .contains("\"io.containerd.internal.v1.restart\"", "\"io.containerd.monitor.container.v1.restart\"");
+    }
+
+    @Test
     void aHostWithSystemdGetsItsControlGroupsFromThere() {
         String config = new Containerd(new Layout(Path.of("/data"))).render(settings("/data"), true, true);
 

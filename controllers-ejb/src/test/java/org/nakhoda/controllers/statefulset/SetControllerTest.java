@@ -9,9 +9,11 @@ import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaimBuilder;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodBuilder;
+import io.fabric8.kubernetes.api.model.apps.ControllerRevisionBuilder;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import io.fabric8.kubernetes.api.model.apps.StatefulSetBuilder;
 import io.fabric8.kubernetes.api.model.apps.StatefulSetPersistentVolumeClaimRetentionPolicy;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.nakhoda.client.meta.Owners;
 import org.nakhoda.client.queue.ObjectName;
@@ -189,5 +191,42 @@ class SetControllerTest {
         api.put(owned(readyPod("db-0", "one", NOON.minusSeconds(60))));
         api.catchUp();
         assertThat(api.writes()).containsSubsequence(write, "DELETE /api/v1/namespaces/shop/pods/db-1");
+    }
+
+    @Test
+    void aForgedRevisionCreatesNoPodInAnotherNamespace() {
+        Map<String, Object> elsewhere = Map.of("namespace", "victim", "labels", Map.of("app", "web", "forged", "yes"));
+        api.put(new ControllerRevisionBuilder()
+                .withNewMetadata()
+                .withNamespace("shop")
+                .withName("db-forged")
+                .addToLabels("app", "web")
+                .withOwnerReferences(Owners.controllerReference(set))
+                .endMetadata()
+                .withRevision(1L)
+                .withData(Map.of(
+                        "metadata",
+                        elsewhere,
+                        "spec",
+                        Map.of("template", Map.of("metadata", elsewhere, "spec", Map.of()))))
+                .build());
+        api.put(new StatefulSetBuilder(set)
+                .editSpec()
+                .withNewUpdateStrategy()
+                .withType("RollingUpdate")
+                .withNewRollingUpdate()
+                .withPartition(1)
+                .endRollingUpdate()
+                .endUpdateStrategy()
+                .endSpec()
+                .withNewStatus()
+                .withCurrentRevision("db-forged")
+                .endStatus()
+                .build());
+
+        api.start(controller);
+
+        assertThat(api.all(PODS)).singleElement().asString().contains("forged").doesNotContain("victim");
+        assertThat(api.writes()).noneMatch(write -> write.contains("victim"));
     }
 }

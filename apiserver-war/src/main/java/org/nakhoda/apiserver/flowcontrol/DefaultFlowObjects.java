@@ -2,6 +2,7 @@ package org.nakhoda.apiserver.flowcontrol;
 
 import java.util.List;
 import java.util.Set;
+import org.nakhoda.api.flowcontrol.MandatorySpecs;
 import org.nakhoda.api.json.Json;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
@@ -14,7 +15,6 @@ final class DefaultFlowObjects {
     static final String AUTOUPDATE = "apf.kubernetes.io/autoupdate-spec";
     static final Set<String> MANDATORY = Set.of("exempt", "catch-all");
 
-    private static final String MASTERS = "Group:system:masters";
     private static final String NODES = "Group:system:nodes";
     private static final String[] EVERYBODY = {"Group:system:unauthenticated", "Group:system:authenticated"};
     private static final String SYSTEM_ACCOUNTS = "Account:*";
@@ -25,8 +25,8 @@ final class DefaultFlowObjects {
 
     static List<ObjectNode> levels() {
         return List.of(
-                exempt(),
-                limited("catch-all", 5, 0, 0, 0),
+                mandatoryLevel("exempt"),
+                mandatoryLevel("catch-all"),
                 limited("system", 30, 33, 64, 6),
                 limited("node-high", 40, 25, 64, 6),
                 limited("leader-election", 10, 0, 16, 4),
@@ -38,8 +38,8 @@ final class DefaultFlowObjects {
     static List<ObjectNode> schemas() {
         String leases = "get,create,update|coordination.k8s.io|leases|*|namespaced";
         return List.of(
-                everything("exempt", "exempt", 1, "", MASTERS),
-                everything("catch-all", "catch-all", 10_000, "ByUser", EVERYBODY),
+                mandatorySchema("exempt"),
+                mandatorySchema("catch-all"),
                 probes(),
                 some(
                         "system-leader-election",
@@ -63,32 +63,29 @@ final class DefaultFlowObjects {
                 everything("global-default", "global-default", 9900, "ByUser", EVERYBODY));
     }
 
-    private static ObjectNode exempt() {
-        ObjectNode level = object("PriorityLevelConfiguration", "exempt");
-        level.putObject("spec")
-                .put("type", "Exempt")
-                .putObject("exempt")
-                .put("nominalConcurrencyShares", 0)
-                .put("lendablePercent", 0);
-        return level;
+    private static ObjectNode mandatoryLevel(String name) {
+        return object("PriorityLevelConfiguration", name)
+                .set("spec", MandatorySpecs.ofLevel(name).orElseThrow());
     }
 
-    /** @param queues 0 to refuse at once */
+    private static ObjectNode mandatorySchema(String name) {
+        return object("FlowSchema", name)
+                .set("spec", MandatorySpecs.ofSchema(name).orElseThrow());
+    }
+
     private static ObjectNode limited(String name, int shares, int lendable, int queues, int hand) {
         ObjectNode level = object("PriorityLevelConfiguration", name);
-        ObjectNode response = level.putObject("spec")
+        level.putObject("spec")
                 .put("type", "Limited")
                 .putObject("limited")
                 .put("nominalConcurrencyShares", shares)
                 .put("lendablePercent", lendable)
                 .putObject("limitResponse")
-                .put("type", queues == 0 ? "Reject" : "Queue");
-        if (queues > 0) {
-            response.putObject("queuing")
-                    .put("queues", queues)
-                    .put("handSize", hand)
-                    .put("queueLengthLimit", 50);
-        }
+                .put("type", "Queue")
+                .putObject("queuing")
+                .put("queues", queues)
+                .put("handSize", hand)
+                .put("queueLengthLimit", 50);
         return level;
     }
 

@@ -4,6 +4,7 @@ import java.util.List;
 import org.nakhoda.api.catalogue.ObjectStrategy;
 import org.nakhoda.api.catalogue.Scope;
 import org.nakhoda.api.catalogue.Tree;
+import org.nakhoda.api.json.Json;
 import org.nakhoda.api.validation.FieldErrors;
 import org.nakhoda.api.validation.FieldPath;
 import org.nakhoda.api.validation.Names;
@@ -36,6 +37,12 @@ final class FlowSchemaStrategy extends ObjectStrategy {
     public void validate(ObjectNode schema, FieldErrors errors) {
         super.validate(schema, errors);
         JsonNode spec = schema.path("spec");
+        String name = Tree.text(schema, "metadata", "name");
+        if (MandatorySpecs.ofSchema(name)
+                .filter(fixed -> !Json.equal(fixed, spec))
+                .isPresent()) {
+            errors.invalid(SPEC, spec, "spec of '" + name + "' must equal the fixed value");
+        }
         long precedence = Tree.number(spec, "matchingPrecedence", 0);
         if (precedence < 1 || precedence > LAST) {
             errors.invalid(
@@ -43,7 +50,7 @@ final class FlowSchemaStrategy extends ObjectStrategy {
                     Long.toString(precedence),
                     "must be a positive value and less than or equal to " + LAST);
         }
-        if (precedence == 1 && !Tree.text(schema, "metadata", "name").equals("exempt")) {
+        if (precedence == 1 && !name.equals("exempt")) {
             errors.invalid(
                     SPEC.child("matchingPrecedence"),
                     spec.path("matchingPrecedence"),

@@ -4,6 +4,7 @@ import java.util.List;
 import org.nakhoda.api.catalogue.ObjectStrategy;
 import org.nakhoda.api.catalogue.Scope;
 import org.nakhoda.api.catalogue.Tree;
+import org.nakhoda.api.json.Json;
 import org.nakhoda.api.validation.FieldErrors;
 import org.nakhoda.api.validation.FieldPath;
 import org.nakhoda.api.validation.Names;
@@ -47,6 +48,19 @@ final class PriorityLevelConfigurationStrategy extends ObjectStrategy {
     public void validate(ObjectNode level, FieldErrors errors) {
         super.validate(level, errors);
         JsonNode spec = level.path("spec");
+        String name = Tree.text(level, "metadata", "name");
+        MandatorySpecs.ofLevel(name).ifPresent(fixed -> {
+            if (fixed.has("exempt") && spec instanceof ObjectNode sent) {
+                Tree.carry(sent, fixed, "exempt");
+            }
+            if (!Json.equal(fixed, spec)) {
+                errors.invalid(
+                        SPEC,
+                        spec,
+                        "spec of '" + name + "' must equal the fixed value"
+                                + (name.equals("exempt") ? ", except for spec.exempt" : ""));
+            }
+        });
         String type = Tree.text(spec, "type");
         boolean limited = type.equals("Limited");
         if (type.isEmpty()) {
@@ -57,7 +71,7 @@ final class PriorityLevelConfigurationStrategy extends ObjectStrategy {
             errors.notSupported(SPEC.child("type"), spec.path("type"), List.of("Exempt", "Limited"));
             return;
         }
-        if (Tree.text(level, "metadata", "name").equals("exempt") == limited) {
+        if (name.equals("exempt") == limited) {
             errors.invalid(SPEC.child("type"), type, "must be 'Exempt' if and only if `name` is 'exempt'");
         }
         String other = limited ? "exempt" : "limited";

@@ -70,7 +70,7 @@ final class EphemeralContainers {
             if (current.path("metadata").path("annotations").has("kubernetes.io/config.mirror")) {
                 errors.forbidden(FieldPath.of("spec").child(LIST), "static pods do not support ephemeral containers");
             }
-            strategy.validate(pod, errors);
+            errors.addNew(pod, current, strategy::validate);
             validate(pod.path("spec"), current.path("spec"), errors);
         });
         return pod;

@@ -47,7 +47,7 @@ final class Resizing {
         strategy.setDefaults(pod);
         strategy.prepareForUpdate(pod, current);
         Validation.check(call.type(), call.name(), errors -> {
-            strategy.validate(pod, errors);
+            errors.addNew(pod, current, strategy::validate);
             PodResize.validate(pod, current, errors);
         });
         return pod;

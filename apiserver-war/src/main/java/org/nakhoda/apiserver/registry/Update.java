@@ -12,7 +12,6 @@ import org.nakhoda.api.meta.ResourceKey;
 import org.nakhoda.api.meta.Revision;
 import org.nakhoda.api.schema.Conformance;
 import org.nakhoda.api.status.ApiException;
-import org.nakhoda.api.validation.FieldErrors;
 import org.nakhoda.apiserver.admission.AdmissionStep.AdmissionRequest;
 import org.nakhoda.apiserver.admission.AdmissionStep.Operation;
 import org.nakhoda.apiserver.admission.WriteHook.Reservation;
@@ -178,7 +177,7 @@ final class Update {
         Validation.check(call.type(), call.name(), errors -> {
             switch (part) {
                 case MAIN -> {
-                    errors.addAll(newFaults(strategy, object, old));
+                    errors.addNew(object, old, strategy::validate);
                     strategy.validateUpdate(object, old, errors);
                 }
                 case STATUS -> strategy.validateStatusUpdate(object, old, errors);
@@ -192,18 +191,6 @@ final class Update {
             }
         }
         return admitted;
-    }
-
-    /** What the stored object has already was let pass by an earlier release, and stops no change of something else. */
-    private static FieldErrors newFaults(Strategy strategy, ObjectNode object, ObjectNode old) {
-        FieldErrors faults = new FieldErrors();
-        strategy.validate(object, faults);
-        if (faults.isEmpty()) {
-            return faults;
-        }
-        FieldErrors known = new FieldErrors();
-        strategy.validate(old, known);
-        return faults.without(known);
     }
 
     /** @return empty if another writer was quicker */

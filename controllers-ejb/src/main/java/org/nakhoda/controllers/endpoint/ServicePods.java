@@ -13,6 +13,7 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.stream.Stream;
 import org.nakhoda.api.selector.LabelSelector;
+import org.nakhoda.api.validation.Addresses;
 import org.nakhoda.client.informer.Lister;
 import org.nakhoda.client.queue.ObjectName;
 import org.nakhoda.controllers.pod.PodFacts;
@@ -68,7 +69,9 @@ final class ServicePods {
         return Stream.concat(
                         pod.getStatus().getPodIPs().stream().map(PodIP::getIp),
                         Stream.ofNullable(pod.getStatus().getPodIP()))
-                .filter(ip -> ip != null && !ip.isEmpty() && ip.contains(":") == ipv6)
+                .filter(ip -> ip != null && !ip.isEmpty())
+                .map(Addresses::canonical)
+                .filter(ip -> ip.contains(":") == ipv6)
                 .findFirst();
     }
 

@@ -6,6 +6,8 @@ import io.fabric8.kubernetes.api.model.EndpointAddress;
 import io.fabric8.kubernetes.api.model.EndpointAddressBuilder;
 import io.fabric8.kubernetes.api.model.Endpoints;
 import io.fabric8.kubernetes.api.model.EndpointsBuilder;
+import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.api.model.PodBuilder;
 import io.fabric8.kubernetes.api.model.discovery.v1.Endpoint;
 import io.fabric8.kubernetes.api.model.discovery.v1.EndpointSlice;
 import io.fabric8.kubernetes.api.model.discovery.v1.EndpointSliceBuilder;
@@ -60,5 +62,28 @@ class MirrorTest {
                 .singleElement()
                 .satisfies(slice ->
                         assertThat(slice.getMetadata().getAnnotations()).isEmpty());
+    }
+
+    @Test
+    void addressesOfEndpointsAndPodsGetTheCanonicalFormThatSlicesRequire() {
+        Endpoints source = new EndpointsBuilder()
+                .addNewSubset()
+                .withAddresses(addresses("FD00:0::", 1))
+                .addAllToAddresses(addresses("::ffff:10.0.0.", 1))
+                .endSubset()
+                .build();
+        Pod pod = new PodBuilder()
+                .withNewStatus()
+                .withPodIP("FD00:0::1")
+                .endStatus()
+                .build();
+
+        assertThat(mirrored(source, true))
+                .flatExtracting(Endpoint::getAddresses)
+                .containsExactly("fd00::");
+        assertThat(mirrored(source, false))
+                .flatExtracting(Endpoint::getAddresses)
+                .containsExactly("10.0.0.0");
+        assertThat(ServicePods.address(pod, true)).contains("fd00::1");
     }
 }

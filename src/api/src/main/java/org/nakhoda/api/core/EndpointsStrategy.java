@@ -38,9 +38,9 @@ final class EndpointsStrategy extends ObjectStrategy {
                 int index = 0;
                 for (ObjectNode address : Tree.objects(subset, list)) {
                     FieldPath at = path.child(list).index(index++);
-                    if (!IpRules.ofTheApiServer(endpoints)) {
-                        IpRules.reachable(address.path("ip"), at.child("ip"), errors);
-                    }
+                    IpRules.address(Tree.text(address, "ip"), at.child("ip"), errors)
+                            .filter(ip -> !IpRules.ofTheApiServer(endpoints))
+                            .ifPresent(ip -> IpRules.reachable(ip, at.child("ip"), errors));
                     name(address, "hostname", Names::label, at, errors);
                     name(address, "nodeName", Names::subdomain, at, errors);
                 }

@@ -7,6 +7,7 @@ import org.nakhoda.api.catalogue.Tree;
 import org.nakhoda.api.validation.Addresses;
 import org.nakhoda.api.validation.FieldErrors;
 import org.nakhoda.api.validation.FieldPath;
+import org.nakhoda.api.validation.IpRules;
 import org.nakhoda.api.validation.Values;
 import tools.jackson.databind.JsonNode;
 
@@ -75,9 +76,9 @@ final class ServiceAddresses {
         int index = 0;
         for (JsonNode address : addresses) {
             String text = address.asString("");
-            if (index > 0 && !Addresses.isIp(text)) {
-                errors.invalid(ADDRESSES.index(index), address, "must be a valid IP address");
-            } else if (Addresses.isIp(text)) {
+            // ServiceStrategy reports a first value that is no address, since it may also be empty or "None"
+            if ((index > 0 || Addresses.isIp(text))
+                    && IpRules.address(text, ADDRESSES.index(index), errors).isPresent()) {
                 String family = family(text);
                 String wanted = spec.path("ipFamilies").path(index).asString("");
                 if (!seen.add(family)) {

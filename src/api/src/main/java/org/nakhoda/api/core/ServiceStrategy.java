@@ -132,7 +132,7 @@ final class ServiceStrategy extends ObjectStrategy {
                     clusterIp,
                     "may not be set to 'None' for " + Tree.text(spec, "type") + " services");
         }
-        ServiceTraffic.validate(spec, errors);
+        ServiceTraffic.validate(service, errors);
         ports(spec, errors);
     }
 
@@ -232,6 +232,15 @@ final class ServiceStrategy extends ObjectStrategy {
     @Override
     public void validateStatusUpdate(ObjectNode object, ObjectNode old, FieldErrors errors) {
         super.validateStatusUpdate(object, old, errors);
-        LoadBalancerStatus.validate(object, errors);
+        if (Tree.text(object, "spec", "type").equals("LoadBalancer")) {
+            LoadBalancerStatus.validateUpdate(object, old, errors);
+        } else {
+            JsonNode ingress = object.at("/status/loadBalancer/ingress");
+            if (!Tree.isEmpty(ingress) && !ingress.equals(old.at("/status/loadBalancer/ingress"))) {
+                errors.forbidden(
+                        FieldPath.of("status").child("loadBalancer", "ingress"),
+                        "may only be used when `spec.type` is 'LoadBalancer'");
+            }
+        }
     }
 }

@@ -2,7 +2,6 @@ package org.nakhoda.api.core;
 
 import java.util.List;
 import org.nakhoda.api.catalogue.Tree;
-import org.nakhoda.api.validation.Addresses;
 import org.nakhoda.api.validation.FieldErrors;
 import org.nakhoda.api.validation.FieldPath;
 import org.nakhoda.api.validation.IpRules;
@@ -16,9 +15,12 @@ final class ServiceTraffic {
     private static final FieldPath SPEC = FieldPath.of("spec");
     private static final List<String> DISTRIBUTIONS = List.of("PreferClose", "PreferSameNode", "PreferSameZone");
 
+    private static final String SOURCE_RANGES = "service.beta.kubernetes.io/load-balancer-source-ranges";
+
     private ServiceTraffic() {}
 
-    static void validate(JsonNode spec, FieldErrors errors) {
+    static void validate(JsonNode service, FieldErrors errors) {
+        JsonNode spec = service.path("spec");
         String type = Tree.text(spec, "type");
         boolean balanced = type.equals("LoadBalancer");
         boolean fromOutside = balanced || type.equals("NodePort");
@@ -27,7 +29,8 @@ final class ServiceTraffic {
         }
         int index = 0;
         for (JsonNode address : spec.path("externalIPs")) {
-            IpRules.reachable(address, SPEC.child("externalIPs").index(index++), errors);
+            FieldPath at = SPEC.child("externalIPs").index(index++);
+            IpRules.address(address.asString(""), at, errors).ifPresent(ip -> IpRules.reachable(ip, at, errors));
         }
         boolean reachable = fromOutside || type.equals("ClusterIP") && !Tree.isEmpty(spec.path("externalIPs"));
         if (!reachable && spec.has("externalTrafficPolicy")) {
@@ -50,7 +53,11 @@ final class ServiceTraffic {
                 errors.invalid(SPEC.child("loadBalancerClass"), name, fault);
             }
         }
-        sourceRanges(spec, balanced, errors);
+        if (Tree.isEmpty(spec.path("loadBalancerSourceRanges"))) {
+            annotatedSourceRanges(service.path("metadata").path("annotations").path(SOURCE_RANGES), balanced, errors);
+        } else {
+            sourceRanges(spec, balanced, errors);
+        }
         Values.oneOf(spec, "trafficDistribution", DISTRIBUTIONS, SPEC, errors);
         index = 0;
         for (ObjectNode port : Tree.objects(spec, "ports")) {
@@ -82,17 +89,29 @@ final class ServiceTraffic {
     private static void sourceRanges(JsonNode spec, boolean balanced, FieldErrors errors) {
         JsonNode ranges = spec.path("loadBalancerSourceRanges");
         FieldPath path = SPEC.child("loadBalancerSourceRanges");
-        if (!balanced && !Tree.isEmpty(ranges)) {
+        if (!balanced) {
             errors.forbidden(path, "may only be used when `type` is 'LoadBalancer'");
             return;
         }
         int index = 0;
         for (JsonNode range : ranges) {
-            if (!Addresses.isCidr(range.asString("").strip())) {
-                errors.invalid(
-                        path.index(index), range, "must be a valid CIDR value, (e.g. 10.9.8.0/24 or 2001:db8::/64)");
+            IpRules.network(range.asString("").strip(), path.index(index++), errors);
+        }
+    }
+
+    private static void annotatedSourceRanges(JsonNode annotation, boolean balanced, FieldErrors errors) {
+        if (annotation.isMissingNode()) {
+            return;
+        }
+        FieldPath path = FieldPath.of("metadata").child("annotations").key(SOURCE_RANGES);
+        if (!balanced) {
+            errors.forbidden(path, "may only be used when `type` is 'LoadBalancer'");
+        }
+        String ranges = annotation.asString("");
+        if (!ranges.isBlank()) {
+            for (String range : ranges.split(",", -1)) {
+                IpRules.network(range.strip(), path, errors);
             }
-            index++;
         }
     }
 }

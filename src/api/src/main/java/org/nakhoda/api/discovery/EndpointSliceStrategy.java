@@ -5,7 +5,6 @@ import java.util.List;
 import java.util.Set;
 import org.nakhoda.api.catalogue.ObjectStrategy;
 import org.nakhoda.api.catalogue.Tree;
-import org.nakhoda.api.validation.Addresses;
 import org.nakhoda.api.validation.FieldErrors;
 import org.nakhoda.api.validation.FieldPath;
 import org.nakhoda.api.validation.IpRules;
@@ -81,26 +80,27 @@ final class EndpointSliceStrategy extends ObjectStrategy {
             }
             int position = 0;
             for (JsonNode address : addresses) {
-                String text = address.asString("");
-                boolean good =
-                        switch (type) {
-                            case "IPv4" -> Addresses.isIpv4(text);
-                            case "IPv6" -> Addresses.isIpv6(text);
-                            default -> true;
-                        };
-                if (good && type.startsWith("IPv")) {
-                    if (!IpRules.ofTheApiServer(slice)) {
-                        IpRules.reachable(address, at.index(position), errors);
-                    }
-                } else if (good && Names.subdomain(text) != null) {
-                    errors.invalid(at.index(position), address, Names.subdomain(text));
-                }
-                if (!good) {
-                    errors.invalid(at.index(position), address, "must be a valid " + type + " address");
-                }
-                position++;
+                address(slice, type, address.asString(""), at.index(position++), errors);
             }
         }
+    }
+
+    private static void address(ObjectNode slice, String type, String text, FieldPath path, FieldErrors errors) {
+        if (!type.equals("IPv4") && !type.equals("IPv6")) {
+            if (Names.subdomain(text) != null) {
+                errors.invalid(path, text, Names.subdomain(text));
+            }
+            return;
+        }
+        IpRules.address(text, path, errors).ifPresent(ip -> {
+            if (ip.isIpv4() != type.equals("IPv4")) {
+                errors.invalid(path, text, "must be a valid " + type + " address");
+            } else if (!ip.toString().equals(text)) {
+                errors.invalid(path, text, "must be in canonical form (\"" + ip + "\")");
+            } else if (!IpRules.ofTheApiServer(slice)) {
+                IpRules.reachable(ip, path, errors);
+            }
+        });
     }
 
     private static void ports(JsonNode ports, FieldErrors errors) {

@@ -101,7 +101,7 @@ final class IngressStrategy extends ObjectStrategy {
 
     private static void rule(ObjectNode rule, FieldPath path, FieldErrors errors) {
         String host = Tree.text(rule, "host");
-        if (Addresses.isIp(host)) {
+        if (Addresses.resemblesIp(host)) {
             errors.invalid(path.child("host"), host, "must be a DNS name, not an IP address");
         } else if (!host.isEmpty()) {
             host(host, path.child("host"), errors);
@@ -187,6 +187,6 @@ final class IngressStrategy extends ObjectStrategy {
     @Override
     public void validateStatusUpdate(ObjectNode object, ObjectNode old, FieldErrors errors) {
         super.validateStatusUpdate(object, old, errors);
-        LoadBalancerStatus.validate(object, errors);
+        LoadBalancerStatus.validateUpdate(object, old, errors);
     }
 }

@@ -1,12 +1,14 @@
 package org.nakhoda.api.networking;
 
 import java.util.List;
+import java.util.Optional;
 import org.nakhoda.api.catalogue.ObjectStrategy;
 import org.nakhoda.api.catalogue.Tree;
 import org.nakhoda.api.core.SelectorValidation;
-import org.nakhoda.api.validation.Addresses;
+import org.nakhoda.api.net.IpPrefix;
 import org.nakhoda.api.validation.FieldErrors;
 import org.nakhoda.api.validation.FieldPath;
+import org.nakhoda.api.validation.IpRules;
 import org.nakhoda.api.validation.Values;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
@@ -117,19 +119,21 @@ final class NetworkPolicyStrategy extends ObjectStrategy {
             errors.required(path.child("cidr"), "");
             return;
         }
-        if (!Addresses.isCidr(cidr)) {
-            errors.invalid(path.child("cidr"), cidr, "must be a valid CIDR value, (e.g. 10.9.8.0/24 or 2001:db8::/64)");
-            return;
-        }
+        IpRules.network(cidr, path.child("cidr"), errors);
+        Optional<IpPrefix> outer = IpPrefix.tryParse(cidr);
         int index = 0;
         for (JsonNode except : block.path("except")) {
             FieldPath at = path.child("except").index(index++);
-            String inner = except.asString("");
-            if (!Addresses.isCidr(inner)) {
-                errors.invalid(at, inner, "must be a valid CIDR value, (e.g. 10.9.8.0/24 or 2001:db8::/64)");
-            } else if (!Addresses.strictlyWithin(inner, cidr)) {
-                errors.invalid(at, inner, "must be a strict subset of `cidr`");
+            String text = except.asString("");
+            IpRules.network(text, at, errors);
+            Optional<IpPrefix> inner = IpPrefix.tryParse(text);
+            if (outer.isPresent() && inner.isPresent() && !isStrictSubset(inner.get(), outer.get())) {
+                errors.invalid(at, text, "must be a strict subset of `cidr`");
             }
         }
+    }
+
+    private static boolean isStrictSubset(IpPrefix inner, IpPrefix outer) {
+        return inner.length() > outer.length() && outer.contains(inner);
     }
 }

@@ -6,8 +6,8 @@ import java.util.Set;
 import java.util.regex.Pattern;
 import org.nakhoda.api.catalogue.Tree;
 import org.nakhoda.api.core.AffinityValidation;
+import org.nakhoda.api.net.IpPrefix;
 import org.nakhoda.api.storage.DriverNames;
-import org.nakhoda.api.validation.Addresses;
 import org.nakhoda.api.validation.Conditions;
 import org.nakhoda.api.validation.FieldErrors;
 import org.nakhoda.api.validation.FieldPath;
@@ -30,7 +30,7 @@ final class ClaimStatus {
         JsonNode status = claim.path("status");
         JsonNode allocation = status.path("allocation");
         consumers(status, errors);
-        devices(status, errors);
+        devices(status, old.path("status"), errors);
         if (old.path("status").path("allocation").isObject() && allocation.isObject()) {
             Values.immutable(status, old.path("status"), "allocation", STATUS, errors);
         } else if (allocation.isObject()) {
@@ -117,7 +117,17 @@ final class ClaimStatus {
         }
     }
 
-    private static void devices(JsonNode status, FieldErrors errors) {
+    private static boolean isInterfaceAddress(String text) {
+        return IpPrefix.tryParse(text)
+                .filter(prefix ->
+                        !prefix.address().isMapped() && prefix.toString().equals(text))
+                .isPresent();
+    }
+
+    private static void devices(JsonNode status, JsonNode before, FieldErrors errors) {
+        Set<JsonNode> stored = new HashSet<>();
+        before.path("devices")
+                .forEach(device -> device.path("networkData").path("ips").forEach(stored::add));
         Set<String> allocated = allocated(status);
         FieldPath path = STATUS.child("devices");
         int index = 0;
@@ -132,11 +142,11 @@ final class ClaimStatus {
             }
             int position = 0;
             for (JsonNode address : device.path("networkData").path("ips")) {
-                if (!Addresses.isCidr(address.asString(""))) {
+                if (!stored.contains(address) && !isInterfaceAddress(address.asString(""))) {
                     errors.invalid(
                             at.child("networkData", "ips").index(position),
                             address,
-                            "must be an address with the length of its network's prefix, such as 10.9.8.7/24");
+                            "must be an address in canonical form with the length of its network's prefix, such as 10.9.8.7/24");
                 }
                 position++;
             }

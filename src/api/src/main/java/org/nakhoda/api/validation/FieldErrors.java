@@ -2,7 +2,11 @@ package org.nakhoda.api.validation;
 
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.function.BiConsumer;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.nakhoda.api.json.Json;
 import org.nakhoda.api.status.Cause;
@@ -13,6 +17,8 @@ import tools.jackson.databind.JsonNode;
  * field errors: {@code spec.containers[0].image}, {@code Invalid value: "x": must ...}.
  */
 public final class FieldErrors {
+    private static final Pattern INDEX = Pattern.compile("\\[\\d+]");
+
     private final List<Cause> causes = new ArrayList<>();
 
     public void required(String field, String detail) {
@@ -103,12 +109,32 @@ public final class FieldErrors {
         causes.addAll(others.causes);
     }
 
-    /** Those that are not among others, in the same words about the same field. */
-    public FieldErrors without(FieldErrors others) {
-        FieldErrors rest = new FieldErrors();
-        rest.causes.addAll(causes);
-        rest.causes.removeAll(others.causes);
-        return rest;
+    /**
+     * Validation ratcheting: adds the errors that {@code rules} find in an updated object but not in the stored one. What an earlier
+     * release accepted therefore blocks no other change. An invalid value may move within its lists, but not multiply.
+     */
+    public <T> void addNew(T object, T old, BiConsumer<T, FieldErrors> rules) {
+        FieldErrors found = new FieldErrors();
+        rules.accept(object, found);
+        if (found.isEmpty()) {
+            return;
+        }
+        FieldErrors stored = new FieldErrors();
+        rules.accept(old, stored);
+        Map<String, Integer> known = new HashMap<>();
+        stored.causes.forEach(cause -> known.merge(identity(cause), 1, Integer::sum));
+        for (Cause cause : found.causes) {
+            if (known.merge(identity(cause), -1, Integer::sum) < 0) {
+                causes.add(cause);
+            }
+        }
+    }
+
+    private static String identity(Cause cause) {
+        String field = cause.reason().equals("FieldValueInvalid")
+                ? INDEX.matcher(cause.field()).replaceAll("[]")
+                : cause.field();
+        return field + ": " + cause.message();
     }
 
     private void add(String reason, String field, String message) {

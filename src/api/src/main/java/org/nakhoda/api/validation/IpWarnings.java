@@ -9,7 +9,9 @@ public final class IpWarnings {
 
     public static void address(JsonNode value, FieldPath path, List<String> warnings) {
         String text = value.asString("");
-        if (text.indexOf(':') >= 0 && Addresses.isIpv6(text) && !Addresses.isCanonical(text)) {
+        if (text.indexOf(':') >= 0
+                && Addresses.isIpv6(text)
+                && !Addresses.canonicalIpv6(text).equals(text)) {
             warnings.add(path + ": IPv6 address \"" + text + "\" should be in RFC 5952 canonical format (\""
                     + Addresses.canonicalIpv6(text) + "\")");
         }
@@ -22,7 +24,7 @@ public final class IpWarnings {
             return;
         }
         String address = text.substring(0, slash);
-        if (!Addresses.isCanonical(address)) {
+        if (!Addresses.canonicalIpv6(address).equals(address)) {
             warnings.add(path + ": IPv6 CIDR value \"" + text + "\" should be in RFC 5952 canonical format (\""
                     + Addresses.canonicalIpv6(address) + text.substring(slash) + "\")");
         }

@@ -1,12 +1,18 @@
 package org.nakhoda.api.core;
 
+import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.regex.Pattern;
 import org.nakhoda.api.catalogue.ObjectStrategy;
 import org.nakhoda.api.catalogue.Scope;
 import org.nakhoda.api.catalogue.Tree;
-import org.nakhoda.api.validation.Addresses;
+import org.nakhoda.api.net.IpPrefix;
 import org.nakhoda.api.validation.FieldErrors;
 import org.nakhoda.api.validation.FieldPath;
+import org.nakhoda.api.validation.IpRules;
 import org.nakhoda.api.validation.Names;
 import org.nakhoda.api.validation.Values;
 import tools.jackson.databind.JsonNode;
@@ -15,6 +21,11 @@ import tools.jackson.databind.node.ObjectNode;
 /** Nodes: the node agent writes their status at creation too, and labels them with it. */
 final class NodeStrategy extends ObjectStrategy {
     private static final FieldPath SPEC = FieldPath.of("spec");
+    private static final FieldPath STATUS = FieldPath.of("status");
+    private static final String TAINTS = "scheduler.alpha.kubernetes.io/taints";
+    private static final String AVOID_PODS = "scheduler.alpha.kubernetes.io/preferAvoidPods";
+    private static final Pattern FEATURE = Pattern.compile("[A-Z][A-Za-z0-9]*(/[A-Za-z][A-Za-z0-9]*)*");
+    private static final int LONGEST_FEATURE = 253;
 
     NodeStrategy() {
         super(Scope.CLUSTER, Shape.STATUS, Names::subdomain);
@@ -51,10 +62,25 @@ final class NodeStrategy extends ObjectStrategy {
     public void validate(ObjectNode node, FieldErrors errors) {
         super.validate(node, errors);
         JsonNode spec = node.path("spec");
+        annotations(node, errors);
+        taints(spec.path("taints"), FieldPath.of("metadata").child("taints"), errors);
+        Set<Integer> families = new HashSet<>();
         int index = 0;
-        java.util.Set<String> seen = new java.util.HashSet<>();
-        for (ObjectNode taint : Tree.objects(spec, "taints")) {
-            FieldPath at = FieldPath.of("metadata").child("taints").index(index++);
+        for (JsonNode cidr : spec.path("podCIDRs")) {
+            Optional<IpPrefix> network =
+                    IpRules.network(cidr.asString(""), SPEC.child("podCIDRs").index(index++), errors);
+            if (network.isPresent() && !families.add(network.get().address().bits())) {
+                errors.invalid(SPEC.child("podCIDRs"), cidr, "may specify no more than one CIDR for each IP family");
+            }
+        }
+        status(node, errors);
+    }
+
+    private static void taints(JsonNode taints, FieldPath path, FieldErrors errors) {
+        int index = 0;
+        Set<String> seen = new HashSet<>();
+        for (ObjectNode taint : Tree.objects(taints)) {
+            FieldPath at = path.index(index++);
             String badKey = Names.qualified(Tree.text(taint, "key"));
             if (badKey != null) {
                 errors.invalid(at.child("key"), taint.path("key"), badKey);
@@ -70,15 +96,6 @@ final class NodeStrategy extends ObjectStrategy {
                 Values.oneOf(taint, "effect", TolerationValidation.EFFECTS, at, errors);
             }
         }
-        index = 0;
-        for (JsonNode cidr : spec.path("podCIDRs")) {
-            if (!Addresses.isCidr(cidr.asString(""))) {
-                errors.invalid(SPEC.child("podCIDRs").index(index), cidr, "must be a valid CIDR (e.g. 10.9.8.0/24)");
-            }
-            index++;
-        }
-        ResourceValidation.amounts(
-                node.path("status").path("capacity"), FieldPath.of("status").child("capacity"), errors);
     }
 
     @Override
@@ -89,6 +106,9 @@ final class NodeStrategy extends ObjectStrategy {
             errors.forbidden(SPEC.child("podCIDRs"), "node updates may not change podCIDR except from \"\" to valid");
         }
         setOnce(node, old, "providerID", "node updates may not change providerID except from \"\" to valid", errors);
+        if (!Tree.text(node, "spec", "externalID").equals(Tree.text(old, "spec", "externalID"))) {
+            errors.forbidden(SPEC.child("externalID"), "may not be updated");
+        }
     }
 
     private static void setOnce(ObjectNode node, ObjectNode old, String field, String rule, FieldErrors errors) {
@@ -108,15 +128,73 @@ final class NodeStrategy extends ObjectStrategy {
     @Override
     public void validateStatusUpdate(ObjectNode node, ObjectNode old, FieldErrors errors) {
         super.validateStatusUpdate(node, old, errors);
+        errors.addNew(node, old, NodeStrategy::annotations);
+        errors.addNew(node, old, NodeStrategy::status);
+        errors.addNew(node, old, NodeStrategy::duplicateAddresses);
+    }
+
+    private static void status(JsonNode node, FieldErrors errors) {
+        for (String list : List.of("capacity", "allocatable")) {
+            for (Map.Entry<String, JsonNode> entry :
+                    node.path("status").path(list).properties()) {
+                ResourceValidation.nodeAmount(
+                        entry.getKey(), entry.getValue(), STATUS.child(list, entry.getKey()), errors);
+            }
+        }
         int index = 0;
+        String previous = "";
         for (JsonNode feature : node.path("status").path("declaredFeatures")) {
-            if (!feature.asString("").matches("[A-Z][A-Za-z0-9]*(/[A-Za-z0-9]+)*")) {
-                errors.invalid(
-                        FieldPath.of("status").child("declaredFeatures").index(index),
-                        feature,
-                        "must be a name such as MyFeature or MyFeature/itsPart");
+            FieldPath at = STATUS.child("declaredFeatures").index(index++);
+            String name = feature.asString("");
+            if (name.length() > LONGEST_FEATURE || !FEATURE.matcher(name).matches()) {
+                errors.invalid(at, feature, "must be a name such as MyFeature or MyFeature/itsPart");
+            } else if (name.equals(previous)) {
+                errors.duplicate(at, feature);
+            } else if (name.compareTo(previous) < 0) {
+                errors.invalid(at, feature, "list must be sorted alphabetically");
+            }
+            previous = name;
+        }
+    }
+
+    /** Kubernetes checks this on updates only. */
+    private static void duplicateAddresses(JsonNode node, FieldErrors errors) {
+        Set<List<String>> seen = new HashSet<>();
+        int index = 0;
+        for (JsonNode address : node.path("status").path("addresses")) {
+            if (!seen.add(List.of(Tree.text(address, "type"), Tree.text(address, "address")))) {
+                errors.duplicate(STATUS.child("addresses").index(index), address);
             }
             index++;
         }
+    }
+
+    private static void annotations(JsonNode node, FieldErrors errors) {
+        JsonNode annotations = node.path("metadata").path("annotations");
+        FieldPath path = FieldPath.of("metadata").child("annotations");
+        if (!Tree.text(annotations, TAINTS).isEmpty()) {
+            AnnotationJson.parse(Tree.text(annotations, TAINTS))
+                    .filter(AnnotationJson::isListOfObjects)
+                    .ifPresentOrElse(
+                            list -> taints(list, path.child(TAINTS), errors),
+                            () -> errors.invalid(path, TAINTS, "must be a JSON list of taints"));
+        }
+        String avoided = Tree.text(annotations, AVOID_PODS);
+        if (!avoided.isEmpty()
+                && AnnotationJson.parse(avoided)
+                        .filter(NodeStrategy::namesControllers)
+                        .isEmpty()) {
+            errors.invalid(
+                    path.key(AVOID_PODS),
+                    avoided,
+                    "must be a JSON object whose preferAvoidPods each have a controller as podSignature.podController");
+        }
+    }
+
+    private static boolean namesControllers(JsonNode avoided) {
+        return avoided.isObject()
+                && avoided.path("preferAvoidPods")
+                        .valueStream()
+                        .allMatch(entry -> Tree.flag(entry.path("podSignature").path("podController"), "controller"));
     }
 }

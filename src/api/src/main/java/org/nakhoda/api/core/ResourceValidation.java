@@ -127,12 +127,26 @@ public final class ResourceValidation {
             if (fault != null) {
                 errors.invalid(at, entry.getKey(), fault);
             }
-            Quantity amount = quantity(entry.getValue());
-            if (amount == null) {
-                errors.invalid(at, entry.getValue(), "must be a quantity such as 100m or 1Gi");
-            } else if (amount.signum() < 0) {
-                errors.invalid(at, entry.getValue(), "must be greater than or equal to 0");
-            }
+            notNegative(entry.getValue(), at, errors);
+        }
+    }
+
+    /** An entry of a node's capacity or allocatable resources. Pods and extended resources are counted in whole units. */
+    static void nodeAmount(String resource, JsonNode value, FieldPath path, FieldErrors errors) {
+        notNegative(value, path, errors);
+        boolean counted = resource.equals("pods") || resource.contains("/") && !resource.contains("kubernetes.io/");
+        Quantity amount = quantity(value);
+        if (counted && amount != null && amount.milliValue() % 1000 != 0) {
+            errors.invalid(path, value, "must be an integer");
+        }
+    }
+
+    private static void notNegative(JsonNode value, FieldPath path, FieldErrors errors) {
+        Quantity amount = quantity(value);
+        if (amount == null) {
+            errors.invalid(path, value, "must be a quantity such as 100m or 1Gi");
+        } else if (amount.signum() < 0) {
+            errors.invalid(path, value, "must be greater than or equal to 0");
         }
     }
 

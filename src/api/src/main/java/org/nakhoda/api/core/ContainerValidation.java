@@ -21,12 +21,15 @@ final class ContainerValidation {
     private static final int MOST_EXIT_CODES = 255;
     private final EnvValidation env;
     private final MountValidation mounts;
+    private final long gracePeriod;
     private final FieldErrors errors;
 
     /**
      * @param volumes the pod's volumes by name
+     * @param gracePeriod the pod's, in seconds
      */
-    ContainerValidation(Map<String, JsonNode> volumes, FieldErrors errors) {
+    ContainerValidation(Map<String, JsonNode> volumes, long gracePeriod, FieldErrors errors) {
+        this.gracePeriod = gracePeriod;
         this.env = new EnvValidation(volumes, errors);
         this.mounts = new MountValidation(volumes, errors);
         this.errors = errors;
@@ -45,7 +48,7 @@ final class ContainerValidation {
             ProbeValidation.probe(container, "livenessProbe", path, errors);
             ProbeValidation.probe(container, "readinessProbe", path, errors);
             ProbeValidation.probe(container, "startupProbe", path, errors);
-            ProbeValidation.lifecycle(container.path("lifecycle"), path.child("lifecycle"), errors);
+            ProbeValidation.lifecycle(container.path("lifecycle"), gracePeriod, path.child("lifecycle"), errors);
         } else {
             for (String field : List.of("livenessProbe", "readinessProbe", "startupProbe", "lifecycle")) {
                 if (container.has(field)) {

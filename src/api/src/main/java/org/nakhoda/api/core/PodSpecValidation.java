@@ -5,9 +5,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import org.nakhoda.api.catalogue.Tree;
-import org.nakhoda.api.validation.Addresses;
 import org.nakhoda.api.validation.FieldErrors;
 import org.nakhoda.api.validation.FieldPath;
+import org.nakhoda.api.validation.IpRules;
 import org.nakhoda.api.validation.MetadataValidation;
 import org.nakhoda.api.validation.Names;
 import org.nakhoda.api.validation.Values;
@@ -23,6 +23,7 @@ public final class PodSpecValidation {
     private static final List<String> NOT_EPHEMERAL = List.of(
             "ports", "livenessProbe", "readinessProbe", "startupProbe", "lifecycle", "resources", "resizePolicy");
     private static final String NOT_EPHEMERAL_RULE = "cannot be set for an Ephemeral Container";
+    private static final int DEFAULT_GRACE_PERIOD = 30;
     private static final int MOST_NAMESERVERS = 3;
     private static final int MOST_SEARCHES = 32;
     private static final int MOST_SEARCH_CHARACTERS = 2048;
@@ -51,7 +52,9 @@ public final class PodSpecValidation {
         JsonNode metadata = template.path("metadata");
         MetadataValidation.labels(metadata.path("labels"), path.child("labels"), errors);
         MetadataValidation.annotations(metadata.path("annotations"), path.child("annotations"), errors);
+        PodAnnotationValidation.validate(template, path.child("annotations"), errors);
         validate(template.path("spec"), path.child("spec"), errors);
+        PodAnnotationValidation.matchFieldsOfTemplate(template, path.child("spec"), errors);
         JsonNode policy = template.path("spec").path("restartPolicy");
         if (!policy.isMissingNode() && !restartPolicies.contains(policy.asString(""))) {
             errors.notSupported(path.child("spec", "restartPolicy"), policy, restartPolicies);
@@ -73,7 +76,8 @@ public final class PodSpecValidation {
 
     private void run() {
         Map<String, JsonNode> volumes = VolumeValidation.validate(spec.path("volumes"), path.child("volumes"), errors);
-        containers(new ContainerValidation(volumes, errors));
+        long gracePeriod = Tree.number(spec, "terminationGracePeriodSeconds", DEFAULT_GRACE_PERIOD);
+        containers(new ContainerValidation(volumes, gracePeriod < 0 ? 1 : gracePeriod, errors));
         Values.oneOf(spec, "restartPolicy", List.of("Always", "OnFailure", "Never"), path, errors);
         Values.oneOf(spec, "dnsPolicy", DNS_POLICIES, path, errors);
         Values.within(spec, "activeDeadlineSeconds", 1, Integer.MAX_VALUE, path, errors);
@@ -275,10 +279,7 @@ public final class PodSpecValidation {
         }
         int index = 0;
         for (JsonNode server : config.path("nameservers")) {
-            if (!Addresses.isIp(server.asString(""))) {
-                errors.invalid(at.child("nameservers").index(index), server, "must be valid IP address");
-            }
-            index++;
+            IpRules.address(server.asString(""), at.child("nameservers").index(index++), errors);
         }
         searches(config.path("searches"), at.child("searches"));
         index = 0;
@@ -319,9 +320,7 @@ public final class PodSpecValidation {
         int index = 0;
         for (ObjectNode alias : Tree.objects(spec, "hostAliases")) {
             FieldPath at = path.child("hostAliases").index(index++);
-            if (!Addresses.isIp(Tree.text(alias, "ip"))) {
-                errors.invalid(at.child("ip"), alias.path("ip"), "must be valid IP address");
-            }
+            IpRules.address(Tree.text(alias, "ip"), at.child("ip"), errors);
             int name = 0;
             for (JsonNode hostname : alias.path("hostnames")) {
                 String fault = Names.subdomain(hostname.asString(""));

@@ -12,7 +12,7 @@ import tools.jackson.databind.node.ObjectNode;
 
 /** What is special about pods. */
 final class PodStrategy extends ObjectStrategy {
-    private static final String MIRROR = "kubernetes.io/config.mirror";
+    private static final FieldPath ANNOTATIONS = FieldPath.of("metadata").child("annotations");
 
     PodStrategy() {
         super(Shape.SPEC_AND_STATUS);
@@ -73,6 +73,7 @@ final class PodStrategy extends ObjectStrategy {
     @Override
     public void validate(ObjectNode pod, FieldErrors errors) {
         super.validate(pod, errors);
+        PodAnnotationValidation.validate(pod, ANNOTATIONS, errors);
         PodSpecValidation.validate(pod.path("spec"), FieldPath.of("spec"), errors);
         if (Tree.text(pod, "spec", "serviceAccountName").isEmpty()) {
             tokensOfNobody(pod.path("spec").path("volumes"), errors);
@@ -102,13 +103,8 @@ final class PodStrategy extends ObjectStrategy {
         super.validateCreate(pod, errors);
         JsonNode spec = pod.path("spec");
         FieldPath path = FieldPath.of("spec");
-        JsonNode mirror = pod.path("metadata").path("annotations").path(MIRROR);
-        if (!mirror.isMissingNode() && Tree.text(spec, "nodeName").isEmpty()) {
-            errors.invalid(
-                    FieldPath.of("metadata").child("annotations").key(MIRROR),
-                    mirror,
-                    "must set spec.nodeName if mirror pod annotation is set");
-        }
+        JsonNode mirror = pod.path("metadata").path("annotations").path(PodAnnotationValidation.MIRROR);
+        PodAnnotationValidation.matchFieldsOfPod(pod, path, errors);
         if (!mirror.isMissingNode() && !Tree.isEmpty(spec.path("resourceClaims"))) {
             errors.forbidden(path.child("resourceClaims"), "cannot be set in a mirror pod");
         }
@@ -140,7 +136,7 @@ final class PodStrategy extends ObjectStrategy {
     @Override
     public void validateStatusUpdate(ObjectNode pod, ObjectNode old, FieldErrors errors) {
         super.validateStatusUpdate(pod, old, errors);
-        PodUpdate.annotations(pod, old, errors);
+        PodUpdate.annotationsOfSubresource(pod, old, errors);
         PodStatusRules.validate(pod, old, errors);
     }
 

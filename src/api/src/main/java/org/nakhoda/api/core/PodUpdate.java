@@ -13,7 +13,7 @@ import tools.jackson.databind.node.ObjectNode;
  * What may change in a pod: images, activeDeadlineSeconds (set once, or shortened), tolerations (added), a negative
  * terminationGracePeriodSeconds (to 1), and scheduling gates (removed). Compares what is left after these.
  */
-final class PodUpdate {
+public final class PodUpdate {
     private static final FieldPath SPEC = FieldPath.of("spec");
     private static final FieldPath ANNOTATIONS = FieldPath.of("metadata").child("annotations");
 
@@ -122,8 +122,14 @@ final class PodUpdate {
         }
     }
 
+    /** For status updates and bindings, which write annotations although the pod as a whole is not validated. */
+    public static void annotationsOfSubresource(ObjectNode pod, ObjectNode old, FieldErrors errors) {
+        annotations(pod, old, errors);
+        errors.addNew(pod, old, (one, found) -> PodAnnotationValidation.validate(one, ANNOTATIONS, found));
+    }
+
     /** What makes a pod a mirror of a static one, and how it is confined, is said when it is made. */
-    static void annotations(ObjectNode pod, ObjectNode old, FieldErrors errors) {
+    private static void annotations(ObjectNode pod, ObjectNode old, FieldErrors errors) {
         JsonNode now = pod.path("metadata").path("annotations");
         JsonNode before = old.path("metadata").path("annotations");
         if (now.equals(before)) {
@@ -143,9 +149,9 @@ final class PodUpdate {
     }
 
     private static String fixed(String annotation) {
-        if (annotation.equals("kubernetes.io/config.mirror")) {
+        if (annotation.equals(PodAnnotationValidation.MIRROR)) {
             return "mirror pod annotation";
         }
-        return annotation.startsWith("container.apparmor.security.beta.kubernetes.io/") ? "AppArmor annotations" : null;
+        return annotation.startsWith(PodAnnotationValidation.APPARMOR) ? "AppArmor annotations" : null;
     }
 }

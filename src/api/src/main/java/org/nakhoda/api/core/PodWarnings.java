@@ -1,5 +1,9 @@
 package org.nakhoda.api.core;
 
+import static org.nakhoda.api.core.PodAnnotationValidation.APPARMOR;
+import static org.nakhoda.api.core.PodAnnotationValidation.CONTAINER_SECCOMP;
+import static org.nakhoda.api.core.PodAnnotationValidation.SECCOMP;
+
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -16,9 +20,6 @@ import tools.jackson.databind.node.ObjectNode;
 public final class PodWarnings {
     private static final String REQUIRED = "requiredDuringSchedulingIgnoredDuringExecution";
     private static final String PREFERRED = "preferredDuringSchedulingIgnoredDuringExecution";
-    private static final String SECCOMP = "seccomp.security.alpha.kubernetes.io/pod";
-    private static final String CONTAINER_SECCOMP = "container.seccomp.security.alpha.kubernetes.io/";
-    private static final String APPARMOR = "container.apparmor.security.beta.kubernetes.io/";
     private static final String NO_SELECTOR = "a null labelSelector results in matching no pod";
     private static final String USE_SECCOMP = "non-functional in v1.27+; use the \"seccompProfile\" field instead";
     private static final Map<String, String> ANNOTATIONS = Map.of(

@@ -41,10 +41,18 @@ final class ProbeValidation {
         }
     }
 
-    static void lifecycle(JsonNode lifecycle, FieldPath path, FieldErrors errors) {
+    static void lifecycle(JsonNode lifecycle, long gracePeriod, FieldPath path, FieldErrors errors) {
         for (String hook : List.of("postStart", "preStop")) {
             if (lifecycle.path(hook).isObject()) {
                 handler(lifecycle.path(hook), HOOK_HANDLERS, path.child(hook), errors);
+            }
+            JsonNode sleep = lifecycle.path(hook).path("sleep");
+            long seconds = Tree.number(sleep, "seconds", 0);
+            if (seconds < 0 || seconds > gracePeriod) {
+                errors.invalid(
+                        path.child(hook, "sleep"),
+                        sleep.path("seconds"),
+                        "must be between 0 and terminationGracePeriodSeconds (" + gracePeriod + ")");
             }
         }
     }
@@ -83,7 +91,7 @@ final class ProbeValidation {
             }
             case "tcpSocket" -> Values.portOrName(handler.path("port"), path.child("port"), errors);
             case "grpc" -> Values.port(handler.path("port"), path.child("port"), errors);
-            default -> Values.notNegative(handler, "seconds", path, errors);
+            default -> {} // a sleep is checked against the grace period
         }
     }
 }

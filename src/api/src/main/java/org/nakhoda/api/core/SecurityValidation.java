@@ -17,7 +17,7 @@ final class SecurityValidation {
     private static final int MOST_SYSCTL = 253;
     private static final String SYSCTL_RULE = "^([a-z0-9]([-_a-z0-9]*[a-z0-9])?[\\./])*[a-z0-9]([-_a-z0-9]*[a-z0-9])?$";
     private static final Pattern SYSCTL = Pattern.compile(SYSCTL_RULE);
-    private static final List<String> PROFILES = List.of("Localhost", "RuntimeDefault", "Unconfined");
+    static final List<String> PROFILES = List.of("Localhost", "RuntimeDefault", "Unconfined");
     private static final List<String> NOT_IN_WINDOWS_PODS = List.of(
             "appArmorProfile",
             "seLinuxOptions",

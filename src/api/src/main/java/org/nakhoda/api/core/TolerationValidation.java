@@ -51,7 +51,7 @@ public final class TolerationValidation {
                 errors.invalid(at.child("operator"), value, Names.labelValue(value));
             }
             if (!operator.isEmpty()) {
-                Values.oneOf(toleration, "operator", List.of("Equal", "Exists", "Lt", "Gt"), at, errors);
+                Values.oneOf(toleration, "operator", List.of("Equal", "Exists"), at, errors);
             }
             if (!Tree.text(toleration, "effect").isEmpty()) {
                 Values.oneOf(toleration, "effect", EFFECTS, at, errors);

@@ -15,6 +15,7 @@ import org.nakhoda.apiserver.admission.DefaultStorageClass;
 import org.nakhoda.apiserver.admission.DefaultTolerationSeconds;
 import org.nakhoda.apiserver.admission.DeviceSelectors;
 import org.nakhoda.apiserver.admission.EscalationCheck;
+import org.nakhoda.apiserver.admission.KeepTerminatedContainers;
 import org.nakhoda.apiserver.admission.NamespaceLifecycle;
 import org.nakhoda.apiserver.admission.NodeRestriction;
 import org.nakhoda.apiserver.admission.PersistentVolumeClaimResize;
@@ -69,6 +70,7 @@ final class AdmissionPlugins {
                 new LimitRanger(store),
                 new ServiceAccountAdmission(store),
                 new NodeRestriction(store),
+                new KeepTerminatedContainers(),
                 new TaintNodesByCondition(),
                 new PodSecurity(store),
                 new PriorityAdmission(store),

@@ -10,6 +10,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.nakhoda.apiserver.authn.UserInfo;
+import tools.jackson.databind.JsonNode;
 
 /** The NodeRestriction plugin and the Node authorizer, rule by rule. The tables use dry runs and share their objects. */
 class NodeRestrictionTest {
@@ -54,7 +55,7 @@ class NodeRestrictionTest {
                 metadata: {name: %s}
                 spec:
                   nodeName: %s
-                  containers: [{name: a, image: i}]
+                  containers: [{name: a, image: i, resources: {limits: {a.example/b: 1}}}]
                   resourceClaims: [{name: gpu, resourceClaimTemplateName: t}]
                   volumes: [{name: v, persistentVolumeClaim: {claimName: %s}}]
                 """;
@@ -158,6 +159,25 @@ class NodeRestrictionTest {
             """)
     void updates_of_pods_and_claims(String path, String patch, String denial) {
         check(NODE.merge(ROOT + path + DRY_RUN, patch), denial);
+    }
+
+    @Test
+    void a_finished_container_stays_terminated_when_its_node_runs_it_again() {
+        String status = ROOT + "pods/rebooted/status";
+        ADMIN.post(ROOT + "pods", """
+                metadata: {name: rebooted}
+                spec: {nodeName: %s, restartPolicy: OnFailure, initContainers: [{name: i, image: i}], containers: [{name: a, image: i}]}
+                """.formatted(NAME)).expect(201);
+        NODE.merge(status, "{status: {initContainerStatuses: [{name: i, state: {terminated: {exitCode: 0}}}]}}")
+                .expect(200);
+        String again = "{status: {message: new, initContainerStatuses: [{name: i, state: {running: {}}}]}}";
+
+        ADMIN.merge(status, again).refused(422, "Invalid", "non-terminated state");
+        JsonNode pod = NODE.merge(status, again).expect(200);
+
+        assertThat(pod.at("/status/initContainerStatuses/0/state").propertyNames())
+                .containsExactly("terminated");
+        assertThat(pod.at("/status/message").asString()).isEqualTo("new");
     }
 
     @Test

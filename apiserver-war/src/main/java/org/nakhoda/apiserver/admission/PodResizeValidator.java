@@ -70,7 +70,7 @@ public final class PodResizeValidator implements AdmissionStep {
         if (!missing.isEmpty()) {
             return "Node didn't have enough allocatable resources: " + String.join("; ", missing);
         }
-        String system = node.labels().getOrDefault(SYSTEM, "");
+        String system = node.labels().getOrDefault(SYSTEM, "linux");
         return system.equals("linux")
                 ? null
                 : "pod resize is only supported on linux nodes, node \""

@@ -17,6 +17,7 @@ import org.nakhoda.apiserver.admission.DeviceSelectors;
 import org.nakhoda.apiserver.admission.EscalationCheck;
 import org.nakhoda.apiserver.admission.KeepTerminatedContainers;
 import org.nakhoda.apiserver.admission.NamespaceLifecycle;
+import org.nakhoda.apiserver.admission.NodeDeclaredFeatureValidator;
 import org.nakhoda.apiserver.admission.NodeRestriction;
 import org.nakhoda.apiserver.admission.PersistentVolumeClaimResize;
 import org.nakhoda.apiserver.admission.PodResizeValidator;
@@ -87,6 +88,7 @@ final class AdmissionPlugins {
                 new CertificateSubjectRestriction(),
                 new DefaultIngressClass(store),
                 new PodTopologyLabels(store),
+                new NodeDeclaredFeatureValidator(store),
                 new PodResizeValidator(store),
                 new EscalationCheck(authorizer, rbac),
                 new ExpressionRules(),

@@ -42,7 +42,6 @@ class AdmissionPluginsTest {
     private static final Map<String, String> WITHOUT_MEANING_HERE = Map.of(
             "ClusterTrustBundleAttest", "ClusterTrustBundle is served by no version that is on by default",
             "JobValidation", "works only with the alpha API of workloads",
-            "NodeDeclaredFeatureValidator", "no node declares features",
             "PodGroupProtection", "works only with the alpha API of workloads",
             "PodGroupWorkloadExists", "works only with the alpha API of workloads");
 

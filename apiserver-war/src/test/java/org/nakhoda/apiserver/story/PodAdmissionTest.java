@@ -80,6 +80,26 @@ class PodAdmissionTest {
     }
 
     @Test
+    void a_resize_needs_the_features_that_the_node_declares() {
+        String node = namespace + "-n";
+        admin.post("/api/v1/nodes", "{metadata: {name: " + node + "}, status: {allocatable: {cpu: 2}}}")
+                .expect(201);
+        admin.post(root + "pods", """
+                metadata: {name: p}
+                spec: {nodeName: %s, containers: [{name: a, image: i}], initContainers: [{name: i, image: i, resources: {requests: {cpu: 1}}}]}
+                """.formatted(node)).expect(201);
+        String resize = "{spec: {initContainers: [{name: i, resources: {requests: {cpu: 2}}}]}}";
+
+        admin.strategic(root + "pods/p/resize", resize)
+                .refused(403, "Forbidden", "InPlacePodVerticalScalingInitContainers");
+        admin.merge(
+                        "/api/v1/nodes/" + node + "/status",
+                        "{status: {declaredFeatures: [InPlacePodVerticalScalingInitContainers]}}")
+                .expect(200);
+        admin.strategic(root + "pods/p/resize", resize).expect(200);
+    }
+
+    @Test
     void a_resize_that_the_node_could_never_grant_is_refused_at_once() {
         String node = namespace + "-n";
         admin.post("/api/v1/nodes", "{metadata: {name: " + node + ", labels: {kubernetes.io/os: linux}}}")

@@ -44,9 +44,6 @@ final class AppliedConfiguration {
         }
         metadata.remove(FieldOwnership.FIELD);
         metadata.remove(SERVERS);
-        if (!metadata.hasNonNull("name")) {
-            metadata.put("name", call.name());
-        }
         String subresource = call.target().subresource();
         if (subresource.equals("status") || subresource.equals("approval")) {
             configuration.retain("apiVersion", "kind", "metadata", "status");

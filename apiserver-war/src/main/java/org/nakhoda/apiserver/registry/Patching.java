@@ -118,7 +118,10 @@ final class Patching {
                     "fieldManager",
                     "Required value: is required for apply patch");
         }
-        return AppliedConfiguration.read(call, type);
+        ObjectNode configuration = AppliedConfiguration.read(call, type);
+        // only an apply that creates the object has to name it
+        ObjectMetadata.of(configuration).putIfAbsent("name", configuration.stringNode(call.name()));
+        return configuration;
     }
 
     static Patch applying(Call call, ObjectNode configuration) {

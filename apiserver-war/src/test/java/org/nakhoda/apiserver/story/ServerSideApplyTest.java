@@ -46,6 +46,15 @@ class ServerSideApplyTest {
     }
 
     @Test
+    void only_an_apply_that_creates_the_object_has_to_name_it() {
+        String unnamed = "{apiVersion: v1, kind: ConfigMap, data: {k: w}}";
+
+        apply(maps + "/a", "one", unnamed).refused(400, "BadRequest", "name on the URL");
+        apply(maps + "/a", "one", map("a", "{k: v}")).expect(201);
+        apply(maps + "/a", "one", unnamed).expect(200);
+    }
+
+    @Test
     void applying_the_same_again_writes_nothing() {
         Answer created = apply(deployments + "/d", "one", DEPLOYMENT);
 

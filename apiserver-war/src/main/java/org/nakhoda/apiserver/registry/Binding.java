@@ -5,7 +5,10 @@ import java.util.List;
 import java.util.Map;
 import org.nakhoda.api.catalogue.Catalogue;
 import org.nakhoda.api.catalogue.ResourceType;
+import org.nakhoda.api.core.PodUpdate;
 import org.nakhoda.api.status.ApiException;
+import org.nakhoda.api.validation.FieldPath;
+import org.nakhoda.api.validation.MetadataValidation;
 import org.nakhoda.apiserver.admission.AdmissionStep.AdmissionRequest;
 import org.nakhoda.apiserver.admission.AdmissionStep.Operation;
 import org.nakhoda.apiserver.admission.ObjectKind;
@@ -18,6 +21,8 @@ import tools.jackson.databind.node.ObjectNode;
 
 /** {@code pods/binding}, or {@code bindings}: the scheduler's decision. Gives a pod its node, once. */
 final class Binding {
+    private static final FieldPath METADATA = FieldPath.of("metadata");
+
     private final Catalogue catalogue;
     private final Update update;
     private final AdmissionChain admission;
@@ -34,7 +39,7 @@ final class Binding {
     ApiResponse handle(Call call) {
         ObjectNode binding = Bodies.object(call, type("Binding"));
         String name = ObjectMetadata.text(binding, "name");
-        if (!name.isEmpty() && !name.equals(call.name())) {
+        if (!name.equals(call.name())) {
             throw ApiException.badRequest("name in URL does not match name in Binding object");
         }
         return bind(call, call, binding);
@@ -84,17 +89,27 @@ final class Binding {
             if (!targetKind.isEmpty() && !targetKind.equals("Node")) {
                 errors.notSupported("target.kind", binding.path("target").path("kind"), List.of("Node"));
             }
+            JsonNode metadata = binding.path("metadata");
+            MetadataValidation.labels(metadata.path("labels"), METADATA.child("labels"), errors);
+            MetadataValidation.annotations(metadata.path("annotations"), METADATA.child("annotations"), errors);
         });
         admission.validate(asked);
-        update.update(call, Part.SERVER, current -> bind(call, current.deepCopy(), binding, node), Asking.NONE);
+        update.update(call, Part.SERVER, current -> bind(call, current, binding, node), Asking.NONE);
         return Responses.success(call, 201, "");
     }
 
-    private ObjectNode bind(Call call, ObjectNode pod, ObjectNode binding, String node) {
+    private ObjectNode bind(Call call, ObjectNode current, ObjectNode binding, String node) {
+        ObjectNode pod = current.deepCopy();
         ObjectNode metadata = ObjectMetadata.of(pod);
         String uid = ObjectMetadata.text(binding, "uid");
         if (!uid.isEmpty() && !uid.equals(metadata.path("uid").asString(""))) {
             throw conflict(call, "the pod's UID is " + metadata.path("uid").asString("") + ", not " + uid);
+        }
+        String version = ObjectMetadata.text(binding, "resourceVersion");
+        if (!version.isEmpty() && !version.equals(ObjectMetadata.text(pod, "resourceVersion"))) {
+            throw conflict(
+                    call,
+                    "the pod's resourceVersion is " + ObjectMetadata.text(pod, "resourceVersion") + ", not " + version);
         }
         if (metadata.hasNonNull("deletionTimestamp")) {
             throw conflict(call, "pod " + call.name() + " is being deleted, cannot be assigned to a host");
@@ -115,6 +130,16 @@ final class Binding {
         }
         ((ObjectNode) pod.path("spec")).put("nodeName", node);
         scheduled(pod);
+        if (!binding.path("metadata").path("annotations").isEmpty()) {
+            Validation.check(type("Binding"), call.name(), errors -> {
+                PodUpdate.annotationsOfSubresource(pod, current, errors);
+                errors.addNew(
+                        pod,
+                        current,
+                        (one, found) -> MetadataValidation.annotations(
+                                one.path("metadata").path("annotations"), METADATA.child("annotations"), found));
+            });
+        }
         return pod;
     }
 

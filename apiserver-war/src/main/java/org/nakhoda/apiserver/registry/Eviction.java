@@ -27,6 +27,8 @@ final class Eviction {
     private static final GroupResource BUDGETS = new GroupResource("policy", "poddisruptionbudgets");
     private static final String DISRUPTION = "DisruptionTarget";
     private static final String ALLOWED = "DisruptionAllowed";
+    private static final String IGNORE_READ_ERRORS = "ignoreStoreReadErrorWithClusterBreakingPotential";
+    private static final int MAX_DISRUPTED_PODS = 2000;
 
     private final ClusterStore store;
     private final Catalogue catalogue;
@@ -62,12 +64,20 @@ final class Eviction {
                 .orElseThrow(() -> new IllegalStateException("the catalogue has no policy/v1 Eviction"));
         ObjectNode eviction = Bodies.object(call, type);
         String name = ObjectMetadata.text(eviction, "name");
-        if (!name.isEmpty() && !name.equals(call.name())) {
+        if (!name.equals(call.name())) {
             throw ApiException.badRequest("name in URL does not match name in Eviction object");
         }
         ObjectMetadata.requireOwnNamespace(eviction, call);
         admission.ask(AdmissionChain.request(Operation.CREATE, call, ObjectKind.of(type), eviction, null));
         JsonNode sent = eviction.path("deleteOptions");
+        Validation.check(type, name, errors -> {
+            if (Tree.flag(sent, IGNORE_READ_ERRORS)) {
+                errors.invalid(
+                        "deleteOptions." + IGNORE_READ_ERRORS,
+                        sent.path(IGNORE_READ_ERRORS),
+                        "cannot be set for an eviction");
+            }
+        });
         DeleteOptions options = DeleteOptions.read(call, sent.isObject() ? (ObjectNode) sent : Json.object());
         evict(options.dryRun() ? call.asDryRun() : call, options);
         return Responses.success(call, 201, "");
@@ -174,6 +184,13 @@ final class Eviction {
         String name = ObjectMetadata.text(budget, "name");
         if (!current) {
             throw refusal("The disruption budget " + name + " is still being processed by the server.", 10);
+        }
+        if (status.path("disruptedPods").size() > MAX_DISRUPTED_PODS) {
+            throw ApiException.forbidden(
+                    BUDGETS,
+                    name,
+                    "status.disruptedPods has more than " + MAX_DISRUPTED_PODS
+                            + " evictions that the disruption controller has not confirmed; try again later");
         }
         if (allowed <= 0) {
             throw refusal("The disruption budget " + name + reason(status), 0);

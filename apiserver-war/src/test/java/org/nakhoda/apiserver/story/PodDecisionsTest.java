@@ -2,6 +2,8 @@ package org.nakhoda.apiserver.story;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.nakhoda.apiserver.story.Client.Answer;
@@ -24,7 +26,8 @@ class PodDecisionsTest {
     }
 
     private void run() {
-        api.post(pods + "/p/binding", "{target: {kind: Node, name: n1}}").expect(201);
+        api.post(pods + "/p/binding", "{metadata: {name: p}, target: {kind: Node, name: n1}}")
+                .expect(201);
         api.merge(pods + "/p/status", "{status: {phase: Running, conditions: [{type: Ready, status: \"True\"}]}}")
                 .expect(200);
     }
@@ -68,6 +71,53 @@ class PodDecisionsTest {
                 .refused(400, "BadRequest", "name in URL does not match name in Binding object");
         api.post(pods + "/p/eviction", "{metadata: {name: q}}")
                 .refused(400, "BadRequest", "name in URL does not match name in Eviction object");
+    }
+
+    @Test
+    void a_binding_or_an_eviction_needs_the_name_of_its_pod() {
+        api.post(pods + "/p/binding", "{target: {kind: Node, name: n1}}").refused(400, "BadRequest", "name in URL");
+        api.post(pods + "/p/eviction", "{metadata: {}}").refused(400, "BadRequest", "name in URL");
+    }
+
+    @Test
+    void a_binding_cannot_give_a_pod_invalid_metadata_or_ignore_its_version() {
+        String binding = "{metadata: {name: p, %s}, target: {kind: Node, name: n1}}";
+
+        api.post(pods + "/p/binding", binding.formatted("labels: {'a b': c}"))
+                .refused(422, "Invalid", "metadata.labels");
+        api.post(pods + "/p/binding", binding.formatted("annotations: {'a b': c}"))
+                .refused(422, "Invalid", "metadata.annotations");
+        api.post(pods + "/p/binding", binding.formatted("annotations: {kubernetes.io/config.mirror: h}"))
+                .refused(422, "Invalid", "mirror pod annotation");
+        api.post(
+                        pods + "/p/binding",
+                        binding.formatted(
+                                "annotations: {container.apparmor.security.beta.kubernetes.io/c: unconfined}"))
+                .refused(422, "Invalid", "AppArmor");
+        api.post(pods + "/p/binding", binding.formatted("resourceVersion: '1'"))
+                .refused(409, "Conflict", "resourceVersion");
+        api.post(pods + "/p/binding", binding.formatted("annotations: {a: b}")).expect(201);
+    }
+
+    @Test
+    void an_eviction_cannot_ask_to_ignore_read_errors() {
+        api.post(
+                        pods + "/p/eviction",
+                        "{metadata: {name: p}, deleteOptions: {ignoreStoreReadErrorWithClusterBreakingPotential: true}}")
+                .refused(422, "Invalid", "cannot be set for an eviction");
+    }
+
+    @Test
+    void a_budget_with_too_many_unconfirmed_evictions_allows_no_more() {
+        run();
+        allow(1);
+        String disrupted = IntStream.rangeClosed(0, 2000)
+                .mapToObj(i -> "p" + i + ": '2026-01-01T00:00:00Z'")
+                .collect(Collectors.joining(", "));
+        api.merge(budgets + "/b/status", "{status: {disruptedPods: {" + disrupted + "}}}")
+                .expect(200);
+
+        api.post(pods + "/p/eviction", "{metadata: {name: p}}").refused(403, "Forbidden", "status.disruptedPods");
     }
 
     @Test

@@ -275,7 +275,8 @@ class VerbsTest {
     void a_bound_pod_gets_its_grace_period_and_a_shorter_one_when_asked_again() {
         api.post(pods, "{metadata: {name: p}, spec: {containers: [{name: c, image: i}]}}")
                 .expect(201);
-        api.post(pods + "/p/binding", "{target: {kind: Node, name: n1}}").expect(201);
+        api.post(pods + "/p/binding", "{metadata: {name: p}, target: {kind: Node, name: n1}}")
+                .expect(201);
 
         JsonNode deleting = api.delete(pods + "/p").expect(200);
         JsonNode sooner = api.delete(pods + "/p?gracePeriodSeconds=5").expect(200);
@@ -303,8 +304,9 @@ class VerbsTest {
         api.post(pods, "{metadata: {name: p}, spec: {containers: [{name: c, image: i}]}}")
                 .expect(201);
 
-        api.post(pods + "/p/binding", "{target: {kind: Node, name: n1}}").expect(201);
-        api.post(pods + "/p/binding", "{target: {kind: Node, name: n2}}")
+        api.post(pods + "/p/binding", "{metadata: {name: p}, target: {kind: Node, name: n1}}")
+                .expect(201);
+        api.post(pods + "/p/binding", "{metadata: {name: p}, target: {kind: Node, name: n2}}")
                 .refused(409, "Conflict", "already assigned to node \"n1\"");
 
         JsonNode pod = api.get(pods + "/p").json();
@@ -343,7 +345,8 @@ class VerbsTest {
         String budgets = "/apis/policy/v1/namespaces/" + namespace + "/poddisruptionbudgets";
         api.post(pods, "{metadata: {name: p, labels: {a: b}}, spec: {containers: [{name: c, image: i}]}}")
                 .expect(201);
-        api.post(pods + "/p/binding", "{target: {kind: Node, name: n1}}").expect(201);
+        api.post(pods + "/p/binding", "{metadata: {name: p}, target: {kind: Node, name: n1}}")
+                .expect(201);
         api.merge(pods + "/p/status", "{status: {phase: Running, conditions: [{type: Ready, status: \"True\"}]}}")
                 .expect(200);
         api.post(budgets, "{metadata: {name: b}, spec: {minAvailable: 1, selector: {matchLabels: {a: b}}}}")
@@ -389,7 +392,8 @@ class VerbsTest {
         String namespace = pods.split("/")[4];
         api.post(pods, "{metadata: {name: u, labels: {a: u}}, spec: {containers: [{name: c, image: i}]}}")
                 .expect(201);
-        api.post(pods + "/u/binding", "{target: {kind: Node, name: n1}}").expect(201);
+        api.post(pods + "/u/binding", "{metadata: {name: u}, target: {kind: Node, name: n1}}")
+                .expect(201);
         api.merge(pods + "/u/status", "{status: {phase: Running}}").expect(200);
         api.post(
                         "/apis/policy/v1/namespaces/" + namespace + "/poddisruptionbudgets",

@@ -50,9 +50,6 @@
 - why: Warnings come with what is accepted, and not with a refusal.
   where:
   - '\|\| warnings here nothing, there \d'
-- why: An applied configuration needs no name, for the URL has it.
-  where:
-  - '\| apply \| metadata(\.name)? \| left out .*here accepted, there refused with 400'
 - why: A trial shows no revision, because nothing was stored.
   where:
   - 'resourceVersion":"5"} \|\| metadata.resourceVersion here nothing'
@@ -85,9 +82,6 @@
 - why: Whoever applies or replaces a daemon set does not become the manager of an annotation that only the server writes.
   where:
   - '^DaemonSet .*managedFields\[fabric8'
-- why: A binding or an eviction needs no name, for the URL has it.
-  where:
-  - '^Pod \| (binding|eviction) '
 - why: The generation is the server's.
   where:
   - '"generation":5'

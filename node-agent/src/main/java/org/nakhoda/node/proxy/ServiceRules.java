@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -16,6 +17,9 @@ import org.nakhoda.api.net.IpPrefix;
  * {@code from-} lets only some sources pass, and with session affinity each endpoint has its {@code ep-}.
  */
 final class ServiceRules {
+    /** Up to this many endpoints get a rule each, because the kernel's time to load a table grows with the square of the number of maps. */
+    static final int MAX_WITHOUT_MAP = 16;
+
     private final Site site;
     private final Rules.Builder rules = new Rules.Builder();
 
@@ -144,37 +148,54 @@ final class ServiceRules {
 
     /** One of the endpoints by chance, or the one that the client has been with. */
     private List<String> ways(ServicePort port, String name, List<Endpoint> endpoints) {
-        int count = endpoints.size();
         if (port.affinity().isEmpty()) {
-            String targets = IntStream.range(0, count)
-                    .mapToObj(i -> i + " : " + endpoints.get(i).address() + " . "
-                            + endpoints.get(i).port())
-                    .collect(Collectors.joining(", "));
-            return List.of("meta l4proto " + port.protocol() + " dnat " + site.ip()
-                    + " addr . port to numgen random mod " + count + " map { " + targets + " }");
+            return endpoints.size() <= MAX_WITHOUT_MAP
+                    ? oneRuleEach(endpoints, endpoint -> translation(port, endpoint))
+                    : List.of("meta l4proto " + port.protocol() + " dnat " + site.ip() + " addr . port to "
+                            + randomEntry(endpoints, "map", endpoint -> endpoint.address() + " . " + endpoint.port()));
         }
+        Function<Endpoint, String> verdict = endpoint -> "goto " + endpointChain(name, endpoint);
         List<String> ways = new ArrayList<>();
         for (Endpoint endpoint : endpoints) {
             String set = affinitySet(name, endpoint, port.affinity().get());
-            ways.add(site.ip() + " saddr @" + set + " goto " + endpointChain(name, endpoint));
+            ways.add(site.ip() + " saddr @" + set + " " + verdict.apply(endpoint));
         }
-        String targets = IntStream.range(0, count)
-                .mapToObj(i -> i + " : goto " + endpointChain(name, endpoints.get(i)))
-                .collect(Collectors.joining(", "));
-        ways.add("numgen random mod " + count + " vmap { " + targets + " }");
+        ways.addAll(
+                endpoints.size() <= MAX_WITHOUT_MAP
+                        ? oneRuleEach(endpoints, verdict)
+                        : List.of(randomEntry(endpoints, "vmap", verdict)));
         return ways;
+    }
+
+    /** Each rule takes an equal share of what the rules before it have left. */
+    private static List<String> oneRuleEach(List<Endpoint> endpoints, Function<Endpoint, String> action) {
+        List<String> ways = new ArrayList<>();
+        for (Endpoint endpoint : endpoints) {
+            int left = endpoints.size() - ways.size();
+            ways.add((left == 1 ? "" : "numgen random mod " + left + " == 0 ") + action.apply(endpoint));
+        }
+        return ways;
+    }
+
+    private static String randomEntry(List<Endpoint> endpoints, String keyword, Function<Endpoint, String> value) {
+        return IntStream.range(0, endpoints.size())
+                .mapToObj(i -> i + " : " + value.apply(endpoints.get(i)))
+                .collect(Collectors.joining(
+                        ", ", "numgen random mod " + endpoints.size() + " " + keyword + " { ", " }"));
+    }
+
+    private String translation(ServicePort port, Endpoint endpoint) {
+        return "meta l4proto " + port.protocol() + " dnat to " + site.target(endpoint);
     }
 
     private void addSticky(ServicePort port, String name, Endpoint endpoint, Duration timeout) {
         String set = affinitySet(name, endpoint, timeout);
-        rules.set(
-                set,
-                "type " + site.addressType() + "; size 65535; flags dynamic,timeout; timeout " + timeout.toSeconds()
-                        + "s;");
+        // A declared size would make the kernel allocate 2 MiB at once. Without one, it still stops at 65,535 clients.
+        rules.set(set, "type " + site.addressType() + "; flags dynamic,timeout; timeout " + timeout.toSeconds() + "s;");
         rules.chain(
                 endpointChain(name, endpoint),
                 "update @" + set + " { " + site.ip() + " saddr }",
-                "meta l4proto " + port.protocol() + " dnat to " + site.target(endpoint));
+                translation(port, endpoint));
     }
 
     private static String endpointChain(String name, Endpoint endpoint) {

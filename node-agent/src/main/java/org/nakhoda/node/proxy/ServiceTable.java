@@ -49,11 +49,15 @@ final class ServiceTable {
     private static final int ADDRESS_BYTES = 512;
     private static final int SOURCE_BYTES = 128;
     private static final int ENDPOINT_BYTES = 48;
+    private static final int ENDPOINT_RULE_BYTES = 96;
     private static final int UDP_ENDPOINT_BYTES = 96;
     private static final int LOCAL_ENDPOINT_BYTES = 384;
 
     /** More than the heap that an affinity set takes: the kernel's time to load a table grows with the square of their number. */
     private static final int STICKY_ENDPOINT_BYTES = 2048;
+
+    /** The same holds for the map of a port with many endpoints. */
+    private static final int MAP_BYTES = 4096;
 
     private final Family family;
     private final String nodeName;
@@ -167,6 +171,10 @@ final class ServiceTable {
                 for (int i = 0; i < its.size() && bytes <= limit; i++) {
                     bytes += size(its.get(i).endpoints(), protocol, affinity.isPresent());
                 }
+                long count = its.stream()
+                        .mapToLong(slice -> slice.endpoints().size())
+                        .sum();
+                bytes += count > ServiceRules.MAX_WITHOUT_MAP ? MAP_BYTES : count * ENDPOINT_RULE_BYTES;
                 if (bytes > limit) {
                     break;
                 }

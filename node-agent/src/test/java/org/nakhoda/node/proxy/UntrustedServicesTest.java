@@ -176,7 +176,7 @@ class UntrustedServicesTest {
             rules.verify();
             rules.apply();
 
-            assertThat(namespace.nft().run("list", "ruleset")).contains("jump dispatch", "10.244.0.1 . 8000");
+            assertThat(namespace.nft().run("list", "ruleset")).contains("jump dispatch", "10.244.0.1:8000");
         }
     }
 
@@ -191,6 +191,37 @@ class UntrustedServicesTest {
                 .contains("exceed");
         assertThat(set(rules, service("greedy", "web", 1), slices(1, 2)).ports())
                 .hasSize(1);
+    }
+
+    @Test
+    void the_number_of_maps_is_bounded_because_loading_them_takes_quadratic_time() {
+        FamilyRules rules = rules(Nftables.HOST);
+        List<ServicePort> small =
+                set(rules, service("shop", "web", 1), slices(1, 16)).ports();
+
+        assertThat(ServiceRules.of(small, Sites.IPV4).chains().toString()).doesNotContain("map");
+        assertThat(set(rules, service("greedy", "wide", 5_000), slices(5_000, 17))
+                        .tooLarge())
+                .isTrue();
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {2, 17})
+    void affinity_sets_are_bounded_without_declaring_a_size_that_the_kernel_would_allocate(int endpoints)
+            throws IOException {
+        Service sticky = service("shop", "sticky", 1);
+        sticky.getSpec().setSessionAffinity("ClientIP");
+        try (TestNamespace namespace = new TestNamespace()) {
+            FamilyRules rules = rules(namespace.nft());
+            List<ServicePort> ports = set(rules, sticky, slices(1, endpoints)).ports();
+            set(rules, service("shop", "web", 1), slices(1, endpoints));
+            rules.apply();
+
+            assertThat(ServiceRules.of(ports, Sites.IPV4).containers().values())
+                    .hasSize(endpoints)
+                    .noneMatch(set -> set.declaration().contains("size"));
+            assertThat(namespace.nft().run("list", "ruleset")).contains("size 65535");
+        }
     }
 
     @Test

@@ -1,15 +1,11 @@
 package org.nakhoda.node.proxy;
 
-import com.sun.net.httpserver.HttpExchange;
-import com.sun.net.httpserver.HttpServer;
 import io.fabric8.kubernetes.api.model.Node;
+import io.netty.handler.codec.http.FullHttpResponse;
+import io.netty.handler.codec.http.HttpResponseStatus;
 import java.io.IOException;
-import java.net.InetSocketAddress;
-import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.Optional;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import org.nakhoda.api.json.Json;
@@ -26,24 +22,25 @@ final class NodeHealth implements AutoCloseable {
 
     private final BooleanSupplier well;
     private final Supplier<Optional<Node>> node;
-    private final HttpServer server;
-
-    /** One client that is slow to ask must not hold up the others. */
-    private final ExecutorService answering = Executors.newCachedThreadPool(task -> {
-        Thread thread = new Thread(task, "node-health");
-        thread.setDaemon(true);
-        return thread;
-    });
+    private final HealthServer server = new HealthServer();
 
     /** @throws IOException if the port cannot be opened */
     NodeHealth(int port, BooleanSupplier well, Supplier<Optional<Node>> node) throws IOException {
         this.well = well;
         this.node = node;
-        this.server = HttpServer.create(new InetSocketAddress(port), 0);
-        server.createContext("/healthz", exchange -> answer(exchange, stays()));
-        server.createContext("/livez", exchange -> answer(exchange, true));
-        server.setExecutor(answering);
-        server.start();
+        try {
+            server.listen(port, this::respond);
+        } catch (IOException e) {
+            server.close();
+            throw e;
+        }
+    }
+
+    private FullHttpResponse respond(String uri) {
+        if (uri.startsWith("/healthz")) {
+            return answer(stays());
+        }
+        return uri.startsWith("/livez") ? answer(true) : HealthServer.empty(HttpResponseStatus.NOT_FOUND);
     }
 
     private boolean stays() {
@@ -55,26 +52,19 @@ final class NodeHealth implements AutoCloseable {
                 .isPresent();
     }
 
-    private void answer(HttpExchange exchange, boolean eligible) throws IOException {
+    private FullHttpResponse answer(boolean eligible) {
         boolean healthy = well.getAsBoolean();
         String now = Instant.now().toString();
-        byte[] body = Json.object()
+        String body = Json.object()
                 .put("currentTime", now)
                 .put("healthy", healthy)
                 .put("nodeEligible", eligible)
-                .toString()
-                .getBytes(StandardCharsets.UTF_8);
-        exchange.getResponseHeaders().set("Content-Type", "application/json");
-        exchange.getResponseHeaders().set("X-Content-Type-Options", "nosniff");
-        try (exchange) {
-            exchange.sendResponseHeaders(healthy && eligible ? 200 : 503, body.length);
-            exchange.getResponseBody().write(body);
-        }
+                .toString();
+        return HealthServer.json(healthy && eligible, body);
     }
 
     @Override
     public void close() {
-        server.stop(0);
-        answering.shutdownNow();
+        server.close();
     }
 }

@@ -366,7 +366,7 @@ public final class ServiceProxy implements AutoCloseable {
         try {
             health.set(name.toString(), port, ready);
         } catch (IOException e) {
-            LOG.warn("{}", e.getMessage());
+            LOG.warn("Failed to open the health check port of Service {}: {}", name, e.getMessage());
         }
     }
 

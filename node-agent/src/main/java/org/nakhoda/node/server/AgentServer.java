@@ -22,6 +22,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
+import org.nakhoda.node.budget.AnonymousConnections;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 

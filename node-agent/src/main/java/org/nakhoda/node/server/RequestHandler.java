@@ -22,6 +22,7 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicInteger;
 import javax.net.ssl.SSLPeerUnverifiedException;
 import org.nakhoda.api.x509.Subject;
+import org.nakhoda.node.budget.AnonymousConnections;
 import org.nakhoda.node.cri.CriException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;

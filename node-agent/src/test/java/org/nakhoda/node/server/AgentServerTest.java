@@ -57,6 +57,7 @@ import org.nakhoda.api.revocation.IssuedCertificate;
 import org.nakhoda.api.revocation.Revocation;
 import org.nakhoda.api.x509.Pem;
 import org.nakhoda.node.activity.Activity;
+import org.nakhoda.node.budget.AnonymousConnections;
 import org.nakhoda.node.cgroup.GroupReader;
 import org.nakhoda.node.cgroup.PodCgroups;
 import org.nakhoda.node.cri.Cri;

@@ -1,4 +1,4 @@
-package org.nakhoda.node.server;
+package org.nakhoda.node.budget;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.netty.channel.Channel;
@@ -6,18 +6,18 @@ import java.util.LinkedHashSet;
 import java.util.Set;
 
 /**
- * The connections that have not yet made an authorized request. Every pod can reach the agent's port, and each connection takes heap, so
+ * The connections that have not yet made an authorized request. Every pod can reach the agent's ports, and each connection takes heap, so
  * the oldest one is closed when there are too many.
  */
-final class AnonymousConnections {
-    static final int MAX = 256;
+public final class AnonymousConnections {
+    public static final int MAX = 256;
 
     private final Object lock = new Object();
 
     @GuardedBy("lock")
     private final Set<Channel> oldestFirst = new LinkedHashSet<>();
 
-    void add(Channel channel) {
+    public void add(Channel channel) {
         Channel evicted = null;
         synchronized (lock) {
             oldestFirst.add(channel);
@@ -32,7 +32,7 @@ final class AnonymousConnections {
         }
     }
 
-    void remove(Channel channel) {
+    public void remove(Channel channel) {
         synchronized (lock) {
             oldestFirst.remove(channel);
         }

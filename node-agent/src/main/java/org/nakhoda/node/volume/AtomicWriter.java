@@ -7,7 +7,9 @@ import java.nio.file.LinkOption;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.util.ArrayDeque;
 import java.util.Arrays;
+import java.util.Deque;
 import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
@@ -83,14 +85,14 @@ final class AtomicWriter {
 
     private void write(Path folder, String path, Payload.Content content) throws IOException {
         Path file = folder.resolve(path);
-        for (Path parent = file.getParent(); !Files.exists(parent); parent = file.getParent()) {
-            Path missing = parent;
-            while (!Files.exists(missing.getParent())) {
-                missing = missing.getParent();
-            }
-            Files.createDirectory(missing);
-            Modes.set(missing, 0755);
-            own(missing, null);
+        Deque<Path> missing = new ArrayDeque<>();
+        for (Path parent = file.getParent(); !Files.exists(parent); parent = parent.getParent()) {
+            missing.push(parent);
+        }
+        for (Path directory : missing) {
+            Files.createDirectory(directory);
+            Modes.set(directory, 0755);
+            own(directory, null);
         }
         Files.write(file, content.bytes());
         Modes.set(file, content.mode());

@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Arrays;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -118,5 +119,24 @@ class AtomicWriterTest {
         write(payload("a", "2"));
 
         assertThat(file).hasContent("kept");
+    }
+
+    @Test
+    void pathsAreNormalizedBeforeTheyAreChecked() throws Exception {
+        write(payload("./a//b/", "1"));
+
+        assertThat(volume.resolve("a/b")).hasContent("1");
+        assertThatThrownBy(() -> payload("./..data", "x")).isInstanceOf(VolumeException.class);
+        assertThatThrownBy(() -> payload("/a", "x")).isInstanceOf(VolumeException.class);
+        assertThatThrownBy(() -> payload("./", "x")).isInstanceOf(VolumeException.class);
+    }
+
+    @Test
+    void theLengthOfAPathAndTheNumberOfDirectoriesAreBounded() {
+        String[] deep = new String[200];
+        Arrays.setAll(deep, i -> i + "/a".repeat(2000));
+
+        assertThatThrownBy(() -> payload("a/".repeat(5000) + "a", "x")).hasMessageContaining("4096 characters");
+        assertThatThrownBy(() -> payload(deep)).hasMessageContaining("more than 32 MiB");
     }
 }

@@ -6,9 +6,11 @@ import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodSecurityContext;
 import io.fabric8.kubernetes.api.model.SeccompProfile;
 import io.fabric8.kubernetes.api.model.SecurityContext;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.IntStream;
 import org.nakhoda.node.cri.v1.Capability;
 import org.nakhoda.node.cri.v1.Image;
 import org.nakhoda.node.cri.v1.Int64Value;
@@ -35,6 +37,8 @@ public final class SecurityContexts {
             "/sys/devices/virtual/powercap");
     private static final List<String> READ_ONLY =
             List.of("/proc/bus", "/proc/fs", "/proc/irq", "/proc/sys", "/proc/sysrq-trigger");
+
+    private static final List<String> THERMAL_COUNTERS = thermalCounters(Path.of("/sys/devices/system/cpu"));
 
     private final Path seccompProfiles;
     private final boolean seccompDefault;
@@ -65,7 +69,9 @@ public final class SecurityContexts {
                 .setNamespaceOptions(namespaces(pod, debugTarget))
                 .setSeccomp(seccomp(first(own.getSeccompProfile(), shared.getSeccompProfile()), privileged));
         if (!"Unmasked".equals(own.getProcMount()) && !privileged) {
-            context.addAllMaskedPaths(MASKED).addAllReadonlyPaths(READ_ONLY);
+            context.addAllMaskedPaths(MASKED)
+                    .addAllMaskedPaths(THERMAL_COUNTERS)
+                    .addAllReadonlyPaths(READ_ONLY);
         }
         Confinement.appArmorOf(pod, container).ifPresent(context::setApparmor);
         Confinement.seLinuxOf(pod, container).ifPresent(context::setSelinuxOptions);
@@ -99,6 +105,15 @@ public final class SecurityContexts {
         return context.build();
     }
 
+    /** They show what other containers compute, so the kubelet masks them too. */
+    static List<String> thermalCounters(Path cpus) {
+        return IntStream.iterate(0, cpu -> Files.exists(cpus.resolve("cpu" + cpu)), cpu -> cpu + 1)
+                .mapToObj(cpu -> cpus.resolve("cpu" + cpu + "/thermal_throttle"))
+                .filter(Files::exists)
+                .map(Path::toString)
+                .toList();
+    }
+
     private static void refuseRoot(Container container, Long user, Image image) throws StartException {
         if (user != null) {
             if (user == 0) {
@@ -108,6 +123,13 @@ public final class SecurityContexts {
             return;
         }
         if (image.hasUid() && image.getUid().getValue() != 0) {
+            long uid = image.getUid().getValue();
+            // The runtime keeps 32 bits, so 4294967296 would be root.
+            if (uid < 0 || uid > Integer.MAX_VALUE) {
+                throw StartException.config("container has runAsNonRoot and image has an invalid user id (" + uid
+                        + "), which must be from 1 to " + Integer.MAX_VALUE + " (container: " + container.getName()
+                        + ")");
+            }
             return;
         }
         if (!image.hasUid() && !image.getUsername().isEmpty()) {

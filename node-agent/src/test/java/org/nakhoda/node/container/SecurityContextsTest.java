@@ -8,6 +8,7 @@ import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodSecurityContextBuilder;
 import io.fabric8.kubernetes.api.model.SeccompProfile;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -90,5 +91,31 @@ class SecurityContextsTest {
                         .doesNotContain("..", "./", "/.", "\n", " ");
             }
         });
+    }
+
+    @ParameterizedTest
+    @CsvSource({"0", "-1", "2147483648", "4294967296"})
+    void run_as_non_root_rejects_an_image_whose_user_may_become_root(long uid, @TempDir Path folder)
+            throws IOException {
+        SecurityContexts contexts =
+                new SecurityContexts(folder, false, new UserRanges(folder.resolve("users"), folder));
+        Container container = PodFixtures.container("a");
+        Pod pod = PodFixtures.pod(container);
+        pod.getSpec()
+                .setSecurityContext(
+                        new PodSecurityContextBuilder().withRunAsNonRoot(true).build());
+        Image image =
+                Image.newBuilder().setUid(Int64Value.newBuilder().setValue(uid)).build();
+
+        assertThatThrownBy(() -> contexts.of(pod, container, image, Optional.empty()))
+                .hasMessageContaining("runAsNonRoot");
+    }
+
+    @Test
+    void the_thermal_counters_of_each_cpu_are_masked(@TempDir Path cpus) throws IOException {
+        Files.createDirectories(cpus.resolve("cpu0"));
+        Path counters = Files.createDirectories(cpus.resolve("cpu1/thermal_throttle"));
+
+        assertThat(SecurityContexts.thermalCounters(cpus)).containsExactly(counters.toString());
     }
 }

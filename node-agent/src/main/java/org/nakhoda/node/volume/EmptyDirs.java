@@ -47,7 +47,7 @@ public final class EmptyDirs {
         if (made) {
             Modes.set(folder, 0777);
             if (group.isPresent()) {
-                GroupOwnership.give(folder, group.get());
+                GroupOwnership.giveDirectory(folder, group.get());
             }
         }
         return folder;

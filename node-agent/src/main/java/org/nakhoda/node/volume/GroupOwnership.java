@@ -25,9 +25,19 @@ public final class GroupOwnership {
 
     /** Gives everything to a group that may read and write it; new files inherit it. The root comes last, and so tells that all is done. */
     public static void give(Path root, long group) throws IOException {
-        try (HeldFolder folder = HeldFolder.of(root)) {
-            give(folder, (int) group, 0);
+        try (HeldFolder folder = HeldFolder.withoutDevices(root)) {
+            give(folder, group);
         }
+    }
+
+    static void give(HeldFolder root, long group) throws IOException {
+        give(root, (int) group, 0);
+    }
+
+    /** Only the directory itself, which is all there is to do for a new one. */
+    static void giveDirectory(Path directory, long group) throws IOException {
+        Files.setAttribute(directory, "unix:gid", (int) group);
+        Modes.set(directory, Modes.get(directory) | OF_FOLDERS);
     }
 
     /** Whether the root is as {@link #give} leaves it. */
@@ -50,8 +60,7 @@ public final class GroupOwnership {
         } catch (DirectoryIteratorException e) {
             throw e.getCause();
         }
-        Files.setAttribute(folder.path(), "unix:gid", group);
-        Modes.set(folder.path(), Modes.get(folder.path()) | OF_FOLDERS);
+        giveDirectory(folder.path(), group);
     }
 
     private static void giveEntry(HeldFolder folder, Path name, int group, int depth) throws IOException {

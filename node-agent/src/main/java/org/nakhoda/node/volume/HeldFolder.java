@@ -1,6 +1,7 @@
 package org.nakhoda.node.volume;
 
 import com.google.errorprone.annotations.MustBeClosed;
+import java.io.BufferedReader;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
@@ -50,6 +51,43 @@ final class HeldFolder implements Closeable {
         } catch (IOException | RuntimeException e) {
             channel.close();
             throw e;
+        }
+    }
+
+    /**
+     * Like {@link #of}, for a caller that opens files: opening a device node below this directory fails. A container with {@code MKNOD}
+     * can swap one in after any check, and merely opening some devices has effects, such as starting a watchdog.
+     *
+     * <p>The directory is reached through a {@code nodev} bind mount in the mount namespace of a short-lived process. The descriptor keeps
+     * that mount alive, and nothing is left behind if the agent dies. Mounts below the directory are not visible.
+     */
+    static HeldFolder withoutDevices(Path folder) throws IOException {
+        if (!"root".equals(System.getProperty("user.name"))) {
+            return of(folder); // only root can mount, and other users cannot open the node's devices anyway
+        }
+        String script =
+                "mount -n --bind \"$1\" \"$1\" && mount -n -o remount,bind,nodev \"$1\" && cd \"$1\" && echo mounted && read end";
+        Process holder = new ProcessBuilder(
+                        "unshare",
+                        "--mount",
+                        "sh",
+                        "-c",
+                        script,
+                        "sh",
+                        folder.toRealPath().toString())
+                .redirectErrorStream(true)
+                .start();
+        try (BufferedReader output = holder.inputReader()) {
+            StringBuilder messages = new StringBuilder();
+            for (String line = output.readLine(); line != null; line = output.readLine()) {
+                if (line.equals("mounted")) {
+                    return of(Path.of("/proc/" + holder.pid() + "/cwd"));
+                }
+                messages.append(' ').append(line);
+            }
+            throw new IOException("cannot mount " + folder + " with nodev:" + messages);
+        } finally {
+            holder.destroy();
         }
     }
 

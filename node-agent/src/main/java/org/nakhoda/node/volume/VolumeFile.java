@@ -29,7 +29,7 @@ public final class VolumeFile {
         Deque<HeldFolder> entered = new ArrayDeque<>();
         try {
             try {
-                entered.push(HeldFolder.of(volume));
+                entered.push(HeldFolder.withoutDevices(volume));
                 return Optional.of(content(find(entered, Path.of(path)), mostBytes));
             } finally {
                 for (HeldFolder folder : entered) {

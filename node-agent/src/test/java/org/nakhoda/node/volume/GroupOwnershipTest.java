@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.file.AccessDeniedException;
 import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
@@ -18,6 +19,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.nakhoda.client.host.Command;
+import org.nakhoda.client.host.Mount;
 
 class GroupOwnershipTest {
     private static final int GROUP = 4242;
@@ -89,10 +91,10 @@ class GroupOwnershipTest {
                 exchange(file, toFile);
             }
         });
-        try {
+        try (HeldFolder root = HeldFolder.withoutDevices(volume)) {
             for (int i = 0; i < 5000; i++) {
                 try {
-                    GroupOwnership.give(volume, GROUP);
+                    GroupOwnership.give(root, GROUP);
                 } catch (FileSystemException metALink) {
                     // as the pod's loop does: once more
                 }
@@ -139,10 +141,10 @@ class GroupOwnershipTest {
                 exchange(file, pipe);
             }
         });
-        try {
+        try (HeldFolder root = HeldFolder.withoutDevices(volume)) {
             for (int i = 0; i < 1000; i++) {
                 try {
-                    GroupOwnership.give(volume, GROUP);
+                    GroupOwnership.give(root, GROUP);
                 } catch (FileSystemException metThePipe) {
                     // The pod's loop retries too.
                 }
@@ -165,5 +167,19 @@ class GroupOwnershipTest {
         }
 
         assertThat(Files.getAttribute(program, "unix:gid")).isEqualTo(GROUP);
+    }
+
+    @Test
+    void a_device_node_cannot_be_opened_through_the_held_volume_and_no_mount_is_left() throws IOException {
+        // the numbers of /dev/null
+        Command.run("mknod", volume.resolve("folder/device").toString(), "c", "1", "3");
+
+        try (HeldFolder root = HeldFolder.withoutDevices(volume);
+                HeldFolder inner = root.folder(Path.of("folder"))) {
+            assertThat(Files.readAllBytes(inner.path().resolve("file"))).isEmpty();
+            assertThatThrownBy(() -> Files.readAllBytes(inner.path().resolve("device")))
+                    .isInstanceOf(AccessDeniedException.class);
+            assertThat(Mount.pointsUnder(volume)).isEmpty();
+        }
     }
 }

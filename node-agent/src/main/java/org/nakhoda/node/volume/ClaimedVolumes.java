@@ -30,7 +30,11 @@ final class ClaimedVolumes {
     }
 
     Path prepare(Pod pod, Volume volume, Optional<Long> group) throws IOException, VolumeException {
-        Path path = path(BoundClaim.of(pod, volume, objects, node).volume(), group);
+        // Once for each pod, as in Kubernetes. Otherwise a pod could have its volume walked at every sync by changing
+        // the root's group.
+        boolean setsGroup = !Volumes.isReadOnly(pod, volume.getName())
+                && remembered(pod, volume.getName()).isEmpty();
+        Path path = path(BoundClaim.of(pod, volume, objects, node).volume(), setsGroup ? group : Optional.empty());
         remember(pod, volume.getName(), path);
         return path;
     }

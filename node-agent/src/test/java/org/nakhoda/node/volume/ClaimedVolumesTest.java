@@ -2,6 +2,7 @@ package org.nakhoda.node.volume;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.Node;
@@ -16,6 +17,7 @@ import io.fabric8.kubernetes.api.model.PodBuilder;
 import io.fabric8.kubernetes.api.model.Quantity;
 import io.fabric8.kubernetes.api.model.Secret;
 import io.fabric8.kubernetes.api.model.Service;
+import io.fabric8.kubernetes.api.model.Volume;
 import io.fabric8.kubernetes.api.model.VolumeBuilder;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -224,5 +226,26 @@ class ClaimedVolumesTest {
 
         assertThatThrownBy(() -> volumes.prepare(pod, null))
                 .hasMessageContaining("this node supports volumes of the types");
+    }
+
+    @Test
+    void fsGroupIsAppliedOnceAndNotToAReadOnlyClaim() throws Exception {
+        assumeTrue("root".equals(System.getProperty("user.name")), "changing the group needs root");
+        PodFiles files = PodFiles.under(data);
+        ClaimedVolumes volumes = new ClaimedVolumes(
+                files, new OneClaim(local(NodeDirectory.path("c1"))), () -> Optional.of(node("n1", Map.of())));
+        Volume volume = pod.getSpec().getVolumes().get(0);
+
+        Path directory = volumes.prepare(pod, volume, Optional.of(2000L));
+        assertThat(GroupOwnership.isGiven(directory, 2000)).isFalse();
+
+        pod.getMetadata().setUid("p2");
+        volume.getPersistentVolumeClaim().setReadOnly(false);
+        volumes.prepare(pod, volume, Optional.of(2000L));
+        assertThat(GroupOwnership.isGiven(directory, 2000)).isTrue();
+
+        Files.setAttribute(directory, "unix:gid", 3000);
+        volumes.prepare(pod, volume, Optional.of(2000L));
+        assertThat(Files.getAttribute(directory, "unix:gid")).isEqualTo(3000);
     }
 }

@@ -17,10 +17,9 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutorService;
-import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.Executors;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.SynchronousQueue;
 import java.util.concurrent.ThreadPoolExecutor;
@@ -35,11 +34,12 @@ import org.xbill.DNS.Message;
  * The cluster's DNS server of this node, on UDP and TCP. The zone is built anew, at the next query, after the cluster
  * changed. Cluster names are answered on the receiving thread, out of memory; only what has to be asked for elsewhere goes
  * to the workers, so that a name server that does not answer never holds up the cluster's own names. Threads and waiting
- * queries are bounded; what is beyond is dropped, as UDP allows, and clients ask again.
+ * queries are bounded, also for each client; what is beyond is dropped, as UDP allows, and clients ask again.
  */
 public final class DnsServer implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(DnsServer.class);
-    private static final int WORKERS = 16;
+    private static final int WORKERS = 64;
+    private static final int WORKERS_PER_CLIENT = 16;
     private static final int MAX_CONNECTIONS = 256;
 
     /** So that one pod cannot hold all connections open. */
@@ -52,8 +52,11 @@ public final class DnsServer implements AutoCloseable {
     private final Answers answers;
     private final DatagramSocket udp;
     private final ServerSocket tcp;
-    private final ExecutorService askers = pool(WORKERS, new LinkedBlockingQueue<>(MOST_WAITING));
-    private final ExecutorService connections = pool(MAX_CONNECTIONS, new SynchronousQueue<>());
+    private final ExecutorService askers = Executors.newCachedThreadPool(DnsServer::thread);
+    private final FairExecutor<InetAddress> forwarding =
+            new FairExecutor<>(askers, WORKERS, WORKERS_PER_CLIENT, MOST_WAITING);
+    private final ExecutorService connections = new ThreadPoolExecutor(
+            0, MAX_CONNECTIONS, 30, TimeUnit.SECONDS, new SynchronousQueue<>(), DnsServer::thread);
     private final Map<InetAddress, Integer> connectionsByClient = new ConcurrentHashMap<>();
 
     private DnsServer(InetSocketAddress address, Answers answers) throws IOException {
@@ -109,13 +112,6 @@ public final class DnsServer implements AutoCloseable {
         return server;
     }
 
-    private static ExecutorService pool(int threads, BlockingQueue<Runnable> queue) {
-        ThreadPoolExecutor pool =
-                new ThreadPoolExecutor(threads, threads, 30, TimeUnit.SECONDS, queue, DnsServer::thread);
-        pool.allowCoreThreadTimeOut(true);
-        return pool;
-    }
-
     private static Thread thread(Runnable task) {
         Thread thread = new Thread(task, "dns");
         thread.setDaemon(true);
@@ -128,9 +124,7 @@ public final class DnsServer implements AutoCloseable {
             try {
                 DatagramPacket packet = new DatagramPacket(buffer, buffer.length);
                 udp.receive(packet);
-                serve(Arrays.copyOf(buffer, packet.getLength()), packet.getSocketAddress());
-            } catch (RejectedExecutionException e) {
-                LOG.debug("a query was dropped: {} are waiting", MOST_WAITING);
+                serve(Arrays.copyOf(buffer, packet.getLength()), (InetSocketAddress) packet.getSocketAddress());
             } catch (IOException e) {
                 if (!udp.isClosed()) {
                     LOG.warn("DNS over UDP: {}", e.getMessage());
@@ -141,7 +135,7 @@ public final class DnsServer implements AutoCloseable {
         }
     }
 
-    private void serve(byte[] bytes, SocketAddress from) {
+    private void serve(byte[] bytes, InetSocketAddress from) {
         Query query = Query.of(bytes).orElse(null);
         if (query == null) {
             return;
@@ -151,7 +145,7 @@ public final class DnsServer implements AutoCloseable {
             send(answer.get(), from);
         } else {
             Message message = query.message().orElseThrow();
-            askers.execute(() -> send(answers.ask(message, bytes, Answers.Transport.UDP), from));
+            forwarding.execute(from.getAddress(), () -> send(answers.ask(message, bytes, Answers.Transport.UDP), from));
         }
     }
 

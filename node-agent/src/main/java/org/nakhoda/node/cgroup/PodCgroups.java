@@ -103,6 +103,9 @@ public final class PodCgroups {
     }
 
     private List<String> path(String podUid, QosClass qos) {
+        if (podUid.contains("/") || podUid.indexOf(0) >= 0) {
+            throw new IllegalArgumentException("\"" + podUid + "\" cannot be part of the name of a cgroup");
+        }
         String tier = qos == QosClass.GUARANTEED ? "" : qos.text().toLowerCase(Locale.ROOT);
         return within(tier(tier), "pod" + (systemd ? podUid.replace('-', '_') : podUid));
     }

@@ -1,5 +1,7 @@
 package org.nakhoda.node.csi;
 
+import static org.nakhoda.node.volume.PodFiles.segment;
+
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.VolumeMount;
 import java.io.IOException;
@@ -35,15 +37,15 @@ final class KubeletFolder {
     /** @param name of the PersistentVolume, or the pod's own for an inline volume */
     Path target(String podUid, String name, boolean block) {
         return block
-                ? root.resolve(CSI + "/volumeDevices/publish/" + name + "/" + podUid)
-                : root.resolve("pods/" + podUid + "/volumes/kubernetes.io~csi/" + name + "/mount");
+                ? root.resolve(CSI + "/volumeDevices/publish/" + segment(name) + "/" + segment(podUid))
+                : root.resolve("pods/" + segment(podUid) + "/volumes/kubernetes.io~csi/" + segment(name) + "/mount");
     }
 
     Path staging(Publication.Subject subject) {
         return subject.block()
-                ? root.resolve(CSI + "/volumeDevices/staging/" + subject.name())
-                : root.resolve(
-                        CSI + "/" + subject.id().driver() + "/" + subject.id().handleDigest() + "/globalmount");
+                ? root.resolve(CSI + "/volumeDevices/staging/" + segment(subject.name()))
+                : root.resolve(CSI + "/" + segment(subject.id().driver()) + "/"
+                        + subject.id().handleDigest() + "/globalmount");
     }
 
     /** Whether the pod is a driver's, or another that wants to pass on or to see what is mounted here. */

@@ -11,6 +11,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import org.nakhoda.api.json.Json;
 import org.nakhoda.client.host.PrivateFiles;
 import org.nakhoda.client.volume.CsiVolumeId;
+import org.nakhoda.node.volume.PodFiles;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import tools.jackson.core.JacksonException;
@@ -77,19 +78,19 @@ final class Publications {
     Publication put(Publication publication) throws IOException {
         if (!publication.equals(all.get(publication.key()))) {
             Files.createDirectories(folder);
-            PrivateFiles.write(file(publication), Json.mapper().writeValueAsBytes(publication));
+            PrivateFiles.write(
+                    file(folder, publication.subject()), Json.mapper().writeValueAsBytes(publication));
             all.put(publication.key(), publication);
         }
         return publication;
     }
 
     void remove(Publication publication) throws IOException {
-        Files.deleteIfExists(file(publication));
+        Files.deleteIfExists(file(folder, publication.subject()));
         all.remove(publication.key());
     }
 
-    private Path file(Publication publication) {
-        return folder.resolve(
-                publication.subject().podUid() + "_" + publication.subject().volume() + ".json");
+    static Path file(Path folder, Publication.Subject subject) {
+        return folder.resolve(PodFiles.segment(subject.podUid() + "_" + subject.volume() + ".json"));
     }
 }

@@ -7,6 +7,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
+import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
 import org.nakhoda.api.json.Json;
@@ -15,6 +16,7 @@ import org.nakhoda.node.cri.Cri;
 import org.nakhoda.node.cri.CriException;
 import org.nakhoda.node.runtime.RuntimeContainer;
 import org.nakhoda.node.runtime.RuntimeReader;
+import org.nakhoda.node.volume.PodFiles;
 import tools.jackson.databind.node.ObjectNode;
 
 /** {@code POST /checkpoint/NAMESPACE/POD/CONTAINER}: the runtime writes a container's processes and memory into an archive, and lets it run on. */
@@ -50,8 +52,7 @@ public final class Checkpoints {
         RuntimeContainer container = reader.read(pod.getMetadata().getUid())
                 .latest(parts.get(2))
                 .orElseThrow(() -> HttpProblem.notFound("container " + parts.get(2) + " does not exist"));
-        Path archive = folder.resolve("checkpoint-" + parts.get(1) + "_" + parts.get(0) + "-" + container.name() + "-"
-                + Timestamps.time(clock.instant()) + ".tar");
+        Path archive = archive(folder, parts.get(0), parts.get(1), container.name(), clock.instant());
         try {
             // memory has secrets
             Files.createDirectories(
@@ -66,5 +67,11 @@ public final class Checkpoints {
         ObjectNode answer = Json.object();
         answer.putArray("items").add(archive.toString());
         return answer.toString();
+    }
+
+    /** Named as the kubelet names it. */
+    static Path archive(Path folder, String namespace, String pod, String container, Instant time) {
+        return folder.resolve(PodFiles.segment(
+                "checkpoint-" + pod + "_" + namespace + "-" + container + "-" + Timestamps.time(time) + ".tar"));
     }
 }

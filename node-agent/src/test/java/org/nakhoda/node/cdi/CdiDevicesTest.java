@@ -14,6 +14,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.nakhoda.node.cri.v1.ContainerConfig;
 import org.nakhoda.node.equipment.ContainerEdits;
 import org.nakhoda.node.equipment.EquipmentException;
+import org.nakhoda.node.spec.RandomText;
 
 class CdiDevicesTest {
     private static final String SPEC = """
@@ -91,5 +92,20 @@ class CdiDevicesTest {
     void only_runtimes_that_are_known_for_it_are_relied_on(
             String runtime, String release, String config, boolean does) {
         assertThat(CdiSupport.of(runtime, release, config)).isEqualTo(does);
+    }
+
+    @Test
+    void only_the_exact_name_of_a_device_finds_it() throws Exception {
+        Files.writeString(
+                folder.resolve("gpu.yaml"),
+                "{kind: example.com/gpu, devices: [{name: a, containerEdits: {env: [A=1]}}]}");
+        CdiFiles files = new CdiFiles(List.of(folder));
+
+        RandomText.forAll(EquipmentException.class, text -> {
+            String extra = text.next();
+            files.of("example.com/gpu=a" + extra);
+
+            assertThat(extra).isEmpty();
+        });
     }
 }

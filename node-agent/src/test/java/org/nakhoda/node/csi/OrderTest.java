@@ -9,15 +9,18 @@ import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodBuilder;
 import io.fabric8.kubernetes.api.model.Volume;
+import io.fabric8.kubernetes.api.model.VolumeBuilder;
 import io.fabric8.kubernetes.api.model.storage.CSIDriverSpec;
 import io.fabric8.kubernetes.api.model.storage.CSIDriverSpecBuilder;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.nakhoda.node.csi.grpc.Ability;
+import org.nakhoda.node.spec.RandomText;
 import org.nakhoda.node.volume.BoundClaim;
 import org.nakhoda.node.volume.VolumeException;
 
@@ -135,5 +138,31 @@ class OrderTest {
         assertThatThrownBy(() -> inline.checkLifecycle(Optional.empty())).hasMessageContaining("volumeLifecycleModes");
         inline.checkLifecycle(Optional.of(
                 new CSIDriverSpecBuilder().withVolumeLifecycleModes("Ephemeral").build()));
+    }
+
+    @Test
+    void mount_options_reach_the_driver_as_they_are_and_only_from_a_persistent_volume() throws Exception {
+        RandomText.forAll(VolumeException.class, text -> {
+            List<String> options = List.of(text.next(), text.next());
+            Order claimed = order(0, "ReadWriteOnce", text.next());
+            claimed.bound().orElseThrow().volume().getSpec().setMountOptions(options);
+            Volume inline = new VolumeBuilder()
+                    .withName("inline")
+                    .withNewCsi()
+                    .withDriver("d")
+                    .withFsType(text.next())
+                    .addToVolumeAttributes("mountOptions", text.next())
+                    .endCsi()
+                    .build();
+
+            assertThat(claimed.capability(Set.of()).getMount().getMountFlagsList())
+                    .containsExactlyElementsOf(options);
+            assertThat(Order.of(POD, inline, null, Optional::empty)
+                            .orElseThrow()
+                            .capability(Set.of())
+                            .getMount()
+                            .getMountFlagsList())
+                    .isEmpty();
+        });
     }
 }

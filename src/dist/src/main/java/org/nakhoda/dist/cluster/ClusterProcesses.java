@@ -57,7 +57,10 @@ public final class ClusterProcesses {
             if (settings.criSocket().isEmpty()) {
                 all.add(spec(CONTAINERD, new Containerd(layout).command()));
             }
-            all.add(spec(NODE, agentCommand(settings, distribution, "run")));
+            // Java encodes file names by the locale, and pods may use any name in their volumes.
+            List<String> agent = new ArrayList<>(List.of("env", "LC_ALL=C.UTF-8"));
+            agent.addAll(agentCommand(settings, distribution, "run"));
+            all.add(spec(NODE, agent));
         }
         return List.copyOf(all);
     }

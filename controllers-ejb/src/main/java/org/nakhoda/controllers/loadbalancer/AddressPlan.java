@@ -28,6 +28,9 @@ import org.nakhoda.controllers.ClusterFacts.Balancers;
 final class AddressPlan {
     private static final String EXCLUDED = "node.kubernetes.io/exclude-from-external-load-balancers";
 
+    /** The port at which nodes exchange their pods' packets. */
+    private static final String VXLAN = "UDP 4790";
+
     private final Balancers balancers;
 
     AddressPlan(Balancers balancers) {
@@ -75,7 +78,7 @@ final class AddressPlan {
     private List<String> ofNodes(
             Service service, Map<String, Set<String>> others, Collection<Node> nodes, Set<String> withEndpoints) {
         Set<String> ports = ports(service);
-        if (balancers.ownPorts().stream().anyMatch(port -> ports.contains("TCP " + port))) {
+        if (balancers.ownPorts().stream().anyMatch(port -> ports.contains("TCP " + port)) || ports.contains(VXLAN)) {
             return List.of();
         }
         boolean local = "Local".equals(service.getSpec().getExternalTrafficPolicy());

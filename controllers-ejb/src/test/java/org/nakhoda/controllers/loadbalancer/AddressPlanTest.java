@@ -58,6 +58,10 @@ class AddressPlanTest {
 
         assertThat(plan(ofNodes, service(80), others)).containsExactly("192.0.2.2");
         assertThat(plan(ofNodes, service(6443), Map.of())).isEmpty();
+
+        Service vxlan = service(4790);
+        vxlan.getSpec().getPorts().get(0).setProtocol("UDP");
+        assertThat(plan(ofNodes, vxlan, Map.of())).isEmpty();
     }
 
     @Test

@@ -3,6 +3,7 @@ package org.nakhoda.node.proxy;
 import io.fabric8.kubernetes.api.model.Node;
 import io.fabric8.kubernetes.api.model.NodeAddress;
 import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.api.model.Service;
 import io.fabric8.kubernetes.api.model.discovery.v1.EndpointSlice;
 import java.util.Collection;
 import java.util.HashSet;
@@ -24,6 +25,7 @@ import org.nakhoda.node.firewall.Protocol;
  *
  * @param others the addresses of other nodes and of the masters
  * @param ports the cluster's own ports and the host ports of this node's pods
+ * @param nodePorts those that Services have, also for health checks
  * @param serviceNetworks where cluster IPs come from
  * @param podNetworks where pods have their addresses
  */
@@ -31,7 +33,7 @@ record ReservedAddresses(
         Set<IpAddress> own,
         Set<IpAddress> others,
         Set<Port> ports,
-        Settings.PortRange nodePorts,
+        Set<Port> nodePorts,
         List<IpRange> serviceNetworks,
         List<IpRange> podNetworks) {
     private static final int SSH_PORT = 22;
@@ -44,7 +46,11 @@ record ReservedAddresses(
      * @param masters the slices of the Service {@code kubernetes}
      */
     static ReservedAddresses of(
-            Settings settings, Collection<Node> nodes, Collection<Pod> pods, Collection<EndpointSlice> masters) {
+            Settings settings,
+            Collection<Node> nodes,
+            Collection<Pod> pods,
+            Collection<EndpointSlice> masters,
+            Set<Port> nodePorts) {
         Set<IpAddress> own = settings.nodeAddresses().stream()
                 .flatMap(ReservedAddresses::parse)
                 .collect(Collectors.toCollection(HashSet::new));
@@ -76,8 +82,21 @@ record ReservedAddresses(
         pods.stream().flatMap(pod -> HostPorts.requested(pod).stream()).forEach(port -> Protocol.tryParse(
                         port.getProtocol())
                 .ifPresent(protocol -> ports.add(new Port(protocol, port.getHostPort()))));
-        return new ReservedAddresses(
-                own, others, ports, settings.nodePortRange(), settings.serviceCidrs(), settings.clusterCidrs());
+        return new ReservedAddresses(own, others, ports, nodePorts, settings.serviceCidrs(), settings.clusterCidrs());
+    }
+
+    static Set<Port> nodePorts(Service service) {
+        Set<Port> ports = new HashSet<>();
+        if (service.getSpec() != null) {
+            service.getSpec().getPorts().stream()
+                    .filter(port -> Protocol.isPort(port.getNodePort()))
+                    .forEach(port -> Protocol.tryParse(port.getProtocol())
+                            .ifPresent(protocol -> ports.add(new Port(protocol, port.getNodePort()))));
+            if (Protocol.isPort(service.getSpec().getHealthCheckNodePort())) {
+                ports.add(new Port(Protocol.TCP, service.getSpec().getHealthCheckNodePort()));
+            }
+        }
+        return ports;
     }
 
     static List<IpAddress> addresses(Node node) {
@@ -102,9 +121,10 @@ record ReservedAddresses(
         return allowsExternal(address) && !within(podNetworks, address);
     }
 
-    boolean isInUse(IpAddress address, Protocol protocol, int port) {
+    /** @param ownNodePorts those of the Service that asks, which may use them for its load balancer too */
+    boolean isInUse(IpAddress address, Port port, Set<Port> ownNodePorts) {
         return own.contains(address)
-                && (port >= nodePorts.first() && port <= nodePorts.last() || ports.contains(new Port(protocol, port)));
+                && (ports.contains(port) || (nodePorts.contains(port) && !ownNodePorts.contains(port)));
     }
 
     private static boolean within(List<IpRange> networks, IpAddress address) {

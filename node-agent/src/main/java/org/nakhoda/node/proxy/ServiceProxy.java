@@ -68,7 +68,7 @@ public final class ServiceProxy implements AutoCloseable {
     private final NodeCalls calls;
     private final ObjectWarnings serviceWarnings;
     private final ObjectWarnings podWarnings;
-    private final AtomicBoolean nodeAddressesChanged = new AtomicBoolean(true);
+    private final AtomicBoolean reservedChanged = new AtomicBoolean(true);
     private final HealthPorts health = new HealthPorts(() -> !behind());
 
     @GuardedBy("lock")
@@ -131,7 +131,12 @@ public final class ServiceProxy implements AutoCloseable {
                             .map(ServiceProxy::name)
                             .forEach(seen.services()::add);
                 }));
-        services.onChange(change -> note(seen -> seen.services().add(name(change))));
+        services.onChange(change -> {
+            if (!nodePorts(change.before()).equals(nodePorts(change.after()))) {
+                reservedChanged.set(true);
+            }
+            note(seen -> seen.services().add(name(change)));
+        });
         pods.onChange(change -> note(seen -> seen.pods().add(name(change))));
         slices.onChange(change -> note(seen -> {
             change.before()
@@ -148,7 +153,7 @@ public final class ServiceProxy implements AutoCloseable {
                     .map(ReservedAddresses::addresses)
                     .equals(change.after().map(ReservedAddresses::addresses));
             if (moved) {
-                nodeAddressesChanged.set(true);
+                reservedChanged.set(true);
             }
             if (moved || name(change).name().equals(settings.nodeName())) {
                 note(seen -> {});
@@ -163,6 +168,10 @@ public final class ServiceProxy implements AutoCloseable {
     private static ObjectName name(String key) {
         int slash = key.indexOf('/');
         return new ObjectName(key.substring(0, slash), key.substring(slash + 1));
+    }
+
+    private static Set<ReservedAddresses.Port> nodePorts(Optional<Service> service) {
+        return service.map(ReservedAddresses::nodePorts).orElse(Set.of());
     }
 
     private static List<String> nodesOf(EndpointSlice slice) {
@@ -260,11 +269,14 @@ public final class ServiceProxy implements AutoCloseable {
 
     /** When what is reserved changes, the load balancers have to be read again. */
     private void updateReserved(Noted changes) {
-        if (nodeAddressesChanged.getAndSet(false)
+        if (reservedChanged.getAndSet(false)
                 || !changes.pods().isEmpty()
                 || changes.services().contains(name(API_SERVICE))) {
+            Set<ReservedAddresses.Port> nodePorts = services.all().stream()
+                    .flatMap(service -> ReservedAddresses.nodePorts(service).stream())
+                    .collect(Collectors.toSet());
             ReservedAddresses now =
-                    ReservedAddresses.of(settings, nodes.all(), pods.all(), slices.indexed(BY_SERVICE, API_SERVICE));
+                    ReservedAddresses.of(settings, nodes.all(), pods.all(), slices.indexed(BY_SERVICE, API_SERVICE), nodePorts);
             if (!now.equals(reserved)) {
                 reserved = now;
                 services.all().stream()

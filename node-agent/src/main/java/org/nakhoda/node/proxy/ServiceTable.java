@@ -138,6 +138,7 @@ final class ServiceTable {
     private final class Reader {
         private final Service service;
         private final ServiceSpec spec;
+        private final Set<ReservedAddresses.Port> ownNodePorts;
         private final long limit;
         private final SortedSet<String> problems = new TreeSet<>();
         private long bytes;
@@ -145,6 +146,7 @@ final class ServiceTable {
         Reader(Service service, long limit) {
             this.service = service;
             this.spec = service.getSpec();
+            this.ownNodePorts = ReservedAddresses.nodePorts(service);
             this.limit = limit;
         }
 
@@ -233,7 +235,8 @@ final class ServiceTable {
 
         private List<IpAddress> free(List<IpAddress> balancers, Protocol protocol, int port) {
             List<IpAddress> free = balancers.stream()
-                    .filter(address -> !reserved.isInUse(address, protocol, port))
+                    .filter(address ->
+                            !reserved.isInUse(address, new ReservedAddresses.Port(protocol, port), ownNodePorts))
                     .toList();
             if (free.size() < balancers.size()) {
                 problems.add(

@@ -13,6 +13,7 @@ import io.fabric8.kubernetes.api.model.discovery.v1.EndpointSliceBuilder;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -20,6 +21,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.nakhoda.api.net.IpAddress;
 import org.nakhoda.api.net.IpPrefix;
 import org.nakhoda.api.settings.IpRange.Family;
+import org.nakhoda.node.firewall.Protocol;
 
 class ServiceTableTest {
     private static List<ServicePort> read(Service service, List<EndpointSlice> slices) {
@@ -181,6 +183,7 @@ class ServiceTableTest {
             192.0.2.10,    10250, false
             192.0.2.10,    10256, false
             192.0.2.10,    32687, false
+            192.0.2.10,    32688, true
             192.0.2.10,    18473, false
             192.0.2.11,    80,    false
             192.0.2.12,    6443,  false
@@ -202,7 +205,11 @@ class ServiceTableTest {
                 .build();
         Pod holder = UntrustedServicesTest.pod("10.244.0.2", List.of(new ContainerPort(80, null, 18473, null, null)));
         ReservedAddresses reserved = ReservedAddresses.of(
-                Sites.SETTINGS, List.of(other), List.of(holder), List.of(slice("masters", "192.0.2.12")));
+                Sites.SETTINGS,
+                List.of(other),
+                List.of(holder),
+                List.of(slice("masters", "192.0.2.12")),
+                Set.of(new ReservedAddresses.Port(Protocol.TCP, 32687)));
 
         ServicePort read = new ServiceTable(Family.IPV4, "here", node -> false, reserved)
                 .read(balanced(address, port), List.of(), Long.MAX_VALUE)
@@ -210,6 +217,19 @@ class ServiceTableTest {
                 .get(0);
 
         assertThat(read.outside().balancers()).hasSize(served ? 1 : 0);
+    }
+
+    @Test
+    void a_balancer_may_use_the_number_of_its_own_node_port() {
+        Service service = balanced("192.0.2.10", 32687);
+        service.getSpec().getPorts().get(0).setNodePort(32687);
+        ReservedAddresses reserved = ReservedAddresses.of(
+                Sites.SETTINGS, List.of(), List.of(), List.of(), ReservedAddresses.nodePorts(service));
+
+        assertThat(new ServiceTable(Family.IPV4, "here", node -> false, reserved)
+                        .read(service, List.of(), Long.MAX_VALUE)
+                        .problems())
+                .isEmpty();
     }
 
     @Test

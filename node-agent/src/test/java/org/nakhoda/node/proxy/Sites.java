@@ -3,6 +3,7 @@ package org.nakhoda.node.proxy;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.nakhoda.api.net.IpAddress;
 import org.nakhoda.api.net.IpPrefix;
@@ -36,7 +37,7 @@ final class Sites {
             "service-cidr",
             "10.96.0.0/16,fd00:96::/108"));
 
-    static final ReservedAddresses RESERVED = ReservedAddresses.of(SETTINGS, List.of(), List.of(), List.of());
+    static final ReservedAddresses RESERVED = ReservedAddresses.of(SETTINGS, List.of(), List.of(), List.of(), Set.of());
 
     private Sites() {}
 

@@ -56,6 +56,7 @@ import org.nakhoda.node.source.MirrorStatuses;
 import org.nakhoda.node.source.StaticPods;
 import org.nakhoda.node.stats.AgentMetrics;
 import org.nakhoda.node.status.StatusWriter;
+import org.nakhoda.node.volume.Mounts;
 import org.nakhoda.node.volume.PodFiles;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -107,6 +108,7 @@ final class NodeAgent implements AutoCloseable {
     void start() throws IOException, InterruptedException, GeneralSecurityException {
         DataPermissions.restrict(settings);
         PodFiles.of(settings).restrict(settings.node().kubeletDir());
+        Mounts.ensureMemory(PodFiles.of(settings).memory(), 0);
         Path pki = settings.dataDir().resolve("pki");
         CertificateFiles known = new CertificateFiles(pki, "kubelet-client");
         CertificateFiles serving = new CertificateFiles(pki, "kubelet");
@@ -130,6 +132,7 @@ final class NodeAgent implements AutoCloseable {
         Informers informers = opened(new Informers(client, executor));
         EventRecorder recorder = new EventRecorder(client, "kubelet", settings.nodeName(), executor, clock);
         NodeNetwork network = opened(new NodeNetwork(settings, informers, recorder, executor));
+        network.keepSavedRules();
         Informer<Pod> podInformer = informers.selected(Pod.class, Map.of("spec.nodeName", settings.nodeName()));
         Informer<Service> services = informers.of(Service.class);
         Informer<Node> nodes = informers.of(Node.class);

@@ -33,8 +33,19 @@ public record TableStamp(long content) {
 
     /** @param table with its family, such as {@code inet filter} */
     public boolean isIntact(Nftables nft, String table) throws IOException {
-        List<String> errors =
-                nft.dryRun("delete set " + table + " " + setName() + "\ndelete set " + table + " " + ANCHOR + "\n");
+        return onlyAnchorIsBusy(nft.dryRun(deletion(table, setName()) + deletion(table, ANCHOR)));
+    }
+
+    /** Whether a stamped table exists and was not flushed, whatever its content. */
+    static boolean isPresent(Nftables nft, String table) throws IOException {
+        return onlyAnchorIsBusy(nft.dryRun(deletion(table, ANCHOR)));
+    }
+
+    private static String deletion(String table, String set) {
+        return "delete set " + table + " " + set + "\n";
+    }
+
+    private static boolean onlyAnchorIsBusy(List<String> errors) {
         // nft reports EBUSY only as text
         return errors.size() == 1 && errors.get(0).endsWith("busy");
     }

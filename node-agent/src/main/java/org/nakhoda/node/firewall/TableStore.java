@@ -88,6 +88,19 @@ public final class TableStore {
         }
     }
 
+    /** Offers the last applied table to the copy. */
+    public void saveTo(SavedTable copy) throws IOException {
+        Stamped last;
+        synchronized (tableLock) {
+            last = applied;
+        }
+        if (last != null && last.table.chains().isEmpty()) {
+            copy.delete();
+        } else if (last != null) {
+            copy.save(last.stamp, script -> script.write(last.table.replacement()));
+        }
+    }
+
     @GuardedBy("tableLock")
     private void replace(Stamped next) throws IOException {
         nft.load(next.table.replacement());

@@ -135,6 +135,11 @@ public final class NodeNetwork implements AutoCloseable {
         return informers.of(EndpointSlice.class).all();
     }
 
+    /** See {@link ServiceProxy#keepSavedRules}. */
+    public void keepSavedRules() {
+        proxy.keepSavedRules();
+    }
+
     /** To be called once the informers are synced: rules made of half a cluster would refuse the other half. */
     public void start() {
         runner.start();

@@ -34,10 +34,12 @@ import org.nakhoda.client.reconcile.Result;
 import org.nakhoda.node.dns.DnsAddresses;
 import org.nakhoda.node.event.ObjectWarnings;
 import org.nakhoda.node.firewall.Nftables;
+import org.nakhoda.node.firewall.SavedTable;
 import org.nakhoda.node.firewall.TableStamp;
 import org.nakhoda.node.firewall.TableStore;
 import org.nakhoda.node.pod.PodIsolation;
 import org.nakhoda.node.spec.PodSpecs;
+import org.nakhoda.node.volume.PodFiles;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -76,6 +78,7 @@ public final class PolicyEnforcer implements PodIsolation, AutoCloseable {
     private final RemotePods remotePods;
     private final AtomicBoolean remoteChange = new AtomicBoolean();
     private final TableStore table = new TableStore(Nftables.HOST);
+    private final SavedTable saved;
     private final ControllerRunner<String> runner;
 
     private volatile boolean appliesToDns;
@@ -102,6 +105,8 @@ public final class PolicyEnforcer implements PodIsolation, AutoCloseable {
         this.services = informers.of(Service.class);
         this.warnings = new ObjectWarnings(events, "NetworkPolicyRejected");
         this.policies = informers.of(NetworkPolicy.class);
+        this.saved = new SavedTable(
+                Nftables.HOST, PolicyRules.TABLE, PodFiles.of(settings).savedTables());
         this.wake = wake;
         this.executor = executor;
         this.remotePods = new RemotePods(node, client, executor, this::remotePodChanged);
@@ -118,8 +123,9 @@ public final class PolicyEnforcer implements PodIsolation, AutoCloseable {
                 .build();
     }
 
-    /** Begins once policies, namespaces and pods are known. */
+    /** Begins once policies, namespaces and pods are known, and keeps the previous agent's rules in place until then. */
     public void start() {
+        saved.startRestoring(executor);
         runner.start();
         runner.add(VERIFY);
     }
@@ -150,6 +156,7 @@ public final class PolicyEnforcer implements PodIsolation, AutoCloseable {
 
     private Result verify() throws IOException {
         table.restore();
+        table.saveTo(saved);
         return Result.after(TableStamp.CHECK_INTERVAL);
     }
 
@@ -178,6 +185,7 @@ public final class PolicyEnforcer implements PodIsolation, AutoCloseable {
                 new PolicyRules.Cluster(
                         current, all, namespaces, settings.ownNetwork() ? podNetworks : List.of(), dns));
         warnings.setAll(plan.warnings());
+        saved.stopRestoring();
         if (table.apply(plan.table())) {
             LOG.debug("{} network policies are in force", current.size());
         }
@@ -224,6 +232,7 @@ public final class PolicyEnforcer implements PodIsolation, AutoCloseable {
 
     @Override
     public void close() {
+        saved.stopRestoring();
         runner.stop();
         remotePods.close();
     }

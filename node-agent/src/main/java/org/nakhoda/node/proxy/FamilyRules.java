@@ -23,6 +23,7 @@ import org.nakhoda.client.queue.ObjectName;
 import org.nakhoda.node.budget.NamespaceBudget;
 import org.nakhoda.node.firewall.Nftables;
 import org.nakhoda.node.firewall.Protocol;
+import org.nakhoda.node.firewall.SavedTable;
 
 /** Keeps the kernel in line with services and pods in one family of addresses: rules first, then flows that they do not touch. */
 final class FamilyRules {
@@ -182,6 +183,10 @@ final class FamilyRules {
     /** Has the next {@link #apply} restore the table if another program has removed its rules. */
     void verify() throws IOException {
         store.verify();
+    }
+
+    void saveTo(SavedTable copy) {
+        store.saveTo(copy);
     }
 
     /** Has the next {@link #apply} write everything, whatever others have done to the table. */

@@ -3,6 +3,8 @@ package org.nakhoda.node.proxy;
 import static java.util.stream.Collectors.groupingBy;
 import static java.util.stream.Collectors.mapping;
 
+import java.io.IOException;
+import java.io.Writer;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -15,6 +17,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collector;
 import java.util.stream.Collectors;
 import org.nakhoda.api.settings.IpRange.Family;
+import org.nakhoda.node.firewall.Table;
 import org.nakhoda.node.firewall.TableStamp;
 
 /**
@@ -173,8 +176,28 @@ final class Ruleset {
     /** A script that makes the table anew, whatever there is. */
     String anew() {
         retired.clear();
-        // Adding before deleting makes the deletion succeed where there is no table yet.
-        return "add table " + table + "\ndelete table " + table + "\nadd table " + table + "\n" + all();
+        return emptyTable() + all();
+    }
+
+    /** Writes a script with the effect of {@link #anew}, one owner at a time, so that it is never in the heap as a whole. */
+    void writeTo(Writer out) throws IOException {
+        out.write(emptyTable());
+        for (Rules part : parts.values()) {
+            Script script = new Script();
+            script.change(Rules.NONE, part);
+            out.write(script.toString());
+        }
+        for (Map.Entry<String, Rules> part : parts.entrySet()) {
+            Map<Rules.Element, String> won = new TreeMap<>(part.getValue().elements());
+            won.keySet().removeIf(element -> !claims.get(element).firstKey().equals(part.getKey()));
+            Script script = new Script();
+            script.elements(Set.of(), won);
+            out.write(script.toString());
+        }
+    }
+
+    private String emptyTable() {
+        return Table.removal(table) + "add table " + table + "\n";
     }
 
     private String all() {

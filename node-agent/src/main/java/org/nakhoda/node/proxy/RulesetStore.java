@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.util.Map;
 import org.nakhoda.api.settings.IpRange.Family;
 import org.nakhoda.node.firewall.Nftables;
+import org.nakhoda.node.firewall.SavedTable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -70,6 +71,13 @@ final class RulesetStore {
         if (state == State.KNOWN && !ruleset.stamp().isIntact(nft, Ruleset.table(family))) {
             LOG.warn("Another program changed nftables table {}, restoring it", Ruleset.table(family));
             state = State.BROKEN;
+        }
+    }
+
+    /** Offers the table to the copy, if the kernel has accepted it. */
+    void saveTo(SavedTable copy) {
+        if (state == State.KNOWN) {
+            copy.save(ruleset.stamp(), ruleset::writeTo);
         }
     }
 

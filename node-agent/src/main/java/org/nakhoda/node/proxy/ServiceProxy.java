@@ -10,6 +10,7 @@ import io.fabric8.kubernetes.api.model.discovery.v1.Endpoint;
 import io.fabric8.kubernetes.api.model.discovery.v1.EndpointSlice;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -40,7 +41,9 @@ import org.nakhoda.client.reconcile.Result;
 import org.nakhoda.node.dns.DnsAddresses;
 import org.nakhoda.node.event.ObjectWarnings;
 import org.nakhoda.node.firewall.Nftables;
+import org.nakhoda.node.firewall.SavedTable;
 import org.nakhoda.node.firewall.TableStamp;
+import org.nakhoda.node.volume.PodFiles;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -64,6 +67,8 @@ public final class ServiceProxy implements AutoCloseable {
     private final Informer<EndpointSlice> slices;
     private final Informer<Pod> pods;
     private final List<FamilyRules> families;
+    private final Map<Family, SavedTable> saved = new EnumMap<>(Family.class);
+    private final Executor executor;
     private final SilentNodes silent = new SilentNodes();
     private final NodeCalls calls;
     private final ObjectWarnings serviceWarnings;
@@ -117,6 +122,13 @@ public final class ServiceProxy implements AutoCloseable {
                 .map(family ->
                         new FamilyRules(family, silent::has, FamilyRules.BUDGET_BYTES / used.size(), Nftables.HOST))
                 .toList();
+        this.executor = executor;
+        used.forEach(family -> saved.put(
+                family,
+                new SavedTable(
+                        Nftables.HOST,
+                        Ruleset.table(family),
+                        PodFiles.of(settings).savedTables())));
         slices.index(
                 BY_SERVICE, slice -> ServiceTable.serviceOf(slice).map(List::of).orElse(List.of()));
         slices.index(BY_NODE, ServiceProxy::nodesOf);
@@ -199,10 +211,16 @@ public final class ServiceProxy implements AutoCloseable {
         return addresses;
     }
 
+    /** Keeps the previous agent's rules in place until {@link #start}. Needs no master. */
+    public void keepSavedRules() {
+        saved.values().forEach(table -> table.startRestoring(executor));
+    }
+
     /** To be called once the informers are synced: rules made of half a cluster would refuse the other half. */
     public void start() {
 
         ConnectionTracking.prepare();
+        saved.values().forEach(SavedTable::stopRestoring);
         runner.start();
         runner.add(settings.nodeName());
         calls.start();
@@ -263,6 +281,7 @@ public final class ServiceProxy implements AutoCloseable {
         ConnectionTracking.prepare();
         for (FamilyRules family : families) {
             family.verify();
+            family.saveTo(saved.get(family.family()));
             changes.services().addAll(family.mayFit());
         }
     }
@@ -275,8 +294,8 @@ public final class ServiceProxy implements AutoCloseable {
             Set<ReservedAddresses.Port> nodePorts = services.all().stream()
                     .flatMap(service -> ReservedAddresses.nodePorts(service).stream())
                     .collect(Collectors.toSet());
-            ReservedAddresses now =
-                    ReservedAddresses.of(settings, nodes.all(), pods.all(), slices.indexed(BY_SERVICE, API_SERVICE), nodePorts);
+            ReservedAddresses now = ReservedAddresses.of(
+                    settings, nodes.all(), pods.all(), slices.indexed(BY_SERVICE, API_SERVICE), nodePorts);
             if (!now.equals(reserved)) {
                 reserved = now;
                 services.all().stream()
@@ -389,6 +408,7 @@ public final class ServiceProxy implements AutoCloseable {
     /** Stops following the cluster. The rules stay, so that a restart of the agent interrupts nothing. */
     @Override
     public void close() {
+        saved.values().forEach(SavedTable::stopRestoring);
         runner.stop();
         synchronized (lock) {
             nodeHealth.ifPresent(NodeHealth::close);

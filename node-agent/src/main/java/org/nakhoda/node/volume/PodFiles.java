@@ -87,6 +87,11 @@ public record PodFiles(Path node, Path memory, Path logs, Path persistent) {
         return node.resolve("csi");
     }
 
+    /** Copies of the node's nftables tables. Like the pods that they are for, they end with a reboot. */
+    public Path savedTables() {
+        return memory.resolve("nftables");
+    }
+
     public Path memoryOf(String uid) {
         return memory.resolve(segment(uid));
     }

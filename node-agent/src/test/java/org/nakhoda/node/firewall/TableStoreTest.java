@@ -3,8 +3,10 @@ package org.nakhoda.node.firewall;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
+import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.nakhoda.node.firewall.Table.Chain;
@@ -46,6 +48,36 @@ class TableStoreTest {
 
             assertThat(store.restore()).isTrue();
             assertThat(nft.run("list", "ruleset")).contains("192.0.2.2").doesNotContain("192.0.2.1");
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"flush ruleset", "flush table inet try"})
+    void the_next_agent_restores_the_saved_table_until_it_has_its_own(String reload, @TempDir Path directory)
+            throws IOException {
+        try (TestNamespace namespace = new TestNamespace()) {
+            Nftables nft = namespace.nft();
+            TableStore store = new TableStore(nft);
+            store.apply(dropping("192.0.2.1"));
+            store.saveTo(new SavedTable(nft, "inet try", directory));
+            store.apply(dropping("192.0.2.2"));
+            SavedTable next = new SavedTable(nft, "inet try", directory);
+
+            next.restore();
+            assertThat(nft.run("list", "ruleset")).as("the newer table stays").contains("192.0.2.2");
+
+            nft.load(reload + "\n");
+            next.restore();
+            assertThat(nft.run("list", "ruleset")).contains("192.0.2.1", "@blocked drop");
+
+            next.stopRestoring();
+            nft.load(reload + "\n");
+            assertThat(next.restore()).isFalse();
+            assertThat(nft.run("list", "ruleset")).doesNotContain("drop");
+
+            store.apply(Table.empty("inet try"));
+            store.saveTo(next);
+            assertThat(directory).isEmptyDirectory();
         }
     }
 

@@ -15,6 +15,7 @@ import io.fabric8.kubernetes.api.model.discovery.v1.EndpointPort;
 import io.fabric8.kubernetes.api.model.discovery.v1.EndpointSlice;
 import io.fabric8.kubernetes.api.model.discovery.v1.EndpointSliceBuilder;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -24,6 +25,7 @@ import java.util.Random;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -33,6 +35,7 @@ import org.nakhoda.client.queue.ObjectName;
 import org.nakhoda.node.budget.SmallHeap;
 import org.nakhoda.node.firewall.HostileText;
 import org.nakhoda.node.firewall.Nftables;
+import org.nakhoda.node.firewall.SavedTable;
 import org.nakhoda.node.firewall.TestNamespace;
 
 /** Whatever Services, EndpointSlices and pods say, the kernel accepts the table, and it stays within its bounds. */
@@ -177,6 +180,29 @@ class UntrustedServicesTest {
             rules.apply();
 
             assertThat(namespace.nft().run("list", "ruleset")).contains("jump dispatch", "10.244.0.1:8000");
+        }
+    }
+
+    @Test
+    void the_saved_table_has_all_rules_and_gives_a_contested_address_to_the_same_service(@TempDir Path directory)
+            throws IOException {
+        try (TestNamespace namespace = new TestNamespace()) {
+            Nftables nft = namespace.nft();
+            FamilyRules rules = rules(nft);
+            for (String name : List.of("first", "second")) {
+                Service service = service("shop", name, 1);
+                service.getSpec().setExternalIPs(List.of("192.0.2.80"));
+                set(rules, service, slices(1, 2));
+            }
+            rules.apply();
+            rules.saveTo(new SavedTable(nft, "ip nakhoda", directory));
+            String[] before = nft.run("list", "ruleset").replace(",", "").split("\\s+", -1);
+
+            nft.load("flush ruleset\n");
+            new SavedTable(nft, "ip nakhoda", directory).restore();
+
+            assertThat(nft.run("list", "ruleset").replace(",", "").split("\\s+", -1))
+                    .containsExactlyInAnyOrder(before);
         }
     }
 

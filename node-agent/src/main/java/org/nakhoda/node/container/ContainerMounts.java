@@ -60,7 +60,7 @@ final class ContainerMounts {
             config.addMounts(made.setContainerPath(
                             mount.getMountPath().startsWith("/") ? mount.getMountPath() : "/" + mount.getMountPath())
                     .setRecursiveReadOnly(recursive && wantsRecursion(mount)));
-            taken.add(mount.getMountPath().replaceFirst("/+$", ""));
+            taken.add(withoutTrailingSlashes(mount.getMountPath()));
         }
         String uid = in.pod().getMetadata().getUid();
         if (!taken.contains(HOSTS)) {
@@ -74,6 +74,11 @@ final class ContainerMounts {
                     .setContainerPath(messagePath)
                     .setHostPath(messageFile(uid, in.container().getName()).toString()));
         }
+    }
+
+    /** The lookbehind keeps the time linear, however many slashes a pod puts into the path. */
+    static String withoutTrailingSlashes(String path) {
+        return path.replaceFirst("(?<!/)/++$", "");
     }
 
     /** Undoes what {@link #add} has mounted on the node. What stays goes with the pod. */

@@ -6,6 +6,9 @@ import java.util.Locale;
 public final class ImageReferences {
     private static final String DEFAULT_REGISTRY = "docker.io";
 
+    /** More than the longest host, path, tag and digest together. */
+    private static final int MAX_LENGTH = 1024;
+
     private ImageReferences() {}
 
     /** The host (and port) of the registry: the first part of the name if it looks like a host. */
@@ -46,6 +49,7 @@ public final class ImageReferences {
     static boolean isName(String image) {
         String path = repository(image).substring(registry(image).length());
         return !image.isEmpty()
+                && image.length() <= MAX_LENGTH
                 && image.chars().noneMatch(c -> Character.isWhitespace(c) || c < ' ')
                 && path.equals(path.toLowerCase(Locale.ROOT));
     }

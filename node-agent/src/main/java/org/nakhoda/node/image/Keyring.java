@@ -7,9 +7,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
-import java.util.regex.Pattern;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
+import java.util.stream.IntStream;
 import org.nakhoda.node.cri.v1.AuthConfig;
 import tools.jackson.databind.JsonNode;
 
@@ -66,8 +64,32 @@ final class Keyring {
     static boolean covers(String key, String repository) {
         String[] wanted = plain(key).split("/", 2);
         String[] given = plain(repository).split("/", 2);
-        // a star stands for no dot, and for no port
-        String host = Stream.of(wanted[0].split("\\*", -1)).map(Pattern::quote).collect(Collectors.joining("[^.:]*"));
-        return given[0].matches(host) && (wanted.length == 1 || (given.length == 2 && given[1].startsWith(wanted[1])));
+        return hostMatches(wanted[0], given[0])
+                && (wanted.length == 1 || (given.length == 2 && given[1].startsWith(wanted[1])));
+    }
+
+    /** A star matches no dot and no colon. Patterns come from tenants' Secrets, so this is not a regular expression, which could backtrack for years. */
+    private static boolean hostMatches(String pattern, String host) {
+        String[] patterns = pattern.split("[.:]", -1);
+        String[] labels = host.split("[.:]", -1);
+        return pattern.replaceAll("[^.:]", "").equals(host.replaceAll("[^.:]", ""))
+                && IntStream.range(0, labels.length).allMatch(i -> labelMatches(patterns[i], labels[i]));
+    }
+
+    private static boolean labelMatches(String pattern, String label) {
+        String[] literals = pattern.split("\\*", -1);
+        if (literals.length == 1) {
+            return pattern.equals(label);
+        }
+        int end = literals[0].length();
+        for (int i = 1; i < literals.length - 1; i++) {
+            int start = label.indexOf(literals[i], end);
+            if (start < 0) {
+                return false;
+            }
+            end = start + literals[i].length();
+        }
+        String last = literals[literals.length - 1];
+        return label.startsWith(literals[0]) && label.endsWith(last) && end <= label.length() - last.length();
     }
 }

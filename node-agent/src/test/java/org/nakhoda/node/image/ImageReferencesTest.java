@@ -2,6 +2,8 @@ package org.nakhoda.node.image;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -42,5 +44,16 @@ class ImageReferencesTest {
     })
     void credentialsAreForARegistryOrAPartOfIt(String key, String repository, boolean fit) {
         assertThat(Keyring.covers(key, repository)).isEqualTo(fit);
+    }
+
+    @Test
+    @Timeout(value = 60, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+    void a_pull_secret_with_many_stars_is_matched_without_backtracking() {
+        String key = "*a".repeat(30) + "*b.example";
+
+        assertThat(Keyring.covers(key, "a".repeat(60) + ".example/app")).isFalse();
+        assertThat(Keyring.covers(key, "a".repeat(60) + "b.example/app")).isTrue();
+        assertThat(Keyring.covers("ab*ba.example", "aba.example/app")).isFalse();
+        assertThat(ImageReferences.isName("a".repeat(2000))).isFalse();
     }
 }

@@ -68,6 +68,7 @@ final class Zone {
     private String charged = "";
 
     private Optional<String> problem = Optional.empty();
+    private long size;
 
     private static final class BudgetExhaustedException extends RuntimeException {
         private static final long serialVersionUID = 1L;
@@ -169,9 +170,15 @@ final class Zone {
     }
 
     private void charge(int bytes) {
+        size += bytes;
         if (!budget.tryCharge(charged, bytes)) {
             throw new BudgetExhaustedException();
         }
+    }
+
+    /** An estimate of its heap, which also measures the work of building it. */
+    long bytes() {
+        return size;
     }
 
     /** The Services that lack records. */

@@ -11,6 +11,7 @@ import io.fabric8.kubernetes.api.model.discovery.v1.EndpointSliceBuilder;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -44,6 +45,26 @@ class ZoneSizeTest {
     }
 
     @Test
+    void a_large_zone_is_rebuilt_at_most_once_a_second() {
+        AtomicLong nanos = new AtomicLong();
+        ZoneCache cache = new ZoneCache(
+                new DnsServer.Source(
+                        "cluster.local",
+                        List.of(PODS),
+                        () -> List.of(headless("shop", "db")),
+                        () -> List.of(slice("shop", "db", 40, 1_000)),
+                        List::of),
+                warnings -> {},
+                nanos::get);
+        Zone first = cache.get();
+
+        cache.changed();
+        assertThat(cache.get()).isSameAs(first);
+        nanos.set(1_000_000_000);
+        assertThat(cache.get()).isNotSameAs(first);
+    }
+
+    @Test
     @Tag("long")
     void ten_times_a_large_service_fits_into_the_default_heap() throws IOException {
         SmallHeap.run(List.of(), Large.class);
@@ -58,9 +79,11 @@ class ZoneSizeTest {
                 services.add(headless("greedy" + i, "db"));
                 slices.add(slice("greedy" + i, "db", 10_000, 1_000));
             }
+            AtomicLong seconds = new AtomicLong();
             ZoneCache cache = new ZoneCache(
                     new DnsServer.Source("cluster.local", List.of(PODS), () -> services, () -> slices, List::of),
-                    warnings -> {});
+                    warnings -> {},
+                    () -> seconds.incrementAndGet() * 1_000_000_000);
             for (int i = 0; i < 2; i++) {
                 assertThat(cache.get().find(Name.fromConstantString("db.large.svc.cluster.local.")))
                         .hasSize(4096);

@@ -75,10 +75,12 @@ class PodFilesTest {
         RandomText.forAll(VolumeException.class, text -> {
             String path = text.next().replace("\u00e9", "e");
 
-            new Payload(new HeapBudget(Integer.MAX_VALUE).lease())
-                    .add(path, new Payload.Content(new byte[0], 0644, null));
+            Payload payload = new Payload(new HeapBudget(Integer.MAX_VALUE).lease());
+            payload.add(path, new Payload.Content(new byte[0], 0644, null));
 
-            assertThat(data.resolve(path).normalize().toString()).isEqualTo(data + "/" + path);
+            String written = payload.files().keySet().iterator().next();
+            assertThat(data.resolve(written).normalize().toString()).isEqualTo(data + "/" + written);
+            assertThat(data.resolve(path).normalize().toString()).isEqualTo(data + "/" + written);
         });
     }
 

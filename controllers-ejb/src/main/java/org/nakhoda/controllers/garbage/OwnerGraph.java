@@ -144,13 +144,15 @@ final class OwnerGraph {
         }
     }
 
+    /** Without objects of other namespaces, whose references are invalid and must not hold up the owner's deletion. */
     List<Node> dependentsOf(String uid) {
         graphLock.lock();
         try {
+            Node owner = nodes.get(uid);
             List<Node> found = new ArrayList<>();
             for (String dependent : dependents.getOrDefault(uid, Set.of())) {
                 Node node = nodes.get(dependent);
-                if (node != null) {
+                if (node != null && (owner == null || owner.mayOwn(node.metadata()))) {
                     found.add(node);
                 }
             }

@@ -82,6 +82,22 @@ class OwnerGraphTest {
     }
 
     @Test
+    void anObjectOfAnotherNamespaceIsNoDependent() {
+        seen(SETS, object("set", true, List.of(Finalizers.FOREGROUND)));
+        seen(
+                PODS,
+                new ObjectMetadata(
+                        new ObjectName("other", "pod"),
+                        "pod",
+                        "1",
+                        true,
+                        List.of("example.com/keep"),
+                        List.of(owner("set", true))));
+
+        assertThat(graph.dependentsOf("set")).isEmpty();
+    }
+
+    @Test
     void anOwnerThatOrphansIsLookedAt() {
         assertThat(seen(SETS, object("set", true, List.of(Finalizers.ORPHAN)))).containsExactly("set");
     }

@@ -148,7 +148,10 @@ final class Exchange {
         if (others) {
             atTheEnd(work::interrupt);
         }
-        task = connection.line(others).add(work);
+        Optional<String> share = others ? hall.api().shareOf(head) : Optional.empty();
+        task = share.isPresent()
+                ? hall.passers().addShared(share.get(), work)
+                : connection.line(others).add(work);
         arriving.advance(weight + bytes.length);
     }
 

@@ -71,7 +71,7 @@ public final class FrontDoor implements AutoCloseable {
         this.requests = new Semaphore(limits.requests());
         Semaphore tunnels = new Semaphore(limits.tunnels());
         Workers workers = new Workers(threads, Limits.WORKERS, Limits.WORKERS_OF_A_CONNECTION);
-        Workers passers = new Workers(threads, Limits.WORKERS, Limits.WORKERS_OF_A_CONNECTION);
+        Workers passers = new Workers(threads, Limits.PASSERS, Limits.PASSERS_OF_A_LINE);
         for (EventExecutor loop : loops) {
             Hall hall = new Hall(
                     api,

@@ -39,6 +39,12 @@ public record Limits(int connections, int requests, int tunnels, Room idle, Room
 
     static final int WORKERS_OF_A_CONNECTION = 64;
 
+    /** Requests that wait for another server at a time. A tenant's pod can make them wait for ever. */
+    static final int PASSERS = 1_024;
+
+    /** Of one namespace, or of one connection for requests without a namespace. */
+    static final int PASSERS_OF_A_LINE = 128;
+
     /** Bytes that a client may send ahead of whoever reads its stream. */
     static final int WINDOW = 256 * 1024;
 

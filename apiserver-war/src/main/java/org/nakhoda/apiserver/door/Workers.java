@@ -3,7 +3,9 @@ package org.nakhoda.apiserver.door;
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.HashMap;
 import java.util.LinkedHashSet;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
@@ -25,6 +27,10 @@ final class Workers {
     @GuardedBy("lock")
     private final Set<Line> turns = new LinkedHashSet<>();
 
+    /** The shared lines that have a task, waiting or running. */
+    @GuardedBy("lock")
+    private final Map<String, Line> shared = new HashMap<>();
+
     @GuardedBy("lock")
     private int free;
 
@@ -35,10 +41,46 @@ final class Workers {
         this.placesOfALine = placesOfALine;
     }
 
-    /** The tasks of one connection. */
+    /** Adds a task to the line that all tasks with this key share, so that opening more connections gains no places. */
+    Task addShared(String key, Consumer<Task> work) {
+        Task task;
+        Task next;
+        synchronized (lock) {
+            Line line = shared.computeIfAbsent(key, Line::new);
+            task = new Task(line, work);
+            line.waiting.add(task);
+            next = nextLocked(line);
+        }
+        begin(next);
+        return task;
+    }
+
+    int sharedLines() {
+        synchronized (lock) {
+            return shared.size();
+        }
+    }
+
+    @GuardedBy("lock")
+    private void forgetIfIdleLocked(Line line) {
+        if (line.running == 0 && line.waiting.isEmpty()) {
+            shared.remove(line.key, line);
+        }
+    }
+
+    /** The tasks of one connection, or of one key. */
     final class Line {
+        private final String key;
         private final Deque<Task> waiting = new ArrayDeque<>(2);
         private int running;
+
+        Line() {
+            this("");
+        }
+
+        private Line(String key) {
+            this.key = key;
+        }
 
         Task add(Consumer<Task> work) {
             Task task = new Task(this, work);
@@ -72,6 +114,7 @@ final class Workers {
                 if (line.waiting.isEmpty()) {
                     turns.remove(line);
                 }
+                forgetIfIdleLocked(line);
                 return waited;
             }
         }
@@ -89,6 +132,7 @@ final class Workers {
             synchronized (lock) {
                 free++;
                 line.running--;
+                forgetIfIdleLocked(line);
                 return nextLocked(line);
             }
         }

@@ -37,6 +37,17 @@ public final class HttpApi implements AutoCloseable {
                 || ResourcePath.parse(path).filter(ResourcePath::isPodStream).isPresent();
     }
 
+    /**
+     * Whose share of the workers a request that {@link #waitsForOthers} takes: its namespace's, because a team's pod may never respond.
+     * The console's ports do not show their namespace and have one share together. Empty for other requests.
+     */
+    public Optional<String> shareOf(RequestHead head) {
+        List<String> path = path(head);
+        return !path.isEmpty() && path.get(0).equals("console")
+                ? Optional.of("/console")
+                : ResourcePath.parse(path).map(ResourcePath::namespace).filter(namespace -> !namespace.isEmpty());
+    }
+
     /** Empty if the path is invalid, which {@link #answer} reports. */
     private List<String> path(RequestHead head) {
         try {

@@ -44,6 +44,22 @@ class WorkersTest {
     }
 
     @Test
+    void tasks_with_one_key_share_their_places_and_leave_nothing_behind() {
+        Workers workers = new Workers(threads::add, 2, 1);
+        workers.addShared("team-a", task -> done.add("a1"));
+        workers.addShared("team-a", task -> done.add("a2"));
+        assertThat(threads).hasSize(1);
+
+        workers.addShared("team-b", task -> done.add("b"));
+        assertThat(threads).hasSize(2);
+        workers.addShared("team-c", task -> done.add("c")).cancel();
+
+        threads.forEach(Runnable::run);
+        assertThat(done).containsExactly("a1", "a2", "b");
+        assertThat(workers.sharedLines()).isZero();
+    }
+
+    @Test
     void who_waits_for_a_client_lets_the_next_one_work() {
         Workers.Line line = new Workers(threads::add, 1, 1).new Line();
         line.add(task -> {

@@ -142,7 +142,7 @@ class NodeCertificatesTest {
         // once this is issued, the controllers know the Node
         issued(request(node, SERVING, subject("w6.example"), address("10.0.0.12")));
 
-        denied(request(as(TOKEN), CLIENT, subject("w6.example")), "--node-name w6.example");
+        denied(request(as(TOKEN), CLIENT, subject("w6.example")), "--for-node w6.example");
         denied(request(tokenFor("w7"), CLIENT, subject("w6.example")), "for another node name");
         Client bound = tokenFor("w6.example");
         denied(request(bound, CLIENT, subject("unused")), "for another node name");

@@ -113,7 +113,7 @@ public final class NodeClientApproval implements Reconciler<ObjectName> {
         }
         return existing.isPresent() && !boundToNode
                 ? Optional.of("the node " + node
-                        + " exists; replacing its machine needs a token from `nakhoda token --worker --node-name "
+                        + " exists; replacing its machine needs a token from `nakhoda token --worker --for-node "
                         + node + "`")
                 : Optional.empty();
     }

@@ -33,7 +33,7 @@ final class TokenCommand extends ClusterCommand {
     @Option(names = "--worker", description = "for a machine that only runs pods")
     private boolean worker;
 
-    @Option(names = "--node-name", paramLabel = "NAME", description = NODE_NAME_HELP)
+    @Option(names = "--for-node", paramLabel = "NAME", description = NODE_NAME_HELP)
     private Optional<String> nodeName = Optional.empty();
 
     @Override
@@ -60,7 +60,7 @@ final class TokenCommand extends ClusterCommand {
         @Option(names = "--worker", description = "for a machine that only runs pods")
         private boolean worker;
 
-        @Option(names = "--node-name", paramLabel = "NAME", description = NODE_NAME_HELP)
+        @Option(names = "--for-node", paramLabel = "NAME", description = NODE_NAME_HELP)
         private Optional<String> nodeName = Optional.empty();
 
         @Override

@@ -44,10 +44,10 @@ public final class Tokens {
             BootstrapToken.Joiner joiner, Optional<String> nodeName, Duration lifetime, String description)
             throws Failure, IOException, InterruptedException {
         if (nodeName.isPresent() && joiner != BootstrapToken.Joiner.WORKER) {
-            throw new Failure("--node-name needs --worker: a token for masters cannot be restricted");
+            throw new Failure("--for-node needs --worker: a token for masters cannot be restricted");
         }
         if (nodeName.filter(name -> Names.subdomain(name) != null).isPresent()) {
-            throw new Failure("--node-name " + nodeName.get() + " is not a valid node name");
+            throw new Failure("--for-node " + nodeName.get() + " is not a valid node name");
         }
         BootstrapToken token = BootstrapToken.random();
         ask(

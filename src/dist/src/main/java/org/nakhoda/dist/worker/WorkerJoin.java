@@ -205,7 +205,7 @@ public final class WorkerJoin {
         }
         if (node.isPresent() && !isTokenFor(api, name)) {
             throw new Failure("the cluster has a node " + name
-                    + " already. If this machine replaces it, get a token with `nakhoda token --worker --node-name "
+                    + " already. If this machine replaces it, get a token with `nakhoda token --worker --for-node "
                     + name + "` on a master; otherwise give this machine another name with --node-name");
         }
     }

@@ -254,7 +254,7 @@ class WorkerJoinTest {
         server.says("GET /api/v1/nodes/w1", 200, "{}").says(review, 201, groups.formatted("workers"));
         assertThatThrownBy(() -> join(server.hash()))
                 .isInstanceOf(Failure.class)
-                .hasMessageContaining("nakhoda token --worker --node-name w1");
+                .hasMessageContaining("nakhoda token --worker --for-node w1");
 
         server.saysInstead(review, 201, groups.formatted("node:w1"));
         assertThat(join(server.hash()).nodeName()).isEqualTo("w1");

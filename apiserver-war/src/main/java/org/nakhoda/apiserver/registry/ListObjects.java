@@ -78,7 +78,7 @@ final class ListObjects {
         Selection selection = Selection.of(call.request(), call.type()).named(call.name());
         ListOptions options = ListOptions.of(call.request());
         Listing listing = listing(call, options);
-        return page(listing, start(call, listing.objects(), options.from()), options.limit(), selection);
+        return page(listing, start(call, listing.objects(), options.from()), options, selection);
     }
 
     private Listing listing(Call call, ListOptions options) {
@@ -134,7 +134,9 @@ final class ListObjects {
         return low;
     }
 
-    private static Selected page(Listing listing, int start, long limit, Selection selection) {
+    private static Selected page(Listing listing, int start, ListOptions options, Selection selection) {
+        long limit = options.limit();
+        long bytesLeft = options.limitBytes() == 0 ? Long.MAX_VALUE : options.limitBytes();
         List<StoredObject> objects = listing.objects();
         boolean everything = selection.everything();
         if (everything && limit == 0) {
@@ -142,10 +144,11 @@ final class ListObjects {
         }
         List<StoredObject> chosen = new ArrayList<>();
         int at = start;
-        for (; at < objects.size() && (limit == 0 || chosen.size() < limit); at++) {
+        for (; at < objects.size() && (limit == 0 || chosen.size() < limit) && bytesLeft > 0; at++) {
             StoredObject object = objects.get(at);
             if (everything || selection.matches(object)) {
                 chosen.add(object);
+                bytesLeft -= object.json().length;
             }
         }
         if (at == objects.size()) {

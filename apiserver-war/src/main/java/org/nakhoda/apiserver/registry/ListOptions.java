@@ -15,8 +15,10 @@ import org.nakhoda.apiserver.watch.ReadRevision;
  * @param freshness how {@code revision} is meant
  * @param revision empty for the newest state; 0 for any state
  * @param limit 0 for no limit
+ * @param limitBytes a page ends with the object that takes it to this size as stored; 0 for no limit. Not in Kubernetes
  */
-record ListOptions(Freshness freshness, Optional<Revision> revision, Optional<ContinueToken> from, long limit) {
+record ListOptions(
+        Freshness freshness, Optional<Revision> revision, Optional<ContinueToken> from, long limit, long limitBytes) {
     enum Freshness {
         /** The state at the revision, or none. */
         EXACT,
@@ -35,6 +37,7 @@ record ListOptions(Freshness freshness, Optional<Revision> revision, Optional<Co
         String match = request.parameter("resourceVersionMatch").orElse("");
         String token = request.parameter("continue").orElse("");
         long limit = number(request, "limit");
+        long limitBytes = limit == 0 ? 0 : number(request, "limitBytes");
         // a list is there at once, but what no client can mean is no list option
         number(request, "timeoutSeconds");
         check(request, revision, match, !token.isEmpty());
@@ -42,13 +45,15 @@ record ListOptions(Freshness freshness, Optional<Revision> revision, Optional<Co
             if (revision.isPresent() && revision.get().value() != 0) {
                 throw ApiException.badRequest("specifying resource version is not allowed when using continue");
             }
-            return new ListOptions(Freshness.EXACT, Optional.empty(), Optional.of(ContinueToken.parse(token)), limit);
+            return new ListOptions(
+                    Freshness.EXACT, Optional.empty(), Optional.of(ContinueToken.parse(token)), limit, limitBytes);
         }
         boolean exact = match.equals("Exact")
                 || match.isEmpty()
                         && limit > 0
                         && revision.filter(r -> r.value() != 0).isPresent();
-        return new ListOptions(exact ? Freshness.EXACT : Freshness.NOT_OLDER, revision, Optional.empty(), limit);
+        return new ListOptions(
+                exact ? Freshness.EXACT : Freshness.NOT_OLDER, revision, Optional.empty(), limit, limitBytes);
     }
 
     private static void check(ApiRequest request, Optional<Revision> revision, String match, boolean continued) {

@@ -62,6 +62,17 @@ class ListsTest {
     }
 
     @Test
+    void a_page_ends_with_the_object_that_reaches_limit_bytes() {
+        JsonNode first = api.get(maps + "?limit=500&limitBytes=1").expect(200);
+        JsonNode rest = api.get(maps + "?limit=500&limitBytes=1000000&continue="
+                        + first.at("/metadata/continue").asString())
+                .expect(200);
+
+        assertThat(names(first)).containsExactly("a");
+        assertThat(names(rest)).containsExactly("b", "c", "d", "e");
+    }
+
+    @Test
     void selectors_choose_by_labels_and_by_fields() {
         assertThat(names(api.get(maps + "?labelSelector=tier%3Dfront").expect(200)))
                 .containsExactly("a", "b");

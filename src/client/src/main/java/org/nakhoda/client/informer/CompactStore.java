@@ -1,6 +1,7 @@
 package org.nakhoda.client.informer;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
+import java.lang.ref.WeakReference;
 import java.util.ArrayDeque;
 import java.util.Map;
 import java.util.Queue;
@@ -8,56 +9,85 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.nakhoda.client.queue.ObjectName;
 
 /**
- * What an informer keeps. Objects that somebody touched lately are kept as they are; the others as packed JSON, for an object of
- * the client library's classes takes up to ten times the room of its text: a hundred thousand pods would fill a gigabyte.
+ * An informer's cache. Recently used objects are kept decoded and the others as compressed JSON, because a decoded object takes many
+ * times the room of its text: a hundred thousand pods would fill a gigabyte.
  *
  * <pre>
- *   put ──> RECENT ──{@link #RECENT} others touched since, this one not──> PACKED ──get──> RECENT
+ *   put ──> RECENT ──too many others used since, this one not──> PACKED ──get──> RECENT
  * </pre>
  *
- * An object that is read by itself or through an index becomes recent; one that is passed by in a walk over all stays packed.
- * Many threads may read while one writes.
+ * An object that is read by itself or through an index becomes recent; a walk over all objects leaves them packed. Readers that hold
+ * the same packed object at the same time share one decoded copy. Many threads may read while one writes.
  */
 final class CompactStore<T> {
-    /** Enough for what controllers work on at a time; some 10 MB of pods. */
+    /** Enough for what controllers work on at a time. */
     static final int RECENT = 1000;
 
-    /** An object as it is, with its JSON; {@code touched} gives it a second chance when its turn to be packed comes. */
+    /** The JSON of the recent objects together. */
+    static final long RECENT_BYTES = 8L << 20;
+
+    /** A decoded object; {@code touched} gives it a second chance when its turn to be packed comes. */
     private static final class Recent<T> {
         private final T object;
-        private final byte[] json;
+        private final Supplier<Packed<T>> packed;
         private final Turn turn;
         private volatile boolean touched;
 
-        Recent(ObjectName name, T object, byte[] json) {
-            this.turn = new Turn(name);
+        Recent(Turn turn, T object, Supplier<Packed<T>> packed) {
+            this.turn = turn;
             this.object = object;
-            this.json = json;
+            this.packed = packed;
+        }
+    }
+
+    private static final class Packed<T> {
+        private final byte[] bytes;
+
+        @GuardedBy("this")
+        private WeakReference<T> decoded;
+
+        Packed(byte[] bytes) {
+            this.bytes = bytes;
+        }
+
+        synchronized T decode(CompactStore<T> store) {
+            T object = decoded == null ? null : decoded.get();
+            if (object == null) {
+                object = store.reader.apply(store.packing.unpack(bytes));
+                decoded = new WeakReference<>(object);
+            }
+            return object;
         }
     }
 
     /** A place in the queue. It does not hold its object, which may be replaced or removed long before the turn comes. */
     private static final class Turn {
         private final ObjectName name;
+        private final int bytes;
 
-        Turn(ObjectName name) {
+        Turn(ObjectName name, int bytes) {
             this.name = name;
+            this.bytes = bytes;
         }
     }
 
     private final Function<byte[], T> reader;
     private final Packing packing = new Packing();
-    /** Either a {@code Recent} or the bytes of a packed object. */
+    /** Either a {@code Recent} or a {@code Packed}. */
     private final Map<ObjectName, Object> items = new ConcurrentHashMap<>();
 
     private final ReentrantLock turnsLock = new ReentrantLock();
 
     @GuardedBy("turnsLock")
     private final Queue<Turn> turns = new ArrayDeque<>();
+
+    @GuardedBy("turnsLock")
+    private long turnBytes;
 
     /** @param reader makes an object of its JSON */
     CompactStore(Function<byte[], T> reader) {
@@ -66,7 +96,7 @@ final class CompactStore<T> {
 
     /** @return the former state; null if there was none */
     T put(ObjectName name, T object, byte[] json) {
-        Recent<T> item = new Recent<>(name, object, json);
+        Recent<T> item = new Recent<>(new Turn(name, json.length), object, () -> new Packed<>(packing.pack(json)));
         T former = object(items.put(name, item));
         queue(item.turn);
         return former;
@@ -80,11 +110,12 @@ final class CompactStore<T> {
     /** Null if there is none. */
     T get(ObjectName name) {
         Object item = items.get(name);
-        if (item instanceof byte[] packed) {
-            byte[] json = packing.unpack(packed);
-            Recent<T> recent = new Recent<>(name, reader.apply(json), json);
+        if (item instanceof Packed<?>) {
+            Packed<T> packed = packed(item);
+            Turn turn = new Turn(name, Packing.unpackedLength(packed.bytes));
+            Recent<T> recent = new Recent<>(turn, packed.decode(this), () -> packed);
             if (items.replace(name, packed, recent)) {
-                queue(recent.turn);
+                queue(turn);
             }
             return recent.object;
         }
@@ -104,7 +135,7 @@ final class CompactStore<T> {
 
     /** How many are kept as they are; for tests. */
     long recentCount() {
-        return items.values().stream().filter(item -> !(item instanceof byte[])).count();
+        return items.values().stream().filter(item -> item instanceof Recent<?>).count();
     }
 
     @SuppressWarnings("unchecked")
@@ -112,27 +143,35 @@ final class CompactStore<T> {
         return (Recent<T>) item;
     }
 
+    @SuppressWarnings("unchecked")
+    private Packed<T> packed(Object item) {
+        return (Packed<T>) item;
+    }
+
     private T object(Object item) {
         if (item == null) {
             return null;
         }
-        return item instanceof byte[] packed ? reader.apply(packing.unpack(packed)) : recent(item).object;
+        return item instanceof Packed<?> ? packed(item).decode(this) : recent(item).object;
     }
 
     private void queue(Turn turn) {
         turnsLock.lock();
         try {
             turns.add(turn);
-            while (turns.size() > RECENT) {
+            turnBytes += turn.bytes;
+            while (turns.size() > RECENT || turnBytes > RECENT_BYTES) {
                 Turn first = turns.remove();
+                turnBytes -= first.bytes;
                 if (!(items.get(first.name) instanceof Recent<?> item) || item.turn != first) {
                     continue; // replaced or removed meanwhile
                 }
                 if (item.touched) {
                     item.touched = false;
                     turns.add(first);
+                    turnBytes += first.bytes;
                 } else {
-                    items.replace(first.name, item, packing.pack(item.json));
+                    items.replace(first.name, item, item.packed.get());
                 }
             }
         } finally {

@@ -16,6 +16,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import org.nakhoda.client.queue.ObjectName;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -122,6 +123,11 @@ public final class Informer<T extends HasMetadata> implements Lister<T> {
     @Override
     public List<T> all() {
         return store.values().toList();
+    }
+
+    @Override
+    public Stream<T> stream() {
+        return store.values();
     }
 
     @Override

@@ -3,6 +3,7 @@ package org.nakhoda.client.informer;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.nakhoda.client.queue.ObjectName;
 
 /**
@@ -12,7 +13,13 @@ import org.nakhoda.client.queue.ObjectName;
 public interface Lister<T extends HasMetadata> {
     Optional<T> get(ObjectName name);
 
+    /** Decodes all objects at once. Use {@link #stream} for kinds that tenants can create. */
     List<T> all();
+
+    /** Decodes one object at a time. */
+    default Stream<T> stream() {
+        return all().stream();
+    }
 
     /** How many there are, without reading any. */
     default int size() {

@@ -14,12 +14,15 @@ final class Packing {
     /** How long the text is stands before it. */
     private static final int HEAD = Integer.BYTES;
 
+    /** Deflate looks back no further. */
+    private static final int WINDOW = 32 * 1024;
+
     private byte[] dictionary;
     private final Deflater deflater = new Deflater(Deflater.BEST_SPEED, true);
 
     synchronized byte[] pack(byte[] json) {
         if (dictionary == null) {
-            dictionary = json;
+            dictionary = Arrays.copyOf(json, Math.min(json.length, WINDOW));
         }
         deflater.reset();
         deflater.setDictionary(dictionary);
@@ -39,11 +42,16 @@ final class Packing {
         return Arrays.copyOf(packed, length);
     }
 
-    byte[] unpack(byte[] packed) {
+    static int unpackedLength(byte[] packed) {
         int size = 0;
         for (int i = 0; i < HEAD; i++) {
             size |= (packed[i] & 0xFF) << (8 * i);
         }
+        return size;
+    }
+
+    byte[] unpack(byte[] packed) {
+        int size = unpackedLength(packed);
         byte[] json = new byte[size];
         Inflater inflater = new Inflater(true);
         try {

@@ -23,6 +23,7 @@ import java.util.concurrent.locks.ReentrantLock;
 import org.nakhoda.api.json.Json;
 import org.nakhoda.client.queue.Backoff;
 import org.nakhoda.client.queue.Delays;
+import org.nakhoda.client.write.ObjectPath;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import tools.jackson.core.JacksonException;
@@ -40,7 +41,6 @@ import tools.jackson.core.JacksonException;
 final class Reflector {
     private static final Logger LOG = LoggerFactory.getLogger(Reflector.class);
     private static final Backoff BACKOFF = new Backoff(Duration.ofMillis(200), Duration.ofSeconds(30));
-    private static final int PAGE = 500;
     /** So many failures in a row are no hiccup. */
     private static final int TROUBLE = 3;
 
@@ -220,7 +220,7 @@ final class Reflector {
         if (!isRunning()) {
             return;
         }
-        String query = "limit=" + PAGE + (continuation.isEmpty() ? "" : "&continue=" + continuation);
+        String query = ObjectPath.PAGE + (continuation.isEmpty() ? "" : "&continue=" + continuation);
         client.getHttpClient()
                 .sendAsync(request(query, collection.listType()).build(), byte[].class)
                 .whenComplete((response, failure) -> serially(() -> {

@@ -40,7 +40,7 @@ public interface Feed<K> {
 
             @Override
             public Stream<K> all() {
-                return informer.all().stream().flatMap(keys);
+                return informer.stream().flatMap(keys);
             }
 
             @Override

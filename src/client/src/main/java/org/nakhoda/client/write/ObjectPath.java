@@ -6,6 +6,9 @@ import java.nio.charset.StandardCharsets;
 
 /** Paths of objects below an API server's root. Each argument stays one path segment, whatever it contains. */
 public final class ObjectPath {
+    /** The query for one page of a list. Servers that do not know {@code limitBytes} ignore it. */
+    public static final String PAGE = "limit=500&limitBytes=" + (4 << 20);
+
     private ObjectPath() {}
 
     public static String of(HasMetadata object) {

@@ -17,8 +17,6 @@ public final class RawObjects {
     /** For a DELETE's query: what the object owns goes, too, also for the kinds that leave it by default. */
     public static final String WITH_DEPENDENTS = "propagationPolicy=Background";
 
-    private static final int PORTION = 500;
-
     private final KubernetesClient client;
 
     public RawObjects(KubernetesClient client) {
@@ -62,7 +60,7 @@ public final class RawObjects {
     }
 
     private static String portion(String continuation) {
-        return "?limit=" + PORTION + (continuation.isEmpty() ? "" : "&continue=" + continuation);
+        return "?" + ObjectPath.PAGE + (continuation.isEmpty() ? "" : "&continue=" + continuation);
     }
 
     private static String continuation(JsonNode list) {

@@ -8,6 +8,8 @@ import io.fabric8.kubernetes.api.model.Quantity;
 import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
 import java.lang.ref.WeakReference;
 import java.nio.charset.StandardCharsets;
+import java.util.Comparator;
+import java.util.List;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
@@ -32,6 +34,26 @@ class CompactStoreTest {
             assertThat(store.get(key(i))).isEqualTo(pod(i));
         }
         assertThat(store.values()).hasSize(MANY).contains(pod(0), pod(MANY - 1));
+    }
+
+    @Test
+    void few_large_objects_stay_decoded_and_their_readers_share_a_copy() {
+        String mebibyte = "x".repeat(1 << 20);
+        for (int i = 0; i < 20; i++) {
+            put(
+                    i,
+                    new PodBuilder(pod(i))
+                            .editMetadata()
+                            .addToAnnotations("large", mebibyte)
+                            .endMetadata()
+                            .build());
+        }
+
+        assertThat(store.recentCount()).isEqualTo(7);
+        List<Pod> first = store.values().toList();
+        assertThat(store.values().toList())
+                .usingElementComparator(Comparator.comparingInt(System::identityHashCode))
+                .isEqualTo(first);
     }
 
     @Test

@@ -71,7 +71,7 @@ final class Sites {
                                                 node.getMetadata().getName())
                                         .stream()
                                         .flatMap(Sites::marked))),
-                Feed.of(drivers, driver -> volumes.all().stream()
+                Feed.of(drivers, driver -> volumes.stream()
                         .flatMap(volume -> CsiVolumeId.of(volume).stream())
                         .filter(id -> id.driver().equals(driver.getMetadata().getName()))));
     }

@@ -82,7 +82,7 @@ public final class DaemonSetController implements Reconciler<ObjectName> {
                         new DaemonSetController(context, sets, pods, nodes, context.clientFor(ACCOUNT), writes))
                 .fedBy(Feed.of(sets))
                 .fedBy(Feed.lookedUp(context.informers().of(ControllerRevision.class)))
-                .fedBy(Feed.of(nodes, node -> sets.all().stream().map(ObjectName::of)))
+                .fedBy(Feed.of(nodes, node -> sets.stream().map(ObjectName::of)))
                 .fedBy(Feed.of(pods, PodOwners.keys("DaemonSet", sets, set -> set.getSpec()
                         .getSelector())))
                 .workers(2)

@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.nakhoda.client.informer.Lister;
 import org.nakhoda.client.meta.Owners;
+import org.nakhoda.client.queue.ObjectName;
 import org.nakhoda.client.reconcile.ControllerRunner;
 import org.nakhoda.client.reconcile.Feed;
 import org.nakhoda.client.reconcile.Reconciler;
@@ -40,21 +41,32 @@ public final class FinishedPods implements Reconciler<String> {
 
     @Override
     public Result reconcile(String key) {
-        surplus(pods.all(), MOST).forEach(pod -> Deletion.immediate().of(pod, client));
+        surplus(pods.stream(), MOST).forEach(ended -> pods.get(ended.name())
+                .filter(pod -> pod.getMetadata().getUid().equals(ended.uid()))
+                .ifPresent(pod -> Deletion.immediate().of(pod, client)));
         return Result.after(PAUSE);
     }
 
-    static List<Pod> surplus(List<Pod> pods, int most) {
-        List<Pod> ended = pods.stream()
-                .filter(PodFacts::isFinished)
+    /** What the choice needs of a pod: all finished pods of a cluster would not fit into memory decoded. */
+    record Ended(ObjectName name, String uid, boolean evicted, String created) {
+        Ended(Pod pod) {
+            this(
+                    ObjectName.of(pod),
+                    pod.getMetadata().getUid(),
+                    "Evicted".equals(pod.getStatus().getReason()),
+                    pod.getMetadata().getCreationTimestamp());
+        }
+    }
+
+    static List<Ended> surplus(Stream<Pod> pods, int most) {
+        List<Ended> ended = pods.filter(PodFacts::isFinished)
                 .filter(pod -> !Owners.isTerminating(pod))
+                .map(Ended::new)
                 .toList();
         return ended.size() <= most
                 ? List.of()
                 : ended.stream()
-                        .sorted(Comparator.<Pod, Boolean>comparing(
-                                        pod -> !"Evicted".equals(pod.getStatus().getReason()))
-                                .thenComparing(pod -> pod.getMetadata().getCreationTimestamp()))
+                        .sorted(Comparator.comparing(Ended::evicted).reversed().thenComparing(Ended::created))
                         .limit(ended.size() - most)
                         .toList();
     }

@@ -4,17 +4,24 @@ import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Function;
+import org.nakhoda.api.json.Json;
+import org.nakhoda.client.connect.Serialization;
 import org.nakhoda.client.informer.Informer;
 import org.nakhoda.client.meta.Owners;
 import org.nakhoda.client.queue.ObjectName;
 import org.nakhoda.client.reconcile.ControllerRunner;
 import org.nakhoda.client.reconcile.Feed;
 import org.nakhoda.client.volume.PodClaims;
+import org.nakhoda.client.write.ObjectPath;
+import org.nakhoda.client.write.RawObjects;
 import org.nakhoda.controllers.ControllerContext;
 
 /** A claim stays while a pod that has a node names it. Pods without a node cannot come to use a claim that is to go. */
 public final class ClaimProtection {
     private static final String FINALIZER = "kubernetes.io/pvc-protection";
+    private static final Function<byte[], Pod> POD_READER = Serialization.reader(Pod.class);
 
     private ClaimProtection() {}
 
@@ -35,8 +42,18 @@ public final class ClaimProtection {
     private static boolean used(PersistentVolumeClaim claim, Informer<Pod> pods, KubernetesClient client) {
         ObjectName key = ObjectName.of(claim);
         return pods.indexed(PodClaims.INDEX, key.toString()).stream().anyMatch(pod -> uses(pod, claim))
-                || client.pods().inNamespace(key.namespace()).list().getItems().stream()
-                        .anyMatch(pod -> uses(pod, claim));
+                || usedByStoredPod(claim, client);
+    }
+
+    private static boolean usedByStoredPod(PersistentVolumeClaim claim, KubernetesClient client) {
+        AtomicBoolean used = new AtomicBoolean();
+        new RawObjects(client)
+                .each(ObjectPath.collection("v1", "pods", claim.getMetadata().getNamespace()), pod -> {
+                    if (!used.get() && pod.path("spec").has("volumes")) {
+                        used.set(uses(POD_READER.apply(Json.bytes(pod)), claim));
+                    }
+                });
+        return used.get();
     }
 
     /** A pod that is shut down and waits for its own claims to go does not hold them: neither would ever go. */

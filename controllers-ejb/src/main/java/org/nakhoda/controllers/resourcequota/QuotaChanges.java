@@ -19,7 +19,7 @@ record QuotaChanges(Informer<ResourceQuota> quotas) implements Feed<ObjectName> 
 
     @Override
     public Stream<ObjectName> all() {
-        return quotas.all().stream().map(ObjectName::of);
+        return quotas.stream().map(ObjectName::of);
     }
 
     @Override

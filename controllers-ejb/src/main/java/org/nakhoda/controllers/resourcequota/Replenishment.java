@@ -126,7 +126,7 @@ final class Replenishment implements Feed<ObjectName>, AutoCloseable {
     }
 
     private void wakeAll() {
-        quotas.all().forEach(this::wake);
+        quotas.stream().forEach(this::wake);
     }
 
     private void wake(ResourceQuota quota) {

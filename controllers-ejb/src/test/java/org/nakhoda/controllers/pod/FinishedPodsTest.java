@@ -29,9 +29,9 @@ class FinishedPodsTest {
                 ended("evicted", "2026-01-02T00:00:00Z", "Evicted"),
                 pod("running"));
 
-        assertThat(FinishedPods.surplus(pods, 1))
-                .extracting(pod -> pod.getMetadata().getName())
+        assertThat(FinishedPods.surplus(pods.stream(), 1))
+                .extracting(pod -> pod.name().name())
                 .containsExactly("evicted", "old");
-        assertThat(FinishedPods.surplus(pods, 3)).isEmpty();
+        assertThat(FinishedPods.surplus(pods.stream(), 3)).isEmpty();
     }
 }

@@ -25,7 +25,8 @@ final class Samples {
         return new ObjectIndexer.Indexed(
                 metadata.path("uid").asString(),
                 Map.of("app", metadata.path("labels").path("app").asString()),
-                Map.of());
+                Map.of(),
+                0);
     };
 
     private Samples() {}

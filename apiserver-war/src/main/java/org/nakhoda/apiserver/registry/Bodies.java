@@ -4,6 +4,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.nakhoda.api.catalogue.ResourceType;
@@ -55,7 +56,7 @@ final class Bodies {
             throw ApiException.badRequest("the request's body is empty: send an object");
         }
         if (encoding == Encoding.PROTOBUF) {
-            return ProtobufDecoder.decode(body);
+            return ObjectLimits.checkBody(body, ProtobufDecoder.decode(body));
         }
         JsonNode node = encoding == Encoding.YAML ? yaml(call) : json(call);
         if (node instanceof ObjectNode object) {
@@ -86,7 +87,7 @@ final class Bodies {
             List<String> repeated = new ArrayList<>(0);
             JsonNode last = Yaml.parseRepeating(Utf8.text(call.request().body()), repeated);
             note(call, repeated);
-            return last;
+            return ObjectLimits.checkBody(call.request().body(), last);
         } catch (YamlException e) {
             throw ApiException.badRequest("error decoding from yaml: " + e.getMessage());
         } catch (JacksonException e) {
@@ -206,7 +207,9 @@ final class Bodies {
             Function<String, ApiException> refusal) {
         Conformance conformance = Conformance.check(type.schema(), object);
         if (!conformance.readable()
-                && !Conformance.check(type.schema(), stored.deepCopy()).faults().containsAll(conformance.faults())) {
+                && !Set.copyOf(Conformance.check(type.schema(), stored.deepCopy())
+                                .faults())
+                        .containsAll(conformance.faults())) {
             throw refusal.apply(conformance.faultsMessage());
         }
         judge(call, conformance.unknownFields(), refusal);

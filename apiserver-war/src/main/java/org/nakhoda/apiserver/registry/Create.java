@@ -69,6 +69,7 @@ final class Create {
         Consumer<Reservation> end = Reservation::released;
         try {
             Document document = commits.encode(call.type(), object);
+            ObjectLimits.checkObject(document, new byte[0]);
             if (call.options().dryRun()) {
                 if (store.get(call.key(name)).isPresent()) {
                     throw ApiException.alreadyExists(call.resource(), name);

@@ -1,9 +1,12 @@
 package org.nakhoda.apiserver.registry;
 
 import java.time.Clock;
+import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
 import org.nakhoda.api.catalogue.Catalogue;
 import org.nakhoda.api.catalogue.Exposure;
@@ -30,11 +33,18 @@ import org.nakhoda.apiserver.watch.ReadBarrier;
 import org.nakhoda.apiserver.watch.WatchGuard;
 import org.nakhoda.apiserver.watch.Watches;
 import org.nakhoda.db.store.ClusterStore;
+import org.nakhoda.db.store.StoredObject;
 
 /** Finds the kind that a request is about and hands over to the verb. */
 public final class Registry implements ResourceRequests {
     private static final GroupResource NAMESPACES = GroupResource.core("namespaces");
+    private static final Set<String> WRITES = Set.of("create", "update", "patch", "delete", "deletecollection");
 
+    /** Subresources whose bodies are passed on and not decoded. */
+    private static final Set<String> STREAMS = Set.of("proxy", "exec", "attach", "portforward");
+
+    private final WriteBudget budget = new WriteBudget(Runtime.getRuntime().maxMemory() / 8, Duration.ofSeconds(15));
+    private final ClusterStore store;
     private final Catalogue catalogue;
     private final Clock clock;
     private final List<SubresourceHandler> handlers;
@@ -65,6 +75,7 @@ public final class Registry implements ResourceRequests {
             PastStates past,
             Authorizer authorizer,
             Clock clock) {
+        this.store = store;
         this.catalogue = catalogue;
         this.clock = clock;
 
@@ -112,6 +123,25 @@ public final class Registry implements ResourceRequests {
         if (!type.namespaced() && !target.namespace().isEmpty()) {
             target = target.object("", target.name());
         }
+        RequestTarget resolved = target;
+        if (!WRITES.contains(target.verb()) || STREAMS.contains(target.subresource())) {
+            return dispatch(request, resolved, type, handler);
+        }
+        return budget.run(
+                request.body(), largestAffected(target, type), () -> dispatch(request, resolved, type, handler));
+    }
+
+    /** Empty if the write reads no stored object. */
+    private byte[] largestAffected(RequestTarget target, ResourceType type) {
+        Optional<StoredObject> object = target.verb().equals("deletecollection")
+                ? store.list(type.storageResource(), target.namespace()).objects().stream()
+                        .max(Comparator.comparingInt(each -> each.json().length))
+                : store.get(new ResourceKey(type.storageResource(), target.namespace(), target.name()));
+        return object.map(StoredObject::json).orElse(new byte[0]);
+    }
+
+    private ApiResponse dispatch(
+            ApiRequest request, RequestTarget target, ResourceType type, Optional<SubresourceHandler> handler) {
         if (handler.isPresent()) {
             return handler.get().handle(request, target, type);
         }

@@ -238,6 +238,9 @@ final class Update {
         if (!completesDeletion && changesNothing(call, admitted, unchanged, current.json())) {
             return Optional.of(current.json());
         }
+        if (!completesDeletion) {
+            ObjectLimits.checkObject(document, current.json());
+        }
         if (call.options().dryRun()) {
             return Optional.of(unchanged);
         }

@@ -86,10 +86,10 @@ final class EncodedOnce {
             return known;
         }
         if (stored.length > MAX_EACH) {
-            return encode.apply(stored);
+            return LargeDecodes.apply(stored, encode);
         }
         byte[] result = encoded.computeIfAbsent(key, k -> {
-            byte[] made = encode.apply(stored);
+            byte[] made = LargeDecodes.apply(stored, encode);
             order.add(k);
             bytes.addAndGet(made.length + OVERHEAD);
             return made;

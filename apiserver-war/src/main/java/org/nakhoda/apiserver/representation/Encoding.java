@@ -74,12 +74,15 @@ public final class Encoding implements ObjectIndexer {
             throw ApiException.badRequest("the object is nested deeper than " + Json.MAX_STORED_DEPTH
                     + " levels, with the fields that metadata.managedFields repeats; flatten it");
         }
+        byte[] bytes = out.toByteArray();
+        Map<String, String> fields = fields(type, object);
         return new Document(
                 metadata.path("uid").asString(""),
-                out.toByteArray(),
+                bytes,
                 revisionAt,
                 labels(metadata),
-                fields(type, object));
+                fields,
+                CacheCost.of(type.storageResource(), bytes, fields));
     }
 
     private static void write(JsonGenerator json, String field, JsonNode value) {
@@ -95,10 +98,12 @@ public final class Encoding implements ObjectIndexer {
         boolean selectable = type.isPresent() && !type.get().selectableFields().isEmpty();
         ObjectNode object = indexed(bytes, selectable);
         JsonNode metadata = object.path("metadata");
+        Map<String, String> fields = selectable ? fields(type.get(), object) : Map.of();
         return new Indexed(
                 metadata.path("uid").asString(""),
                 labels(metadata),
-                selectable ? fields(type.get(), object) : Map.of());
+                fields,
+                CacheCost.of(key.resource(), bytes, fields));
     }
 
     /**

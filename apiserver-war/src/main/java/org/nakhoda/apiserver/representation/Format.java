@@ -1,10 +1,13 @@
 package org.nakhoda.apiserver.representation;
 
-import java.nio.charset.StandardCharsets;
+import java.io.ByteArrayOutputStream;
+import java.io.OutputStream;
+import java.util.function.BiConsumer;
 import org.nakhoda.api.json.Json;
 import org.nakhoda.api.json.Yaml;
 import org.nakhoda.api.protobuf.ProtobufDecoder;
 import org.nakhoda.api.protobuf.ProtobufEncoder;
+import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /** How a document is written out. */
@@ -18,13 +21,15 @@ enum Format {
     PRETTY_JSON("application/json") {
         @Override
         byte[] write(byte[] json) {
-            return Json.mapper().writerWithDefaultPrettyPrinter().writeValueAsBytes(Json.parse(json));
+            return indented(json, (tree, out) -> Json.mapper()
+                    .writerWithDefaultPrettyPrinter()
+                    .writeValue(out, tree));
         }
     },
     YAML("application/yaml") {
         @Override
         byte[] write(byte[] json) {
-            return Yaml.write(Json.parse(json)).getBytes(StandardCharsets.UTF_8);
+            return indented(json, Yaml::write);
         }
     },
     PROTOBUF(ProtobufDecoder.MEDIA_TYPE) {
@@ -33,6 +38,12 @@ enum Format {
             return ProtobufEncoder.encode((ObjectNode) Json.parse(json));
         }
     };
+
+    /** Larger documents are sent as compact JSON, which is YAML too. */
+    static final int MAX_INDENTED_INPUT = 4 << 20;
+
+    /** Indentation multiplies the size of a deeply nested document. */
+    private static final int MAX_INDENTED_OUTPUT = 16 << 20;
 
     private final String contentType;
 
@@ -46,4 +57,33 @@ enum Format {
 
     /** The document in this format. */
     abstract byte[] write(byte[] json);
+
+    private static byte[] indented(byte[] json, BiConsumer<JsonNode, OutputStream> writer) {
+        if (json.length > MAX_INDENTED_INPUT) {
+            return json;
+        }
+        return LargeDecodes.apply(json, bytes -> {
+            BoundedBuffer out = new BoundedBuffer();
+            writer.accept(Json.parse(bytes), out);
+            return out.overflowed ? bytes : out.toByteArray();
+        });
+    }
+
+    /** Drops what exceeds {@link #MAX_INDENTED_OUTPUT}. */
+    private static final class BoundedBuffer extends ByteArrayOutputStream {
+        private boolean overflowed;
+
+        @Override
+        public synchronized void write(int b) {
+            write(new byte[] {(byte) b}, 0, 1);
+        }
+
+        @Override
+        public synchronized void write(byte[] bytes, int offset, int length) {
+            overflowed |= size() + length > MAX_INDENTED_OUTPUT;
+            if (!overflowed) {
+                super.write(bytes, offset, length);
+            }
+        }
+    }
 }

@@ -108,11 +108,11 @@ public final class Representation {
             return ProtobufForm.list(type, (PlainShape) shape, position, objects);
         }
         Writer list = shape.list(type, position, objects, request);
-        if (format == Format.JSON) {
-            long size = 0;
-            for (byte[] object : stored) {
-                size += object.length;
-            }
+        long size = 0;
+        for (byte[] object : stored) {
+            size += object.length;
+        }
+        if (format == Format.JSON || size > Format.MAX_INDENTED_INPUT) {
             return new Body.Streamed(format.contentType(), size, list);
         }
         ByteArrayOutputStream json = new ByteArrayOutputStream();

@@ -20,6 +20,8 @@ public final class StoredShape {
     /** So many objects are shown to another server at once. */
     private static final int BATCH = 200;
 
+    private static final int BATCH_BYTES = 1 << 20;
+
     private StoredShape() {}
 
     /** @throws org.nakhoda.api.status.ApiException if another server has to make the shape and does not */
@@ -69,8 +71,7 @@ public final class StoredShape {
                 others.add(i);
             }
         }
-        for (int from = 0; from < others.size(); from += BATCH) {
-            List<Integer> batch = others.subList(from, Math.min(from + BATCH, others.size()));
+        for (List<Integer> batch : batches(others, stored)) {
             List<ObjectNode> made = conversion.fromStorage(
                     batch.stream().map(i -> parse(stored.get(i))).toList());
             for (int i = 0; i < made.size(); i++) {
@@ -80,6 +81,17 @@ public final class StoredShape {
             }
         }
         return Arrays.asList(read);
+    }
+
+    private static List<List<Integer>> batches(List<Integer> indexes, List<byte[]> stored) {
+        List<List<Integer>> batches = new ArrayList<>();
+        for (int from = 0, to = 0; from < indexes.size(); from = to) {
+            for (long bytes = 0; to < indexes.size() && to - from < BATCH && bytes < BATCH_BYTES; to++) {
+                bytes += stored.get(indexes.get(to)).length;
+            }
+            batches.add(indexes.subList(from, to));
+        }
+        return batches;
     }
 
     /** Whether {@link #readAll} does its work at once, so that it pays to call it before objects are read one by one. */

@@ -27,15 +27,17 @@ final class TableShape implements Shape {
 
     @Override
     public byte[] object(ResourceType type, byte[] object, ApiRequest request) {
-        return one(writer(type, request), StoredShape.parse(object));
+        TableWriter table = writer(type, request);
+        return LargeDecodes.apply(object, bytes -> one(table, StoredShape.parse(bytes)));
     }
 
     @Override
     public Writer list(ResourceType type, ListPosition position, List<byte[]> objects, ApiRequest request) {
         TableWriter table = writer(type, request);
-        Iterable<ObjectNode> trees =
-                () -> objects.stream().map(StoredShape::parse).iterator();
-        return out -> table.write(out, trees, position);
+        Iterable<String> rows = () -> objects.stream()
+                .map(object -> LargeDecodes.apply(object, bytes -> table.row(StoredShape.parse(bytes))))
+                .iterator();
+        return out -> table.writeRows(out, rows, position);
     }
 
     /** Only the first event describes the columns. */

@@ -122,12 +122,6 @@ public final class EventReader implements EventHistory {
                 new ResourceKey(new GroupResource(event.apiGroup(), event.resource()), event.namespace(), event.name());
         byte[] json = encryption.decrypt(key, event.document().getBytes(StandardCharsets.UTF_8));
         ObjectIndexer.Indexed indexed = indexer.index(key, json);
-        return new StoredObject(
-                key,
-                event.uid(),
-                new Revision(event.revision()),
-                json,
-                Map.copyOf(indexed.labels()),
-                Map.copyOf(indexed.fields()));
+        return indexed.object(key, event.uid(), new Revision(event.revision()), json);
     }
 }

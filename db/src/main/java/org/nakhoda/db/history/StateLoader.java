@@ -113,12 +113,6 @@ public final class StateLoader {
 
     private StoredObject object(Row row) {
         ObjectIndexer.Indexed indexed = indexer.index(row.key(), row.document());
-        return new StoredObject(
-                row.key(),
-                row.uid(),
-                row.revision(),
-                row.document(),
-                Map.copyOf(indexed.labels()),
-                Map.copyOf(indexed.fields()));
+        return indexed.object(row.key(), row.uid(), row.revision(), row.document());
     }
 }

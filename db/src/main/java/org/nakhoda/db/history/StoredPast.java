@@ -317,8 +317,7 @@ final class StoredPast implements Past {
 
     private StoredObject object(ResourceKey key, Revision revision, byte[] json) {
         ObjectIndexer.Indexed indexed = indexer.index(key, json);
-        return new StoredObject(
-                key, indexed.uid(), revision, json, Map.copyOf(indexed.labels()), Map.copyOf(indexed.fields()));
+        return indexed.object(key, indexed.uid(), revision, json);
     }
 
     /** The state before each write, by the write's revision, where it is kept. */

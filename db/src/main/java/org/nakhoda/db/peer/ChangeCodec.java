@@ -7,7 +7,6 @@ import java.io.DataOutputStream;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import org.nakhoda.api.meta.GroupResource;
 import org.nakhoda.api.meta.ResourceKey;
 import org.nakhoda.api.meta.Revision;
@@ -90,6 +89,6 @@ final class ChangeCodec {
         byte[] json = new byte[in.readInt()];
         in.readFully(json);
         ObjectIndexer.Indexed indexed = indexer.index(key, json);
-        return new StoredObject(key, uid, revision, json, Map.copyOf(indexed.labels()), Map.copyOf(indexed.fields()));
+        return indexed.object(key, uid, revision, json);
     }
 }

@@ -9,7 +9,17 @@ import org.nakhoda.api.meta.Revision;
  */
 @SuppressWarnings("ArrayRecordComponent") // encoded once, never compared
 public record Document(
-        String uid, byte[] json, int revisionAt, Map<String, String> labels, Map<String, String> fields) {
+        String uid,
+        byte[] json,
+        int revisionAt,
+        Map<String, String> labels,
+        Map<String, String> fields,
+        long cacheBytes) {
+
+    /** An object that no cache decodes. */
+    public Document(String uid, byte[] json, int revisionAt, Map<String, String> labels, Map<String, String> fields) {
+        this(uid, json, revisionAt, labels, fields, 0);
+    }
     /** The bytes with the revision in place. */
     public byte[] at(Revision revision) {
         String digits = revision.toString();

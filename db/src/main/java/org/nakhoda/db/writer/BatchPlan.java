@@ -76,7 +76,13 @@ record BatchPlan(List<Outcome> outcomes, List<StoreEvent> events, List<Origin> o
 
         private Outcome apply(StoreEvent.Type type, ResourceKey key, Document document, StoredObject previous) {
             StoredObject object = new StoredObject(
-                    key, document.uid(), next, document.at(next), document.labels(), document.fields());
+                    key,
+                    document.uid(),
+                    next,
+                    document.at(next),
+                    document.labels(),
+                    document.fields(),
+                    document.cacheBytes());
             events.add(new StoreEvent(type, object, previous, true));
             changed.put(key, type == StoreEvent.Type.DELETED ? null : object);
             next = next.next();

@@ -118,10 +118,6 @@ public final class Capacity {
         if (diskLow && write.priority() == Write.Priority.NORMAL) {
             return Optional.of("the disk of the leading master's database is nearly full. " + DISK_ADVICE);
         }
-        // The stored object holds the digits of its revision, which the document lacks.
-        long before = current == null
-                ? 0
-                : current.heapBytes() - current.revision().toString().length();
-        return quota.admit(write, write.document().heapBytes() - before);
+        return quota.admit(write, current);
     }
 }

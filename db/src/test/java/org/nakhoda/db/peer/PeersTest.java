@@ -34,7 +34,7 @@ import org.nakhoda.db.store.ObjectIndexer;
 class PeersTest {
     private static final Duration LIMIT = Duration.ofSeconds(20);
     private static final Duration SHORT = Duration.ofMillis(200);
-    private static final ObjectIndexer NOTHING = (key, json) -> new ObjectIndexer.Indexed("", Map.of(), Map.of());
+    private static final ObjectIndexer NOTHING = (key, json) -> new ObjectIndexer.Indexed("", Map.of(), Map.of(), 0);
 
     @TempDir
     private Path directory;

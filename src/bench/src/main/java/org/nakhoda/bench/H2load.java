@@ -39,6 +39,11 @@ final class H2load {
 
     /** @param body sent with POST; null for GET */
     Figures run(Load load, String url, byte[] body) throws IOException, InterruptedException {
+        return run(load, List.of(url), body);
+    }
+
+    /** Each connection takes the URLs in turn. */
+    Figures run(Load load, List<String> urls, byte[] body) throws IOException, InterruptedException {
         Path folder = Files.createTempDirectory("nakhoda-bench");
         Path log = folder.resolve("requests.tsv");
         Path data = folder.resolve("body.json");
@@ -62,7 +67,7 @@ final class H2load {
                 Files.write(data, body);
                 command.addAll(List.of("-H", "content-type: application/json", "-d", data.toString()));
             }
-            command.add(url);
+            command.addAll(urls);
             Process process =
                     new ProcessBuilder(command).redirectErrorStream(true).start();
             String report = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);

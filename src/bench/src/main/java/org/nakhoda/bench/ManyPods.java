@@ -5,6 +5,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
+import java.util.stream.IntStream;
 import org.nakhoda.bench.H2load.Figures;
 import org.nakhoda.bench.H2load.Load;
 
@@ -15,7 +16,9 @@ import org.nakhoda.bench.H2load.Load;
  * <p>Arguments: the kubeconfig file, the process id of the master, and the number of pods if other than 100,000.
  */
 public final class ManyPods {
-    private static final String NAMESPACE = "nakhoda-bench-many";
+    /** Kubernetes' scalability threshold is 3,000 pods in a namespace. */
+    private static final int PODS_PER_NAMESPACE = 2500;
+
     private static final int PADDING = 900;
     private static final long PATIENCE_NANOS = 300_000_000_000L;
 
@@ -28,13 +31,18 @@ public final class ManyPods {
         }
         int pods = arguments.length > 2 ? Integer.parseInt(arguments[2]) : 100_000;
         String master = "master=" + arguments[1];
-        try (Cluster cluster = new Cluster(Path.of(arguments[0]), List.of(NAMESPACE))) {
+        List<String> namespaces = IntStream.rangeClosed(0, (pods - 1) / PODS_PER_NAMESPACE)
+                .mapToObj(i -> "nakhoda-bench-many-" + i)
+                .toList();
+        try (Cluster cluster = new Cluster(Path.of(arguments[0]), namespaces)) {
             cluster.describe();
             H2load h2load = new H2load(cluster.token());
             Thread.sleep(1000);
-            String url = cluster.server() + "/api/v1/namespaces/" + NAMESPACE + "/pods";
+            List<String> urls = namespaces.stream()
+                    .map(namespace -> cluster.server() + "/api/v1/namespaces/" + namespace + "/pods")
+                    .toList();
             String pod = cluster.client().getKubernetesSerialization().asJson(Objects.pod("", PADDING));
-            Figures made = h2load.run(new Load(64, pods), url, pod.getBytes(StandardCharsets.UTF_8));
+            Figures made = h2load.run(new Load(64, pods), urls, pod.getBytes(StandardCharsets.UTF_8));
             System.out.printf(
                     "%n| work | a second | traffic | median / p99 / longest | failed |%n|---|---|---|---|---|%n");
             System.out.println(H2load.row("create pod", made));

@@ -1,5 +1,8 @@
 package org.nakhoda.api.json;
 
+import java.io.ByteArrayOutputStream;
+import java.io.OutputStream;
+import java.nio.charset.StandardCharsets;
 import java.util.List;
 import org.snakeyaml.engine.v2.api.LoadSettings;
 import org.snakeyaml.engine.v2.exceptions.YamlEngineException;
@@ -54,6 +57,13 @@ public final class Yaml {
 
     /** Writes a tree as kubectl prints it: block style, unquoted where that reads back as the same string. */
     public static String write(JsonNode tree) {
-        return new YamlWriter().write(tree);
+        ByteArrayOutputStream out = new ByteArrayOutputStream();
+        write(tree, out);
+        return out.toString(StandardCharsets.UTF_8);
+    }
+
+    /** The same in UTF-8. The stream stays open. */
+    public static void write(JsonNode tree, OutputStream out) {
+        new YamlWriter(out).write(tree);
     }
 }

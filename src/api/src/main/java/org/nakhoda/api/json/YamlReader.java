@@ -28,6 +28,7 @@ final class YamlReader {
 
     private final YamlPlace place = new YamlPlace();
     private long repeated;
+    private long repeatedHeap;
 
     YamlReader(Iterator<Event> events, List<String> twice) {
         this.events = events;
@@ -87,6 +88,10 @@ final class YamlReader {
         repeated += Extent.size(anchored);
         if (repeated > Yaml.MAX_CHARACTERS) {
             throw fault(alias, "the aliases stand for more than " + Yaml.MAX_CHARACTERS + " characters");
+        }
+        repeatedHeap += DecodedSize.of(anchored);
+        if (repeatedHeap > DecodedSize.MAX_COPIED) {
+            throw fault(alias, "the aliases stand for too many values");
         }
         return anchored.deepCopy();
     }

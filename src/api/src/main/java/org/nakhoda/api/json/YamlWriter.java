@@ -1,16 +1,18 @@
 package org.nakhoda.api.json;
 
-import java.util.ArrayList;
-import java.util.List;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
 import java.util.Map;
 import java.util.Optional;
 import org.snakeyaml.engine.v2.api.DumpSettings;
-import org.snakeyaml.engine.v2.api.lowlevel.Present;
+import org.snakeyaml.engine.v2.api.YamlOutputStreamWriter;
 import org.snakeyaml.engine.v2.common.FlowStyle;
 import org.snakeyaml.engine.v2.common.ScalarStyle;
+import org.snakeyaml.engine.v2.emitter.Emitter;
 import org.snakeyaml.engine.v2.events.DocumentEndEvent;
 import org.snakeyaml.engine.v2.events.DocumentStartEvent;
-import org.snakeyaml.engine.v2.events.Event;
 import org.snakeyaml.engine.v2.events.ImplicitTuple;
 import org.snakeyaml.engine.v2.events.MappingEndEvent;
 import org.snakeyaml.engine.v2.events.MappingStartEvent;
@@ -31,31 +33,42 @@ final class YamlWriter {
             .build();
     private static final ImplicitTuple IMPLICIT = new ImplicitTuple(true, true);
 
-    private final List<Event> events = new ArrayList<>();
+    private final YamlOutputStreamWriter text;
+    private final Emitter emitter;
 
-    String write(JsonNode tree) {
-        events.add(new StreamStartEvent());
-        events.add(new DocumentStartEvent(false, Optional.empty(), Map.of()));
+    YamlWriter(OutputStream out) {
+        this.text = new YamlOutputStreamWriter(out, StandardCharsets.UTF_8) {
+            @Override
+            public void processIOException(IOException e) {
+                throw new UncheckedIOException(e);
+            }
+        };
+        this.emitter = new Emitter(SETTINGS, text);
+    }
+
+    void write(JsonNode tree) {
+        emitter.emit(new StreamStartEvent());
+        emitter.emit(new DocumentStartEvent(false, Optional.empty(), Map.of()));
         node(tree);
-        events.add(new DocumentEndEvent(false));
-        events.add(new StreamEndEvent());
-        return new Present(SETTINGS).emitToString(events.iterator());
+        emitter.emit(new DocumentEndEvent(false));
+        emitter.emit(new StreamEndEvent());
+        text.flush();
     }
 
     private void node(JsonNode node) {
         if (node.isObject()) {
             FlowStyle style = node.isEmpty() ? FlowStyle.FLOW : FlowStyle.BLOCK;
-            events.add(new MappingStartEvent(Optional.empty(), Optional.empty(), true, style));
+            emitter.emit(new MappingStartEvent(Optional.empty(), Optional.empty(), true, style));
             for (Map.Entry<String, JsonNode> field : node.properties()) {
                 text(field.getKey(), true);
                 node(field.getValue());
             }
-            events.add(new MappingEndEvent());
+            emitter.emit(new MappingEndEvent());
         } else if (node.isArray()) {
             FlowStyle style = node.isEmpty() ? FlowStyle.FLOW : FlowStyle.BLOCK;
-            events.add(new SequenceStartEvent(Optional.empty(), Optional.empty(), true, style));
+            emitter.emit(new SequenceStartEvent(Optional.empty(), Optional.empty(), true, style));
             node.forEach(this::node);
-            events.add(new SequenceEndEvent());
+            emitter.emit(new SequenceEndEvent());
         } else if (node.isString()) {
             text(node.stringValue(), false);
         } else {
@@ -79,6 +92,6 @@ final class YamlWriter {
     }
 
     private void scalar(String text, ScalarStyle style) {
-        events.add(new ScalarEvent(Optional.empty(), Optional.empty(), IMPLICIT, text, style));
+        emitter.emit(new ScalarEvent(Optional.empty(), Optional.empty(), IMPLICIT, text, style));
     }
 }

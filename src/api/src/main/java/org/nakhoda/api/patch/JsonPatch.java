@@ -2,6 +2,7 @@ package org.nakhoda.api.patch;
 
 import java.util.ArrayList;
 import java.util.List;
+import org.nakhoda.api.json.DecodedSize;
 import org.nakhoda.api.json.Extent;
 import org.nakhoda.api.json.Json;
 import org.nakhoda.api.patch.PatchException.Fault;
@@ -90,6 +91,7 @@ public final class JsonPatch implements Patch {
     private final class Run {
         private JsonNode root;
         private long copied;
+        private long copiedHeap;
         /** No value lies deeper; it may be less. To know better means to look at all of the document. */
         private int deepest;
         /** How often that was done because of what a move brought deeper. */
@@ -115,12 +117,16 @@ public final class JsonPatch implements Patch {
                 case "test" -> test(op);
                 case "move" -> move(op);
                 case "copy" -> {
-                    JsonNode value = existing(op, op.from()).deepCopy();
+                    JsonNode value = existing(op, op.from());
                     copied += Extent.size(value);
                     if (copied > MAX_COPIED) {
                         throw op.fails(Fault.TOO_LARGE, "the patch copies more than " + MAX_COPIED + " characters");
                     }
-                    add(op, op.path(), value);
+                    copiedHeap += DecodedSize.of(value);
+                    if (copiedHeap > DecodedSize.MAX_COPIED) {
+                        throw op.fails(Fault.TOO_LARGE, "the patch copies too many values");
+                    }
+                    add(op, op.path(), value.deepCopy());
                 }
                 default -> throw new AssertionError(op.name());
             }

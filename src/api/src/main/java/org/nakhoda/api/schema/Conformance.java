@@ -5,6 +5,7 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
+import org.nakhoda.api.status.ErrorBudget;
 import org.nakhoda.api.validation.FieldPath;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ArrayNode;
@@ -17,11 +18,14 @@ import tools.jackson.databind.node.ObjectNode;
  * and empty lists where Kubernetes does not tell them from an absent field; where it always shows them, they are made.
  * Required fields are not looked at; validation names those.
  *
- * @param unknownFields paths of the removed fields; refused, warned of or ignored as {@code fieldValidation} says
+ * @param unknownFields paths of the first 100 removed fields; refused, warned of or ignored as {@code fieldValidation} says
  * @param faults values of the wrong type: the object cannot be read, whatever {@code fieldValidation} says (400)
  */
 public record Conformance(List<String> unknownFields, List<Fault> faults) {
     private static final String QUANTITY = "quantity";
+
+    /** Kubernetes names no more. */
+    private static final int MAX_UNKNOWN_FIELDS = 100;
 
     /** A value that is not what the schema says. */
     public record Fault(String field, String message) {
@@ -58,6 +62,7 @@ public record Conformance(List<String> unknownFields, List<Fault> faults) {
 
     private static final class Walk {
         private final boolean omitZeros;
+        private final ErrorBudget budget = new ErrorBudget();
         private List<String> unknown;
         private List<Fault> faults;
 
@@ -79,7 +84,9 @@ public record Conformance(List<String> unknownFields, List<Fault> faults) {
                     if (unknown == null) {
                         unknown = new ArrayList<>(2);
                     }
-                    unknown.add(path.child(field).toString());
+                    if (unknown.size() < MAX_UNKNOWN_FIELDS) {
+                        unknown.add(path.child(field).toString());
+                    }
                     entries.remove();
                 } else if (entry.getValue().isNull()) {
                     if (!of.nullable()) {
@@ -230,7 +237,9 @@ public record Conformance(List<String> unknownFields, List<Fault> faults) {
                 faults = new ArrayList<>(2);
             }
             String shown = value.isContainer() ? (value.isArray() ? "a list" : "an object") : value.toString();
-            faults.add(new Fault(path.toString(), "expected " + expected + ", found " + shown));
+            Fault fault = new Fault(path.toString(), "expected " + expected + ", found " + shown);
+            budget.add(fault.field(), fault.message());
+            faults.add(fault);
         }
     }
 

@@ -3,6 +3,7 @@ package org.nakhoda.api.table;
 import java.io.FilterOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
+import java.io.StringWriter;
 import java.time.Instant;
 import java.util.List;
 import org.nakhoda.api.catalogue.Column;
@@ -41,10 +42,22 @@ public final class TableWriter {
 
     /**
      * Writes a whole Table; the stream is flushed and stays open.
-     *
-     * @param objects read once, so it may produce them while they are written
      */
-    public void write(OutputStream out, Iterable<ObjectNode> objects, ListPosition position) {
+    public void write(OutputStream out, List<ObjectNode> objects, ListPosition position) {
+        writeRows(out, objects.stream().map(this::row).toList(), position);
+    }
+
+    /** An object's row as JSON. */
+    public String row(ObjectNode object) {
+        StringWriter text = new StringWriter(512);
+        try (JsonGenerator json = Json.mapper().createGenerator(text)) {
+            row(json, object);
+        }
+        return text.toString();
+    }
+
+    /** @param rows results of {@link #row(ObjectNode)}; read once, so they may be produced while they are written */
+    public void writeRows(OutputStream out, Iterable<String> rows, ListPosition position) {
         try (JsonGenerator json = Json.mapper().createGenerator(new KeptOpen(out))) {
             json.writeStartObject();
             json.writeStringProperty("kind", "Table");
@@ -56,7 +69,7 @@ public final class TableWriter {
             }
             json.writeEndArray();
             json.writeArrayPropertyStart("rows");
-            objects.forEach(object -> row(json, object));
+            rows.forEach(json::writeRawValue);
             json.writeEndArray();
             json.writeEndObject();
         }

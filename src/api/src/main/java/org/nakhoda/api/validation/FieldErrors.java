@@ -10,6 +10,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.nakhoda.api.json.Json;
 import org.nakhoda.api.status.Cause;
+import org.nakhoda.api.status.ErrorBudget;
 import tools.jackson.databind.JsonNode;
 
 /**
@@ -20,6 +21,7 @@ public final class FieldErrors {
     private static final Pattern INDEX = Pattern.compile("\\[\\d+]");
 
     private final List<Cause> causes = new ArrayList<>();
+    private final ErrorBudget budget = new ErrorBudget();
 
     public void required(String field, String detail) {
         add("FieldValueRequired", field, detail.isEmpty() ? "Required value" : "Required value: " + detail);
@@ -106,7 +108,7 @@ public final class FieldErrors {
 
     /** What was found elsewhere. */
     public void addAll(FieldErrors others) {
-        causes.addAll(others.causes);
+        others.causes.forEach(cause -> add(cause.reason(), cause.field(), cause.message()));
     }
 
     /**
@@ -138,6 +140,7 @@ public final class FieldErrors {
     }
 
     private void add(String reason, String field, String message) {
+        budget.add(field, message);
         causes.add(new Cause(reason, message, field));
     }
 

@@ -1,5 +1,7 @@
 package org.nakhoda.dist.cluster;
 
+import com.sun.management.OperatingSystemMXBean;
+import java.lang.management.ManagementFactory;
 import java.util.List;
 
 /** What keeps the agent's Java small: each megabyte of it is missing for pods on every node. */
@@ -8,7 +10,7 @@ final class AgentOptions {
             "-XX:+UnlockDiagnosticVMOptions",
             "-XX:+UseSerialGC",
             "-XX:+ExitOnOutOfMemoryError",
-            "-Xmx192m",
+            "-Xmx" + maxHeapMib(machineMemory()) + "m",
             // a heap that begins at its limit is all touched in time, however little of it is alive
             "-Xms32m",
             "-Xmn8m",
@@ -35,4 +37,13 @@ final class AgentOptions {
             "-Dio.netty.allocator.maxOrder=5");
 
     private AgentOptions() {}
+
+    /** The agent caches the whole cluster's Services and policies. Only what it uses of the limit is resident. */
+    static long maxHeapMib(long machineBytes) {
+        return Math.max(192, Math.min(2048, (machineBytes >> 20) / 4));
+    }
+
+    private static long machineMemory() {
+        return ManagementFactory.getPlatformMXBean(OperatingSystemMXBean.class).getTotalMemorySize();
+    }
 }

@@ -54,7 +54,7 @@ final class ServiceTable {
     private static final int LOCAL_ENDPOINT_BYTES = 384;
 
     /** More than the heap that an affinity set takes: the kernel's time to load a table grows with the square of their number. */
-    private static final int STICKY_ENDPOINT_BYTES = 2048;
+    private static final int STICKY_ENDPOINT_BYTES = 8192;
 
     /** The same holds for the map of a port with many endpoints. */
     private static final int MAP_BYTES = 4096;

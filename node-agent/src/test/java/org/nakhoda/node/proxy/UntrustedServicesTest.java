@@ -220,11 +220,15 @@ class UntrustedServicesTest {
     }
 
     @Test
-    void the_number_of_maps_is_bounded_because_loading_them_takes_quadratic_time() {
+    void the_number_of_maps_and_affinity_sets_is_bounded_because_loading_them_takes_quadratic_time() {
         FamilyRules rules = rules(Nftables.HOST);
         List<ServicePort> small =
                 set(rules, service("shop", "web", 1), slices(1, 16)).ports();
 
+        Service sticky = service("greedy", "sticky", 4);
+        sticky.getSpec().setSessionAffinity("ClientIP");
+
+        assertThat(set(rules, sticky, slices(4, 1_000)).tooLarge()).isTrue();
         assertThat(ServiceRules.of(small, Sites.IPV4).chains().toString()).doesNotContain("map");
         assertThat(set(rules, service("greedy", "wide", 5_000), slices(5_000, 17))
                         .tooLarge())

@@ -73,6 +73,7 @@ final class NodeStrategy extends ObjectStrategy {
                 errors.invalid(SPEC.child("podCIDRs"), cidr, "may specify no more than one CIDR for each IP family");
             }
         }
+        Values.positive(node.at("/status/nodeInfo/swap"), "capacity", STATUS.child("nodeInfo", "swap"), errors);
         status(node, errors);
     }
 

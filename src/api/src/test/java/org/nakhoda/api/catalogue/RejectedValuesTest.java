@@ -42,7 +42,7 @@ class RejectedValuesTest {
         }
         ObjectNode valid = patched(strategy, patched(strategy, base, group.path("valid")), row.path("before"));
         ObjectNode changed = patched(strategy, valid, row.path("patch"));
-        boolean status = row.path("patch").has("status");
+        boolean status = row.path("patch").has("status") && !row.has("create");
 
         assertThat(errors(strategy, changed, valid, status))
                 .isEqualTo(row.has("field") ? List.of(row.path("field").asString()) : List.of());

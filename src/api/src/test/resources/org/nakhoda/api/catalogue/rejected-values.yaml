@@ -1,4 +1,4 @@
-# For RejectedValuesTest. "before" and "patch" are merge patches of the valid object. A patch with a status is a status update.
+# For RejectedValuesTest. "before" and "patch" are merge patches of the valid object. A patch with a status is a status update, unless "create" is set.
 # "field" is the only field that must be rejected; a case without one must be accepted.
 - kind: Service
   valid: {spec: {type: LoadBalancer, ports: [{port: 80}]}}
@@ -54,6 +54,7 @@
   cluster: true
   cases:
   - {field: "spec.podCIDRs[0]", patch: {spec: {podCIDRs: [10.0.0.1/24]}}}
+  - {field: status.nodeInfo.swap.capacity, create: true, patch: {status: {nodeInfo: {swap: {capacity: -1}}}}}
   - {field: spec.podCIDRs, patch: {spec: {podCIDRs: [10.0.0.0/24, 10.0.1.0/24]}}}
   - {field: "status.addresses[1]", patch: {status: {addresses: [{type: InternalIP, address: 10.0.0.1}, {type: InternalIP, address: 10.0.0.1}]}}}
   - {patch: {status: {addresses: [{type: InternalIP, address: 10.0.0.1}, {type: Hostname, address: 10.0.0.1}]}}}

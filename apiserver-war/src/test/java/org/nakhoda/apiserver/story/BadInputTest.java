@@ -243,7 +243,7 @@ class BadInputTest {
                         "POST",
                         "pods/p/binding",
                         "application/json",
-                        "{\"target\":{}}",
+                        "{\"metadata\":{\"name\":\"p\"},\"target\":{}}",
                         422,
                         "Invalid",
                         "target.name"));

@@ -143,8 +143,10 @@ class ShownFieldsTest {
         assertThat(statusFaults("apps", "DaemonSet", "{'numberReady':-1}")).containsExactly("status.numberReady");
         assertThat(statusFaults("policy", "PodDisruptionBudget", "{'expectedPods':-1}"))
                 .containsExactly("status.expectedPods");
+        String ingress = "{'loadBalancer':{'ingress':[{'ip':'x'},{'hostname':'10.1.2.3'}]}}";
         assertThat(statusFaults("", "Namespace", "{'phase':'Terminating'}")).containsExactly("status.Phase");
-        assertThat(statusFaults("", "Service", "{'loadBalancer':{'ingress':[{'ip':'x'},{'hostname':'10.1.2.3'}]}}"))
+        assertThat(statusFaults("", "Service", ingress)).containsExactly("status.loadBalancer.ingress");
+        assertThat(statusFaults("", "Service", "'type':'LoadBalancer'", ingress))
                 .containsExactly("status.loadBalancer.ingress[0].ip", "status.loadBalancer.ingress[1].hostname");
         assertThat(statusFaults("networking.k8s.io", "Ingress", "{'loadBalancer':{'ingress':[{'ipMode':'VIP'}]}}"))
                 .containsExactly("status.loadBalancer.ingress[0].ipMode");
@@ -153,8 +155,12 @@ class ShownFieldsTest {
     }
 
     private static List<String> statusFaults(String group, String kind, String status) {
+        return statusFaults(group, kind, TEMPLATE, status);
+    }
+
+    private static List<String> statusFaults(String group, String kind, String spec, String status) {
         Story story = Story.of(group, "v1", kind);
-        ObjectNode old = story.created("{'metadata':{'name':'a','namespace':'d'},'spec':{" + TEMPLATE + "}}");
+        ObjectNode old = story.created("{'metadata':{'name':'a','namespace':'d'},'spec':{" + spec + "}}");
         ObjectNode next = old.deepCopy();
         next.set("status", json(status));
         story.strategy().prepareForStatusUpdate(next, old, Instant.EPOCH);

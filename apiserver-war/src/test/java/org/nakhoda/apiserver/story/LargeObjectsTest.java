@@ -47,7 +47,7 @@ class LargeObjectsTest {
         String list = "[" + "{},".repeat(999) + "{}]";
         String aliases = "metadata: {name: a}\nx: &x " + list + "\ny: [" + "*x,".repeat(100) + "]";
         assertThat(message(send("POST", "/configmaps", "application/yaml", aliases), 400))
-                .contains("too many values");
+                .contains("more than 8 MiB of decoded values");
 
         admin.post(base + "/configmaps", "{metadata: {name: a}}").expect(201);
         String copies = "[{\"op\":\"add\",\"path\":\"/x\",\"value\":" + list + "}"

@@ -91,7 +91,9 @@ final class YamlReader {
         }
         repeatedHeap += DecodedSize.of(anchored);
         if (repeatedHeap > DecodedSize.MAX_COPIED) {
-            throw fault(alias, "the aliases stand for too many values");
+            throw fault(
+                    alias,
+                    "the aliases stand for more than " + (DecodedSize.MAX_COPIED >> 20) + " MiB of decoded values");
         }
         return anchored.deepCopy();
     }

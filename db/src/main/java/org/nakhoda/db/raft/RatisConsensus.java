@@ -41,9 +41,8 @@ import org.slf4j.LoggerFactory;
  * {@link Consensus} by a Ratis server of one group within this process.
  *
  * <p>A member that was removed while it could not be told learns so from the leader when it next asks for a vote, unless its
- * certificate is revoked by then; its server then
- * takes no part any more, and it stays a follower of nobody until it is closed. So does a member whose log or snapshot cannot be
- * read on, and one whose log cannot be written, which {@link #failed} tells.
+ * certificate is revoked by then. Its server then takes no part any more, and it stays a follower of nobody until it is closed. So
+ * does a member whose log or snapshot cannot be read on, and one whose log cannot be written, which {@link #failed} tells.
  */
 public final class RatisConsensus implements Consensus {
     private static final Logger LOG = LoggerFactory.getLogger(RatisConsensus.class);
@@ -382,6 +381,7 @@ public final class RatisConsensus implements Consensus {
         if (closed.compareAndSet(false, true)) {
             threads.stopWatching();
             closeQuietly(server);
+            RoleThreads.stop(division);
             threads.close();
         }
         try {

@@ -12,6 +12,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -359,6 +360,28 @@ class RatisConsensusTest {
                 .noneMatch(thread ->
                         thread.getName().contains("captain") || thread.getName().contains("mate")));
         assertThat(captain.confirmLeading()).isCompletedExceptionally();
+    }
+
+    @Test
+    void closing_a_member_while_it_wins_an_election_leaves_no_thread() throws Exception {
+        voyage.found("first");
+        voyage.admit("second");
+        voyage.admit("third");
+
+        voyage.stop("first");
+        RatisConsensus second = voyage.get("second");
+        until(() -> isBecomingLeader()
+                || second.leader().filter(name -> !name.equals("first")).isPresent());
+        voyage.stop("second");
+        voyage.stop("third");
+
+        until(() -> threadsOf("second").isEmpty() && threadsOf("third").isEmpty());
+    }
+
+    private static boolean isBecomingLeader() {
+        return Thread.getAllStackTraces().values().stream()
+                .flatMap(Arrays::stream)
+                .anyMatch(frame -> frame.getMethodName().equals("changeToLeader"));
     }
 
     @Test

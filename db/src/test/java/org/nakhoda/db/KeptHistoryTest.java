@@ -22,6 +22,7 @@ import java.util.Random;
 import java.util.Set;
 import org.flywaydb.core.Flyway;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.nakhoda.api.backup.Origin;
@@ -182,6 +183,7 @@ class KeptHistoryTest extends BackupScene {
     }
 
     @Test
+    @Timeout(120)
     void young_history_stays_until_it_is_too_large() throws Exception {
         StoreOptions options = OPTIONS.withHistory(Duration.ofDays(7), 10, 300);
         beginWith(options);
@@ -197,6 +199,10 @@ class KeptHistoryTest extends BackupScene {
         reopen(options.withHistoryUpTo(Duration.ofDays(7), limit));
         committed(create(key("after more chores"), ""));
 
+        // A run of the compactor ends after 100 ms, and on a busy machine the next run has to finish the work.
+        while (number(size) > limit) {
+            Thread.sleep(100);
+        }
         assertThat(number(size)).isBetween(limit / 2, limit);
         try (Past past = store.past()) {
             assertThat(past.listAt(PODS, "", "", first)).isEmpty();

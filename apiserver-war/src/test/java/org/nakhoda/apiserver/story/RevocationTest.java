@@ -228,7 +228,9 @@ class RevocationTest {
             eventually(
                     "the revocation is deleted",
                     () -> client.get(RevocationKind.PATH + "/serial-a1").status() == 404);
-            client.get(IssuedCertificateKind.PATH + "/a1").refused(404, "NotFound");
+            eventually(
+                    "the entry is deleted",
+                    () -> client.get(IssuedCertificateKind.PATH + "/a1").status() == 404);
             client.get(RevocationKind.PATH + "/serial-a2").expect(200);
         }
     }

@@ -14,19 +14,21 @@ import java.net.HttpURLConnection;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayDeque;
-import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Queue;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.locks.ReentrantLock;
+import org.nakhoda.api.json.Json;
 import org.nakhoda.client.meta.Timestamps;
+import org.nakhoda.client.queue.ObjectName;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Writes core/v1 Events in the background, one at a time and in order. The same event again counts up instead of
- * standing there twice. Events are for people: when too many wait, new ones are dropped, and a failure to write one
+ * Writes core/v1 Events in the background, one at a time and in order. {@link EventCorrelator} counts,
+ * combines and limits them. Events are for people: when too many wait, new ones are dropped, and a failure to write one
  * fails nothing else.
  */
 public final class EventRecorder {
@@ -47,23 +49,11 @@ public final class EventRecorder {
     /** The scheduler places a thousand pods a second, each of which is to get its event afterwards. */
     private static final int MOST_WAITING = 20_000;
 
-    private static final int MOST_REMEMBERED = 4096;
-
-    private record Entry(ObjectReference regarding, Type type, String reason, String message, Instant at) {
-        Identity identity() {
-            return new Identity(
-                    regarding.getUid() == null ? regarding.getName() : regarding.getUid(),
-                    regarding.getFieldPath(),
-                    type,
-                    reason,
-                    message);
+    private record Entry(ObjectReference regarding, EventCorrelator.Occurrence occurrence, Instant at) {
+        String reason() {
+            return occurrence.key().topic().reason();
         }
     }
-
-    /** What makes two events the same. */
-    private record Identity(String uid, String fieldPath, Type type, String reason, String message) {}
-
-    private record Written(String namespace, String name, int count) {}
 
     private final ReentrantLock waitingLock = new ReentrantLock();
     private final KubernetesClient client;
@@ -78,13 +68,11 @@ public final class EventRecorder {
     @GuardedBy("waitingLock")
     private boolean writing;
 
-    /** Touched by the one writing task only. */
-    private final Map<Identity, Written> written = new LinkedHashMap<>(64, 0.75f, true) {
-        @Override
-        protected boolean removeEldestEntry(Map.Entry<Identity, Written> eldest) {
-            return size() > MOST_REMEMBERED;
-        }
-    };
+    @GuardedBy("waitingLock")
+    private final EventCorrelator correlator = new EventCorrelator();
+
+    /** The Event objects. Touched by the one writing task only. */
+    private final Map<EventCorrelator.Key, ObjectName> written = EventCorrelator.leastRecentlyUsed();
 
     /**
      * @param component who reports, such as {@code deployment-controller}
@@ -132,7 +120,13 @@ public final class EventRecorder {
                 LOG.debug("Dropped event {} of {}: too many wait", reason, regarding.getName());
                 return;
             }
-            waiting.add(new Entry(regarding, type, reason, shortened, clock.instant()));
+            Instant now = clock.instant();
+            Optional<EventCorrelator.Occurrence> occurrence =
+                    correlator.observe(regarding, type, reason, shortened, now);
+            if (occurrence.isEmpty()) {
+                return;
+            }
+            waiting.add(new Entry(regarding, occurrence.get(), now));
             if (writing) {
                 return;
             }
@@ -152,7 +146,8 @@ public final class EventRecorder {
             try {
                 write(entry);
             } catch (RuntimeException e) {
-                LOG.debug("Could not write event {} of {}: {}", entry.reason, entry.regarding.getName(), e.toString());
+                LOG.debug(
+                        "Could not write event {} of {}: {}", entry.reason(), entry.regarding.getName(), e.toString());
             }
         }
     }
@@ -171,27 +166,26 @@ public final class EventRecorder {
     }
 
     private void write(Entry entry) {
-        Identity identity = entry.identity();
-        Written before = written.get(identity);
-        if (before != null && countUp(before, entry)) {
-            written.put(identity, new Written(before.namespace, before.name, before.count + 1));
-            return;
+        ObjectName before = written.get(entry.occurrence.key());
+        if (before == null || !countUp(before, entry)) {
+            written.put(
+                    entry.occurrence.key(),
+                    ObjectName.of(client.resource(event(entry)).create()));
         }
-        Event event = client.resource(event(entry)).create();
-        written.put(
-                identity,
-                new Written(
-                        event.getMetadata().getNamespace(), event.getMetadata().getName(), 1));
     }
 
     /** False if the event is gone (they expire). */
-    private boolean countUp(Written before, Entry entry) {
-        String patch = "{\"count\":" + (before.count + 1) + ",\"lastTimestamp\":\"" + Timestamps.time(entry.at) + "\"}";
+    private boolean countUp(ObjectName before, Entry entry) {
+        String patch = Json.object()
+                .put("count", entry.occurrence.count())
+                .put("message", entry.occurrence.message())
+                .put("lastTimestamp", Timestamps.time(entry.at))
+                .toString();
         try {
             Event patched = client.v1()
                     .events()
-                    .inNamespace(before.namespace)
-                    .withName(before.name)
+                    .inNamespace(before.namespace())
+                    .withName(before.name())
                     .patch(PatchContext.of(PatchType.JSON_MERGE), patch);
             return patched != null;
         } catch (KubernetesClientException e) {
@@ -213,12 +207,12 @@ public final class EventRecorder {
                 .withName(entry.regarding.getName() + "." + Long.toHexString(nanos))
                 .endMetadata()
                 .withInvolvedObject(entry.regarding)
-                .withType(entry.type.text)
-                .withReason(entry.reason)
-                .withMessage(entry.message)
+                .withType(entry.occurrence.key().topic().type().text)
+                .withReason(entry.reason())
+                .withMessage(entry.occurrence.message())
                 .withFirstTimestamp(time)
                 .withLastTimestamp(time)
-                .withCount(1)
+                .withCount(entry.occurrence.count())
                 .withNewSource()
                 .withComponent(component)
                 .withHost(host.isEmpty() ? null : host)

@@ -107,6 +107,7 @@ public final class EndpointMirrorController implements Reconciler<ObjectName> {
             }
         }
         writer.delete(surplus);
+        writer.delete(writer.strays(key, source));
         return Result.done();
     }
 

@@ -91,6 +91,7 @@ public final class EndpointSliceController implements Reconciler<ObjectName> {
                             ports -> fresh(service, family)));
         }
         writer.delete(surplus);
+        writer.delete(writer.strays(key, service));
         return Result.done();
     }
 

@@ -1,5 +1,6 @@
 package org.nakhoda.controllers.endpoint;
 
+import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.discovery.v1.EndpointSlice;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
@@ -31,6 +32,8 @@ final class SliceWriter {
         this.client = client;
         this.manager = manager;
         this.expectations = new Expectations<>(clock);
+        slices.index(manager, slice -> service(slice).map(ObjectName::toString).stream()
+                .toList());
         slices.onChange(this::observe);
     }
 
@@ -53,6 +56,13 @@ final class SliceWriter {
         return slices.controlledBy(service.namespace(), ownerUid).stream()
                 .filter(slice -> service(slice).filter(service::equals).isPresent())
                 .filter(slice -> !Owners.isTerminating(slice))
+                .toList();
+    }
+
+    /** This manager's slices of a Service that have another controller or none, as after a restore. Their addresses are stale. */
+    List<EndpointSlice> strays(ObjectName service, HasMetadata owner) {
+        return slices.indexed(manager, service.toString()).stream()
+                .filter(slice -> !Owners.isControlledBy(slice, owner) && !Owners.isTerminating(slice))
                 .toList();
     }
 

@@ -2,14 +2,23 @@ package org.nakhoda.controllers.endpoint;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.api.model.OwnerReference;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodBuilder;
 import io.fabric8.kubernetes.api.model.PodIP;
+import io.fabric8.kubernetes.api.model.Service;
 import io.fabric8.kubernetes.api.model.ServiceBuilder;
+import io.fabric8.kubernetes.api.model.discovery.v1.EndpointSlice;
+import io.fabric8.kubernetes.api.model.discovery.v1.EndpointSliceBuilder;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.nakhoda.controllers.LaggingApi;
 import org.nakhoda.controllers.pod.Some;
 import tools.jackson.databind.JsonNode;
@@ -24,6 +33,54 @@ class EndpointSliceControllerTest {
                 .withPodIPs(Stream.of(addresses).map(PodIP::new).toList())
                 .endStatus()
                 .build();
+    }
+
+    private static EndpointSlice restored(String name, String manager) {
+        return new EndpointSliceBuilder()
+                .withNewMetadata()
+                .withNamespace("shop")
+                .withName(name)
+                .addToLabels(SliceWriter.SERVICE_NAME, "web")
+                .addToLabels(SliceWriter.MANAGED_BY, manager)
+                .endMetadata()
+                .withAddressType("IPv4")
+                .addNewEndpoint()
+                .withAddresses("10.244.0.250")
+                .endEndpoint()
+                .build();
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void restoredSlicesAreDeletedInEitherOrderAndThoseOfOtherManagersStay(boolean serviceFirst) {
+        Service service = new ServiceBuilder()
+                .withNewMetadata()
+                .withNamespace("shop")
+                .withName("web")
+                .withUid("uid-web")
+                .endMetadata()
+                .withNewSpec()
+                .addToSelector("app", "web")
+                .endSpec()
+                .build();
+        EndpointSlice formerOwner = restored("former-owner", EndpointSliceController.MANAGER);
+        formerOwner
+                .getMetadata()
+                .setOwnerReferences(List.of(new OwnerReference("v1", true, true, "Service", "web", "old")));
+        List<HasMetadata> objects = new ArrayList<>(List.of(
+                restored("no-owner", EndpointSliceController.MANAGER), formerOwner, restored("custom", "example.com")));
+        objects.add(serviceFirst ? 0 : objects.size(), service);
+        api.start(EndpointSliceController.runner(api.context()));
+
+        for (HasMetadata object : objects) {
+            api.put(object);
+            api.catchUp();
+        }
+
+        assertThat(api.all("/apis/discovery.k8s.io/v1/endpointslices"))
+                .filteredOn(slice -> !slice.path("endpoints").isEmpty())
+                .extracting(slice -> slice.at("/metadata/name").asString())
+                .containsExactly("custom");
     }
 
     @Test

@@ -47,6 +47,11 @@ final class PodState {
 
     int sandboxFailures;
     Instant sandboxRetryAt = Instant.MIN;
+    final StartBackoff starts = new StartBackoff();
+
+    /** Whether the grace period no longer counts. */
+    volatile boolean forced;
+
     volatile boolean tornDown;
 
     /** Why the node wants the pod gone; set from outside the loop. */

@@ -296,6 +296,10 @@ final class PodSync {
             String address) {
         String uid = state.identity.uid();
         String name = container.getName();
+        Optional<Instant> held = state.starts.heldUntil(name, services.clock().instant());
+        if (held.isPresent()) {
+            return held;
+        }
         Optional<RuntimeContainer> latest = runtime.latest(name);
         latest.filter(c -> c.state() == RuntimeContainer.State.CREATED)
                 .ifPresent(c -> services.cri().removeContainer(c.id()));
@@ -326,6 +330,7 @@ final class PodSync {
             }
             state.waiting.remove(name);
             if (outcome instanceof ContainerStarter.Outcome.Started) {
+                state.starts.started(name);
                 latest.filter(RuntimeContainer::exited).ifPresent(ended -> services.backoff()
                         .restarted(uid, ended, services.clock().instant()));
                 PodRuntime withIt = services.reader().read(uid);
@@ -344,7 +349,7 @@ final class PodSync {
                     name,
                     new Waiting("CreateContainerConfigError", "the API server cannot be asked: " + e.getMessage()));
         }
-        return Optional.of(services.clock().instant().plus(RETRY));
+        return Optional.of(state.starts.failed(name, services.clock().instant()));
     }
 
     /** How often the container was made before, if the runtime has none of it any more. */

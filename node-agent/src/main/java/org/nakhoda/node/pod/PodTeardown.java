@@ -76,7 +76,7 @@ final class PodTeardown {
 
     private void stopContainers(PodState state, Pod pod, PodRuntime runtime) {
         Instant now = services.clock().instant();
-        Instant wanted = now.plus(PodSpecs.grace(pod));
+        Instant wanted = state.forced ? now : now.plus(PodSpecs.grace(pod));
         Instant deadline = state.stopDeadline.filter(d -> d.isBefore(wanted)).orElse(wanted);
         state.stopDeadline = Optional.of(deadline);
         Duration left = Duration.between(now, deadline);
@@ -84,7 +84,7 @@ final class PodTeardown {
                 ? (PodSpecs.grace(pod).compareTo(LEAST) < 0 ? PodSpecs.grace(pod) : LEAST)
                 : left;
         String address = reports.addresses(pod, runtime).stream().findFirst().orElse("");
-        List<RuntimeContainer> next = nextToStop(pod, runtime.alive(), left.isNegative());
+        List<RuntimeContainer> next = nextToStop(pod, runtime.alive(), state.forced || left.isNegative());
         for (RuntimeContainer container : runtime.alive()) {
             if (next.contains(container)) {
                 services.stops().stop(pod, container, "Stopping container " + container.name(), grace, address);

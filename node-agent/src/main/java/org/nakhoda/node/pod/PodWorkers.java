@@ -84,6 +84,18 @@ public final class PodWorkers implements Evictions.Pods, MachineShutdown.Pods, A
         }
     }
 
+    /**
+     * The pod's object is gone, so its successor may start on the same volumes at any moment. Containers that still run, as after
+     * {@code kubectl delete --force}, get no grace period.
+     */
+    public void removeAtOnce(String uid) {
+        PodState state = pods.get(uid);
+        if (state != null) {
+            state.forced = true;
+            remove(uid);
+        }
+    }
+
     @Override
     public CompletableFuture<Void> evict(String uid, String message, Duration longestGrace) {
         return dismiss(uid, new PodFacts.Failure(PodFacts.Failure.EVICTED, message), longestGrace);

@@ -33,7 +33,7 @@ public final class ApiPods {
         String uid = after.map(pod -> pod.getMetadata().getUid()).orElse("");
         before.map(pod -> pod.getMetadata().getUid())
                 .filter(old -> !old.equals(uid))
-                .ifPresent(workers::remove);
+                .ifPresent(workers::removeAtOnce);
         after.map(ApiPods::fromApi).ifPresent(workers::update);
     }
 

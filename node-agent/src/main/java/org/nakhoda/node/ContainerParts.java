@@ -57,8 +57,12 @@ final class ContainerParts {
         }
         own = List.of(handlers, users, swap);
         confinement = Confinement.ofThisMachine(new Sysctls(isolation.unsafeSysctls()), handlers::abilities);
-        SecurityContexts security =
-                new SecurityContexts(around.files().node().resolve("seccomp"), isolation.seccompDefault(), users);
+        SecurityContexts security = new SecurityContexts(
+                List.of(
+                        settings.node().kubeletDir().resolve("seccomp"),
+                        around.files().node().resolve("seccomp")),
+                isolation.seccompDefault(),
+                users);
         hostNames = new HostNames(settings.nodeName(), settings.clusterDomain());
         NameResolution resolution =
                 new NameResolution(settings.dnsServiceAddress(), settings.clusterDomain(), Path.of("/etc/resolv.conf"));
@@ -86,7 +90,7 @@ final class ContainerParts {
                 node.images(), new ApiAccounts(around.client(), around.objects()), around.clock());
         return new ImagePuller(
                 around.cri(),
-                new Credentials(around.objects(), node.kubeletDir().resolve("config.json"), providers),
+                new Credentials(around.objects(), Credentials.nodeFiles(node.kubeletDir()), providers),
                 new PullRecords(around.files().node().resolve("pulls.json"), node.images()),
                 node.images().parallelPulls(),
                 around.executor(),

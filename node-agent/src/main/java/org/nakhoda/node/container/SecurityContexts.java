@@ -40,15 +40,15 @@ public final class SecurityContexts {
 
     private static final List<String> THERMAL_COUNTERS = thermalCounters(Path.of("/sys/devices/system/cpu"));
 
-    private final Path seccompProfiles;
+    private final List<Path> seccompProfiles;
     private final boolean seccompDefault;
     private final UserRanges users;
 
     /**
-     * @param seccompProfiles where profiles of type Localhost are
+     * @param seccompProfiles the directories in which profiles of type Localhost are looked for, in order
      * @param seccompDefault whether no profile means the runtime's
      */
-    public SecurityContexts(Path seccompProfiles, boolean seccompDefault, UserRanges users) {
+    public SecurityContexts(List<Path> seccompProfiles, boolean seccompDefault, UserRanges users) {
         this.seccompDefault = seccompDefault;
         this.users = users;
         this.seccompProfiles = seccompProfiles;
@@ -176,9 +176,17 @@ public final class SecurityContexts {
         return result.setProfileType(SecurityProfile.ProfileType.RuntimeDefault).build();
     }
 
-    /** @throws IllegalArgumentException unless the name leads to a file below the directory of profiles */
+    /** A missing profile is left to the runtime to report, at the first of its possible paths. */
     private Path localProfile(String name) {
-        Path root = seccompProfiles.normalize();
+        List<Path> candidates = seccompProfiles.stream()
+                .map(directory -> below(directory, name))
+                .toList();
+        return candidates.stream().filter(Files::exists).findFirst().orElse(candidates.get(0));
+    }
+
+    /** @throws IllegalArgumentException unless the name leads to a file below the directory */
+    private static Path below(Path directory, String name) {
+        Path root = directory.normalize();
         Path file = root.resolve(name == null ? "" : name).normalize();
         if (!file.startsWith(root) || file.equals(root)) {
             throw new IllegalArgumentException(

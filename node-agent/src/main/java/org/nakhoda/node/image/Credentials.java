@@ -26,14 +26,22 @@ import tools.jackson.core.JacksonException;
 /** The logins for an image, in the order in which they are tried: the pod's {@code imagePullSecrets}, then the node's file and providers. */
 public final class Credentials {
     private final ClusterObjects objects;
-    private final Path nodeFile;
+    private final List<Path> nodeFiles;
     private final CredentialProviders providers;
 
-    /** @param nodeFile in the format of Docker's {@code config.json}; it is read for each pull, if it is there */
-    public Credentials(ClusterObjects objects, Path nodeFile, CredentialProviders providers) {
+    /** @param nodeFiles in the format of Docker's {@code config.json}; the first that exists is read for each pull */
+    public Credentials(ClusterObjects objects, List<Path> nodeFiles, CredentialProviders providers) {
         this.objects = objects;
-        this.nodeFile = nodeFile;
+        this.nodeFiles = nodeFiles;
         this.providers = providers;
+    }
+
+    /** Where the kubelet looks, in its order. {@code docker login} writes the second. */
+    public static List<Path> nodeFiles(Path kubeletDir) {
+        return List.of(
+                kubeletDir.resolve("config.json"),
+                Path.of(System.getProperty("user.home"), ".docker/config.json"),
+                Path.of("/.docker/config.json"));
     }
 
     /**
@@ -105,12 +113,13 @@ public final class Credentials {
      */
     List<Login> all(Pod pod, String image, Own own, Consumer<String> faults) throws InterruptedException {
         Keyring node = new Keyring();
+        Optional<Path> nodeFile = nodeFiles.stream().filter(Files::exists).findFirst();
         try {
-            if (Files.exists(nodeFile)) {
-                node.add(Json.parse(Files.readAllBytes(nodeFile)).path("auths"), Login::ofNode);
+            if (nodeFile.isPresent()) {
+                node.add(Json.parse(Files.readAllBytes(nodeFile.get())).path("auths"), Login::ofNode);
             }
         } catch (IOException | JacksonException | IllegalArgumentException e) {
-            faults.accept("the node's " + nodeFile + " cannot be read as Docker's configuration");
+            faults.accept("the node's " + nodeFile.orElseThrow() + " cannot be read as Docker's configuration");
         }
         providers.addTo(node, pod, image, own.account, faults);
         List<Login> logins = new ArrayList<>(own.logins);

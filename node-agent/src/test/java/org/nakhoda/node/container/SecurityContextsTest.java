@@ -36,7 +36,7 @@ class SecurityContextsTest {
             boolean byDefault, String named, boolean privileged, String given, @TempDir Path folder)
             throws IOException {
         SecurityContexts contexts =
-                new SecurityContexts(folder, byDefault, new UserRanges(folder.resolve("users"), folder));
+                new SecurityContexts(List.of(folder), byDefault, new UserRanges(folder.resolve("users"), folder));
 
         assertThat(contexts.seccomp(named == null ? null : new SeccompProfile("own.json", named), privileged)
                         .getProfileType())
@@ -46,7 +46,7 @@ class SecurityContextsTest {
     @Test
     void a_local_seccomp_profile_is_a_file_below_the_nodes_directory(@TempDir Path folder) throws Exception {
         SecurityContexts contexts =
-                new SecurityContexts(folder, false, new UserRanges(folder.resolve("users"), folder));
+                new SecurityContexts(List.of(folder), false, new UserRanges(folder.resolve("users"), folder));
 
         RandomText.forAll(IllegalArgumentException.class, text -> {
             SecurityProfile profile = contexts.seccomp(new SeccompProfile(text.next(), "Localhost"), false);
@@ -60,9 +60,21 @@ class SecurityContextsTest {
     }
 
     @Test
+    void a_local_seccomp_profile_is_taken_from_the_first_directory_that_has_it(@TempDir Path folder) throws Exception {
+        Path second = Files.createDirectory(folder.resolve("second"));
+        Path profile = Files.createFile(second.resolve("audit.json"));
+        SecurityContexts contexts = new SecurityContexts(
+                List.of(folder.resolve("first"), second), false, new UserRanges(folder.resolve("users"), folder));
+
+        assertThat(contexts.seccomp(new SeccompProfile("audit.json", "Localhost"), false)
+                        .getLocalhostRef())
+                .isEqualTo(profile.toString());
+    }
+
+    @Test
     void a_container_runs_as_its_images_user_and_never_as_root_by_default(@TempDir Path folder) throws Exception {
         SecurityContexts contexts =
-                new SecurityContexts(folder, false, new UserRanges(folder.resolve("users"), folder));
+                new SecurityContexts(List.of(folder), false, new UserRanges(folder.resolve("users"), folder));
         Container container = PodFixtures.container("a");
         Image image = Image.newBuilder()
                 .setUid(Int64Value.newBuilder().setValue(1000))
@@ -98,7 +110,7 @@ class SecurityContextsTest {
     void run_as_non_root_rejects_an_image_whose_user_may_become_root(long uid, @TempDir Path folder)
             throws IOException {
         SecurityContexts contexts =
-                new SecurityContexts(folder, false, new UserRanges(folder.resolve("users"), folder));
+                new SecurityContexts(List.of(folder), false, new UserRanges(folder.resolve("users"), folder));
         Container container = PodFixtures.container("a");
         Pod pod = PodFixtures.pod(container);
         pod.getSpec()

@@ -37,7 +37,9 @@ class CredentialsTest {
                 new Class<?>[] {ClusterObjects.class},
                 (self, method, arguments) -> Optional.of(secret));
         Credentials credentials = new Credentials(
-                objects, file, new CredentialProviders(PodFixtures.DEFAULTS.images(), null, InstantSource.system()));
+                objects,
+                List.of(folder.resolve("missing.json"), file),
+                new CredentialProviders(PodFixtures.DEFAULTS.images(), null, InstantSource.system()));
         Pod pod = PodFixtures.pod(PodFixtures.container("a"));
         pod.getSpec().setImagePullSecrets(List.of(new LocalObjectReference("pull")));
         List<String> reported = new ArrayList<>();

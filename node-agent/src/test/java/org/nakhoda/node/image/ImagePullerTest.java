@@ -7,6 +7,7 @@ import io.grpc.stub.StreamObserver;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.InstantSource;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -78,7 +79,8 @@ class ImagePullerTest {
         InstantSource clock = InstantSource.system();
         puller = new ImagePuller(
                 cri,
-                new Credentials(null, folder.resolve("config.json"), new CredentialProviders(settings, null, clock)),
+                new Credentials(
+                        null, List.of(folder.resolve("config.json")), new CredentialProviders(settings, null, clock)),
                 new PullRecords(folder.resolve("pulls.json"), settings),
                 1,
                 executor,

@@ -29,7 +29,7 @@ final class StorageParts {
                 around.clock()));
         around.opened().accept(drivers);
         around.plugins().handle(CsiVolumes.PLUGIN_TYPE, drivers.registrar());
-        volumes = new Volumes(around.files(), around.objects(), around.node(), drivers);
+        volumes = new Volumes(around.files(), around.objects(), around.node(), drivers, around.events());
     }
 
     List<Equipment> equipment() {

@@ -7,6 +7,7 @@ import io.fabric8.kubernetes.api.model.PersistentVolumeBuilder;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.api.model.PersistentVolumeStatus;
 import io.fabric8.kubernetes.api.model.PersistentVolumeStatusBuilder;
+import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.util.Map;
 import java.util.Optional;
@@ -20,6 +21,7 @@ import org.nakhoda.client.reconcile.Feed;
 import org.nakhoda.client.reconcile.Reconciler;
 import org.nakhoda.client.reconcile.Result;
 import org.nakhoda.client.volume.NodeDirectory;
+import org.nakhoda.client.volume.PodClaims;
 import org.nakhoda.client.volume.VolumeMarks;
 import org.nakhoda.client.write.MergePatch;
 import org.nakhoda.client.write.References;
@@ -32,6 +34,7 @@ public final class VolumeController implements Reconciler<ObjectName> {
 
     private final Lister<PersistentVolume> volumes;
     private final Lister<PersistentVolumeClaim> claims;
+    private final Informer<Pod> pods;
     private final KubernetesClient client;
     private final EventRecorder events;
     private final DirectoryRemoval removal;
@@ -39,6 +42,7 @@ public final class VolumeController implements Reconciler<ObjectName> {
     private VolumeController(ControllerContext context, KubernetesClient client) {
         this.volumes = context.informers().of(PersistentVolume.class);
         this.claims = context.informers().of(PersistentVolumeClaim.class);
+        this.pods = context.informers().of(Pod.class);
         this.client = client;
         this.events = context.events(client, "persistentvolume-controller");
         this.removal = new DirectoryRemoval(context.informers().of(Node.class), client, events);
@@ -48,6 +52,8 @@ public final class VolumeController implements Reconciler<ObjectName> {
         Informer<PersistentVolume> volumes = context.informers().of(PersistentVolume.class);
         Informer<PersistentVolumeClaim> claims = context.informers().of(PersistentVolumeClaim.class);
         Informer<Node> nodes = context.informers().of(Node.class);
+        Informer<Pod> pods = context.informers().of(Pod.class);
+        pods.index(PodClaims.INDEX, PodClaims::indexValues);
         String byClaim = "claimUid";
         volumes.index(
                 byClaim,
@@ -59,8 +65,28 @@ public final class VolumeController implements Reconciler<ObjectName> {
                         claims,
                         claim -> volumes.indexed(byClaim, claim.getMetadata().getUid()).stream()
                                 .map(ObjectName::of)))
+                .fedBy(Feed.of(pods, pod -> mountedBy(pod, claims)))
                 .fedBy(Feed.of(nodes, VolumeController::answered))
                 .build();
+    }
+
+    private static Stream<ObjectName> mountedBy(Pod pod, Lister<PersistentVolumeClaim> claims) {
+        return !hasMounted(pod)
+                ? Stream.empty()
+                : PodClaims.of(pod).stream()
+                        .flatMap(use -> claims.get(use.claim()).stream())
+                        .flatMap(claim -> Stream.ofNullable(claim.getSpec().getVolumeName()))
+                        .map(ObjectName::clusterScoped);
+    }
+
+    /** The agent creates no container before all of the pod's volumes are there. */
+    private static boolean hasMounted(Pod pod) {
+        return pod.getStatus() != null
+                && Stream.concat(
+                                pod.getStatus().getInitContainerStatuses().stream(),
+                                pod.getStatus().getContainerStatuses().stream())
+                        .anyMatch(status -> status.getContainerID() != null
+                                && !status.getContainerID().isEmpty());
     }
 
     /** The volumes of which a node says something. */
@@ -83,7 +109,7 @@ public final class VolumeController implements Reconciler<ObjectName> {
         PersistentVolume volume = found.get();
         switch (VolumeStep.of(volume, claimOf(volume))) {
             case BE_AVAILABLE -> writePhase(volume, "Available", null);
-            case BE_BOUND -> writePhase(volume, "Bound", null);
+            case BE_BOUND -> markIfUsed(writePhase(volume, "Bound", null));
             case UNBIND -> unbind(volume);
             case RECLAIM -> {
                 return reclaim(volume);
@@ -91,6 +117,23 @@ public final class VolumeController implements Reconciler<ObjectName> {
             case LEAVE_TO_CLAIM -> {}
         }
         return Result.done();
+    }
+
+    private void markIfUsed(PersistentVolume volume) {
+        if (!NodeDirectories.made(volume) || VolumeMarks.has(volume, NodeDirectory.USED)) {
+            return;
+        }
+        ObjectReference claim = volume.getSpec().getClaimRef();
+        // No pod can have had an earlier claim of this name: a claim is not deleted while a scheduled pod names it.
+        boolean used =
+                pods.indexed(PodClaims.INDEX, new ObjectName(claim.getNamespace(), claim.getName()).toString()).stream()
+                        .anyMatch(VolumeController::hasMounted);
+        if (used) {
+            MergePatch.of(volume)
+                    .ifUnchanged()
+                    .metadata(metadata -> metadata.putObject("annotations").put(NodeDirectory.USED, "yes"))
+                    .send(client);
+        }
     }
 
     /** The cache may lag behind, and who takes a claim for gone deletes its data: that it is gone has to be the API's word. */

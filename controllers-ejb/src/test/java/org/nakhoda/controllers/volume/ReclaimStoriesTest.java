@@ -7,6 +7,8 @@ import io.fabric8.kubernetes.api.model.PersistentVolume;
 import io.fabric8.kubernetes.api.model.PersistentVolumeBuilder;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaimBuilder;
+import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.api.model.PodBuilder;
 import io.fabric8.kubernetes.api.model.storage.StorageClassBuilder;
 import java.util.List;
 import java.util.Map;
@@ -14,6 +16,7 @@ import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.nakhoda.client.volume.NodeDirectory;
 import org.nakhoda.client.volume.VolumeMarks;
+import org.nakhoda.controllers.LaggingApi;
 
 class ReclaimStoriesTest {
     private final PersistentVolumeClaim claim = ClaimStoriesTest.claim("standard", Map.of());
@@ -56,6 +59,40 @@ class ReclaimStoriesTest {
                 .withVolumeName(volume)
                 .endSpec()
                 .build();
+    }
+
+    @Test
+    void aDirectoryIsMarkedAsUsedOnceAPodHasAContainer() {
+        LaggingApi api = new LaggingApi();
+        Pod pod = new PodBuilder()
+                .withNewMetadata()
+                .withNamespace(claim.getMetadata().getNamespace())
+                .withName("db")
+                .endMetadata()
+                .withNewSpec()
+                .addNewVolume()
+                .withName("data")
+                .withNewPersistentVolumeClaim(claim.getMetadata().getName(), false)
+                .endVolume()
+                .endSpec()
+                .withNewStatus()
+                .addNewContainerStatus()
+                .withName("db")
+                .endContainerStatus()
+                .endStatus()
+                .build();
+        api.put(boundTo("pvc-c1"));
+        api.put(directory);
+        api.put(pod);
+        api.start(VolumeController.runner(api.context()));
+        api.catchUp();
+        assertThat(api.all("/api/v1/persistentvolumes").toString()).doesNotContain(NodeDirectory.USED);
+
+        pod.getStatus().getContainerStatuses().get(0).setContainerID("containerd://1");
+        api.put(pod);
+        api.catchUp();
+
+        assertThat(api.all("/api/v1/persistentvolumes").toString()).contains(NodeDirectory.USED);
     }
 
     @Test

@@ -3,6 +3,7 @@ package org.nakhoda.node.container;
 import com.google.protobuf.ByteString;
 import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.Pod;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -26,10 +27,12 @@ import org.nakhoda.node.spec.FieldValues;
 import org.nakhoda.node.spec.PodSpecs;
 import org.nakhoda.node.status.PodFacts.Failure;
 import org.nakhoda.node.volume.PodFiles;
+import org.nakhoda.node.volume.VolumeGroups;
 
 /** A container's configuration for the runtime, out of the pod's specification and what is on the node. */
 public final class ContainerConfigs {
 
+    private final PodFiles files;
     private final ContainerMounts mounts;
     private final Handlers handlers;
     private final Environment environment;
@@ -44,6 +47,7 @@ public final class ContainerConfigs {
             LinuxResources resources,
             Handlers handlers,
             Equipment equipment) {
+        this.files = files;
         this.mounts = new ContainerMounts(files);
         this.handlers = handlers;
         this.environment = new Environment(objects);
@@ -93,6 +97,7 @@ public final class ContainerConfigs {
                         .setSecurityContext(securityContexts.of(in.pod, container, in.image, in.debugTarget)));
         variables.forEach((name, value) ->
                 config.addEnvs(KeyValue.newBuilder().setKey(name).setValue(value)));
+        config.getLinuxBuilder().getSecurityContextBuilder().addAllSupplementalGroups(volumeGroups(in.pod));
         mounts.add(in, images, variables, recursive, config);
         try {
             equipment.equip(in.pod, container, config);
@@ -105,6 +110,14 @@ public final class ContainerConfigs {
         config.getMountsBuilderList()
                 .forEach(mount -> mount.addAllUidMappings(users.getUidsList()).addAllGidMappings(users.getGidsList()));
         return config.build();
+    }
+
+    private List<Long> volumeGroups(Pod pod) throws StartException {
+        try {
+            return VolumeGroups.of(pod, files);
+        } catch (IOException e) {
+            throw StartException.config("cannot read the groups of the pod's volumes: " + e.getMessage());
+        }
     }
 
     /** Empty if the container asks for nothing that depends on them. */

@@ -156,20 +156,12 @@ final class Publisher {
         }
     }
 
-    private static void giveToGroup(Requests requests, Path root) throws IOException {
+    private void giveToGroup(Requests requests, Path root) throws IOException {
+        Pod pod = requests.order().pod();
         Optional<Long> group = requests.order().groupToGive(requests.driver(), requests.abilities());
-        if (group.isEmpty()) {
-            return;
-        }
-        boolean spared = "OnRootMismatch"
-                        .equals(requests.order()
-                                .pod()
-                                .getSpec()
-                                .getSecurityContext()
-                                .getFsGroupChangePolicy())
-                && GroupOwnership.isGiven(root, group.get());
-        if (!spared) {
-            GroupOwnership.give(root, group.get());
+        if (group.isPresent() && !GroupOwnership.isSkippedByPolicy(pod, root, group.get())) {
+            GroupOwnership.give(root, group.get())
+                    .ifPresent(warning -> means.events().warning(pod, "", GroupOwnership.EVENT_REASON, warning));
         }
     }
 }

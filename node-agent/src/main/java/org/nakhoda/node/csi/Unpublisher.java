@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.nio.file.DirectoryNotEmptyException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import org.nakhoda.client.host.Mount;
 import org.nakhoda.node.csi.Publication.Phase;
 import org.slf4j.Logger;
@@ -59,8 +60,10 @@ final class Unpublisher {
     }
 
     private static void requireUnmounted(Path path) throws IOException {
-        if (Mount.isAt(path)) {
-            throw new IOException("the driver says that it is done, but " + path + " is still mounted");
+        // Some drivers, such as Ceph's, mount below the path that they are given.
+        List<Path> mounts = Mount.pointsUnder(path);
+        if (!mounts.isEmpty()) {
+            throw new IOException("the driver says that it is done, but " + mounts.get(0) + " is still mounted");
         }
     }
 

@@ -11,6 +11,8 @@ import java.nio.file.Path;
 import java.util.Optional;
 import java.util.function.Supplier;
 import org.nakhoda.client.volume.NodeDirectory;
+import org.nakhoda.client.volume.VolumeMarks;
+import org.nakhoda.node.event.PodEvents;
 import org.nakhoda.node.objects.ClusterObjects;
 
 /**
@@ -21,9 +23,11 @@ final class ClaimedVolumes {
     private final PodFiles files;
     private final ClusterObjects objects;
     private final Supplier<Optional<Node>> node;
+    private final PodEvents events;
 
     /** @param node this one; empty while it is not known */
-    ClaimedVolumes(PodFiles files, ClusterObjects objects, Supplier<Optional<Node>> node) {
+    ClaimedVolumes(PodFiles files, ClusterObjects objects, Supplier<Optional<Node>> node, PodEvents events) {
+        this.events = events;
         this.files = files;
         this.objects = objects;
         this.node = node;
@@ -34,12 +38,26 @@ final class ClaimedVolumes {
         // the root's group.
         boolean setsGroup = !Volumes.isReadOnly(pod, volume.getName())
                 && remembered(pod, volume.getName()).isEmpty();
-        Path path = path(BoundClaim.of(pod, volume, objects, node).volume(), setsGroup ? group : Optional.empty());
+        PersistentVolume persistent = BoundClaim.of(pod, volume, objects, node).volume();
+        Path path = path(persistent);
+        // Kubernetes does not manage the ownership of hostPath volumes.
+        if (setsGroup && group.isPresent() && persistent.getSpec().getLocal() != null) {
+            applyGroup(pod, path, group.get());
+        }
         remember(pod, volume.getName(), path);
         return path;
     }
 
-    private Path path(PersistentVolume volume, Optional<Long> group) throws IOException, VolumeException {
+    private void applyGroup(Pod pod, Path path, long group) throws IOException {
+        boolean skipped = GroupOwnership.isSkippedByPolicy(pod, path, group)
+                || (GroupOwnership.isGiven(path, group) && files.isClaimedByAPod(path));
+        if (!skipped) {
+            GroupOwnership.give(path, group)
+                    .ifPresent(warning -> events.warning(pod, "", GroupOwnership.EVENT_REASON, warning));
+        }
+    }
+
+    private Path path(PersistentVolume volume) throws IOException, VolumeException {
         String name = "persistentvolume \"" + volume.getMetadata().getName() + "\"";
         if (volume.getSpec().getCsi() != null) {
             throw new VolumeException(name + " is not mounted yet");
@@ -59,21 +77,30 @@ final class ClaimedVolumes {
         }
         String path = volume.getSpec().getLocal().getPath();
         Optional<String> uid = NodeDirectory.uid(path);
-        return uid.isPresent() ? directory(files.persistent(uid.get()), group) : HostPaths.resolve(path, "Directory");
+        return uid.isPresent() ? directory(volume, uid.get()) : HostPaths.resolve(path, "Directory");
     }
 
-    /** Made when the first pod comes, and left as it is from then on but for the group that a pod asks for. */
-    private static Path directory(Path folder, Optional<Long> group) throws IOException {
-        if (!Files.exists(folder)) {
-            Files.createDirectories(folder);
-            Modes.set(folder, 0777);
+    /**
+     * Created for the first pod and never again, so that no pod takes an empty directory for its data. That it has existed is recorded
+     * on the node at once, and a moment later on the PersistentVolume, which outlasts the node's disk.
+     */
+    private Path directory(PersistentVolume volume, String claimUid) throws IOException, VolumeException {
+        Path directory = files.persistent(claimUid);
+        Path marker = files.createdMarker(claimUid);
+        if (!Files.exists(directory)) {
+            if (Files.exists(marker) || VolumeMarks.has(volume, NodeDirectory.USED)) {
+                throw new VolumeException("the directory " + directory + " of persistentvolume \""
+                        + volume.getMetadata().getName() + "\" is missing on this node. Mount its disk or restore its"
+                        + " files. To start again with an empty volume, run on the node: mkdir -p -m 777 " + directory);
+            }
+            Files.createDirectories(directory);
+            Modes.set(directory, 0777);
         }
-        if (group.isPresent()
-                && ((Integer) Files.getAttribute(folder, "unix:gid"))
-                        != group.get().intValue()) {
-            GroupOwnership.give(folder, group.get());
+        if (!Files.exists(marker)) {
+            Files.createDirectories(marker.getParent());
+            Files.write(marker, new byte[0]);
         }
-        return folder;
+        return directory;
     }
 
     private void remember(Pod pod, String volume, Path path) throws IOException {

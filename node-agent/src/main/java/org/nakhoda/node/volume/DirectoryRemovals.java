@@ -4,6 +4,7 @@ import io.fabric8.kubernetes.api.model.Node;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -76,6 +77,7 @@ public final class DirectoryRemovals {
                 return false;
             }
             Trees.delete(directory);
+            Files.deleteIfExists(files.createdMarker(claimUid));
             return true;
         } catch (IOException e) {
             LOG.warn("Failed to remove volume {}, retrying: {}", NodeDirectory.volumeName(claimUid), e.getMessage());

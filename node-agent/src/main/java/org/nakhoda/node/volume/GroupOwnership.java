@@ -1,5 +1,7 @@
 package org.nakhoda.node.volume;
 
+import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.api.model.PodSecurityContext;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.DirectoryIteratorException;
@@ -11,9 +13,14 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.BasicFileAttributes;
+import java.util.Objects;
+import java.util.Optional;
 
 /** A pod's {@code fsGroup}. Another pod may be at work in the volume, and nothing that it does leads a change out of it. */
 public final class GroupOwnership {
+    /** The reason of the Event that carries the warning of {@link #give}. */
+    public static final String EVENT_REASON = "VolumePermissionChangeFailed";
+
     /** Each level takes a descriptor and some of the stack. */
     private static final int DEEPEST = 500;
 
@@ -21,17 +28,35 @@ public final class GroupOwnership {
     private static final int OF_FILES = 0060;
     private static final int EXECUTABLE = 0111;
 
-    private GroupOwnership() {}
+    private final int group;
+    private long failures;
+    private String firstFailure = "";
 
-    /** Gives everything to a group that may read and write it; new files inherit it. The root comes last, and so tells that all is done. */
-    public static void give(Path root, long group) throws IOException {
+    private GroupOwnership(long group) {
+        this.group = (int) group;
+    }
+
+    /**
+     * Gives everything to a group that may read and write it; new files inherit it. The root comes last, and so tells that all is done.
+     * Like the kubelet, this skips what it cannot change, such as the files of an NFS export with {@code root_squash}.
+     *
+     * @return a warning for the pod's owner, if something was skipped
+     */
+    public static Optional<String> give(Path root, long group) {
         try (HeldFolder folder = HeldFolder.withoutDevices(root)) {
-            give(folder, group);
+            return give(folder, group);
+        } catch (IOException e) {
+            return Optional.of("fsGroup " + group + " was not applied: " + e.getMessage());
         }
     }
 
-    static void give(HeldFolder root, long group) throws IOException {
-        give(root, (int) group, 0);
+    static Optional<String> give(HeldFolder root, long group) {
+        GroupOwnership walk = new GroupOwnership(group);
+        walk.giveTree(root, Path.of("."));
+        return walk.failures == 0
+                ? Optional.empty()
+                : Optional.of("fsGroup " + group + " was not applied to " + walk.failures
+                        + " of the volume's files and directories. The first is " + walk.firstFailure);
     }
 
     /** Only the directory itself, which is all there is to do for a new one. */
@@ -40,43 +65,64 @@ public final class GroupOwnership {
         Modes.set(directory, Modes.get(directory) | OF_FOLDERS);
     }
 
+    /** Whether {@code fsGroupChangePolicy} lets the volume stay as it is. */
+    public static boolean isSkippedByPolicy(Pod pod, Path root, long group) throws IOException {
+        PodSecurityContext context = pod.getSpec().getSecurityContext();
+        return context != null && "OnRootMismatch".equals(context.getFsGroupChangePolicy()) && isGiven(root, group);
+    }
+
     /** Whether the root is as {@link #give} leaves it. */
     public static boolean isGiven(Path root, long group) throws IOException {
         return Files.getAttribute(root, "unix:gid").equals((int) group) && (Modes.get(root) & OF_FOLDERS) == OF_FOLDERS;
     }
 
-    private static void give(HeldFolder folder, int group, int depth) throws IOException {
-        if (depth > DEEPEST) {
-            throw new IOException("fsGroup is not applied to folders that lie more than " + DEEPEST + " deep");
+    /** @param relative the directory's path in the volume, for messages */
+    private void giveTree(HeldFolder folder, Path relative) {
+        if (relative.getNameCount() > DEEPEST + 1) {
+            skipped(relative, new IOException("it is more than " + DEEPEST + " levels deep"));
+            return;
         }
         try (DirectoryStream<Path> entries = folder.entries()) {
             for (Path entry : entries) {
-                try {
-                    giveEntry(folder, entry.getFileName(), group, depth);
-                } catch (NoSuchFileException gone) {
-                    // what comes in its place is the other pod's business
-                }
+                giveEntry(folder, relative.resolve(entry.getFileName()));
             }
         } catch (DirectoryIteratorException e) {
-            throw e.getCause();
+            skipped(relative, e.getCause());
+        } catch (IOException e) {
+            skipped(relative, e);
         }
-        giveDirectory(folder.path(), group);
+        try {
+            giveDirectory(folder.path(), group);
+        } catch (IOException e) {
+            skipped(relative, e);
+        }
     }
 
-    private static void giveEntry(HeldFolder folder, Path name, int group, int depth) throws IOException {
-        BasicFileAttributes seen = folder.attributes(name);
+    private void giveEntry(HeldFolder folder, Path relative) {
+        Path name = relative.getFileName();
         try {
+            BasicFileAttributes seen = folder.attributes(name);
             if (seen.isDirectory()) {
                 try (HeldFolder inner = folder.folder(name)) {
-                    give(inner, group, depth + 1);
+                    giveTree(inner, relative);
                 }
             } else if (seen.isRegularFile()) {
                 giveFile(folder.path().resolve(name), group);
             }
-        } catch (FileSystemException e) {
-            if (seen.fileKey().equals(folder.attributes(name).fileKey())) {
-                throw e;
-            }
+        } catch (NoSuchFileException gone) {
+            // Another pod has removed or replaced it.
+        } catch (IOException e) {
+            skipped(relative, e);
+        }
+    }
+
+    private void skipped(Path relative, IOException cause) {
+        if (failures++ == 0) {
+            // The message of a FileSystemException has the path below /proc.
+            String reason = cause instanceof FileSystemException known
+                    ? Objects.requireNonNullElse(known.getReason(), "Permission denied")
+                    : cause.getMessage();
+            firstFailure = relative + ": " + reason;
         }
     }
 
@@ -94,9 +140,7 @@ public final class GroupOwnership {
         } catch (IOException e) {
             // A program that another pod is running cannot be opened for writing. It keeps its mode.
             if ((mode & EXECUTABLE) == 0) {
-                throw e instanceof FileSystemException known
-                        ? known
-                        : new FileSystemException(file.toString(), null, e.getMessage());
+                throw e;
             }
         }
     }

@@ -65,6 +65,16 @@ public record PodFiles(Path node, Path memory, Path logs, Path persistent) {
         return persistent.resolve(segment(claimUid));
     }
 
+    /** Exists once {@link #persistent} has been created. It lies elsewhere, because the volumes may have a disk of their own. */
+    Path createdMarker(String claimUid) {
+        return node.resolve("created-volumes").resolve(segment(claimUid));
+    }
+
+    /** See {@link VolumeGroups}. */
+    Path volumeGroups(String uid) {
+        return pod(uid).resolve("volume-groups");
+    }
+
     /** A link to the directory of this node that the pod has by a claim. */
     public Path claimed(String uid, String volume) {
         return pod(uid).resolve("claimed").resolve(segment(volume));

@@ -110,7 +110,7 @@ public final class SubPaths {
         }
         try (HeldFolder inner = folder.folder(below.getName(0))) {
             if (last) {
-                Modes.set(inner.path(), 0750 | Modes.get(folder.path()) & 0777);
+                Modes.set(inner.path(), 0750 | Modes.get(folder.path()));
             } else {
                 make(inner, below.subpath(1, below.getNameCount()));
             }

@@ -13,6 +13,7 @@ import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.nakhoda.node.budget.HeapBudget;
+import org.nakhoda.node.event.PodEvents;
 import org.nakhoda.node.objects.ClusterObjects;
 import org.nakhoda.node.spec.FieldValues;
 import org.nakhoda.node.spec.PodSpecs;
@@ -29,12 +30,17 @@ public final class Volumes {
     private final DriverVolumes drivers;
 
     /** @param node this one; empty while it is not known */
-    public Volumes(PodFiles files, ClusterObjects objects, Supplier<Optional<Node>> node, DriverVolumes drivers) {
+    public Volumes(
+            PodFiles files,
+            ClusterObjects objects,
+            Supplier<Optional<Node>> node,
+            DriverVolumes drivers,
+            PodEvents events) {
         this.drivers = drivers;
         this.files = files;
         this.objects = objects;
 
-        this.claimed = new ClaimedVolumes(files, objects, node);
+        this.claimed = new ClaimedVolumes(files, objects, node, events);
     }
 
     /**
@@ -56,6 +62,11 @@ public final class Volumes {
                 throw new VolumeException(
                         "MountVolume.SetUp failed for volume \"" + volume.getName() + "\" : " + e.getMessage(), e);
             }
+        }
+        try {
+            VolumeGroups.save(pod, files, objects);
+        } catch (IOException e) {
+            throw new VolumeException("Failed to look up the groups of the pod's volumes: " + e.getMessage(), e);
         }
         return paths;
     }

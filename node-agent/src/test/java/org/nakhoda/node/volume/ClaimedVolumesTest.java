@@ -14,6 +14,7 @@ import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaimBuilder;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodBuilder;
+import io.fabric8.kubernetes.api.model.PodSecurityContextBuilder;
 import io.fabric8.kubernetes.api.model.Quantity;
 import io.fabric8.kubernetes.api.model.Secret;
 import io.fabric8.kubernetes.api.model.Service;
@@ -27,8 +28,11 @@ import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.nakhoda.client.volume.NodeDirectory;
 import org.nakhoda.client.volume.VolumeMarks;
+import org.nakhoda.node.event.PodEvents;
 import org.nakhoda.node.objects.ClusterObjects;
 import org.nakhoda.node.runtime.PodIdentity;
 
@@ -51,7 +55,11 @@ class ClaimedVolumesTest {
             .build();
 
     private Path prepare(String node, PersistentVolume volume) throws Exception {
-        return new ClaimedVolumes(PodFiles.under(data), new OneClaim(volume), () -> Optional.of(node(node, Map.of())))
+        return new ClaimedVolumes(
+                        PodFiles.under(data),
+                        new OneClaim(volume),
+                        () -> Optional.of(node(node, Map.of())),
+                        PodEvents.NONE)
                 .prepare(pod, pod.getSpec().getVolumes().get(0), Optional.empty());
     }
 
@@ -103,10 +111,70 @@ class ClaimedVolumesTest {
     }
 
     @Test
+    void aDirectoryThatHasExistedIsNeverCreatedAgain() throws Exception {
+        Path directory = prepare("n1", local(NodeDirectory.path("c1")));
+        Trees.delete(data.resolve("volumes"));
+
+        assertThatThrownBy(() -> prepare("n1", local(NodeDirectory.path("c1"))))
+                .hasMessageContaining(directory + " of persistentvolume \"v\" is missing");
+
+        Trees.delete(data.resolve("node"));
+        PersistentVolume restored = local(NodeDirectory.path("c1"));
+        restored.getMetadata().setAnnotations(Map.of(NodeDirectory.USED, "yes"));
+        assertThatThrownBy(() -> prepare("n1", restored)).hasMessageContaining("is missing");
+        assertThat(directory).doesNotExist();
+
+        Files.createDirectories(directory);
+        assertThat(prepare("n1", restored)).isEqualTo(directory);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"Always, 2000", "OnRootMismatch, 0"})
+    void aLocalVolumeGetsFsGroupAsThePolicySays(String policy, int groupOfALaterFile) throws Exception {
+        assumeTrue("root".equals(System.getProperty("user.name")), "changing the group needs root");
+        Path disk = Files.createDirectory(data.resolve("disk"));
+        PodFiles files = PodFiles.under(data);
+        ClaimedVolumes volumes = new ClaimedVolumes(
+                files, new OneClaim(local(disk.toString())), () -> Optional.of(node("n1", Map.of())), PodEvents.NONE);
+        Volume volume = pod.getSpec().getVolumes().get(0);
+        volume.getPersistentVolumeClaim().setReadOnly(false);
+        pod.getSpec()
+                .setSecurityContext(new PodSecurityContextBuilder()
+                        .withFsGroupChangePolicy(policy)
+                        .build());
+
+        volumes.prepare(pod, volume, Optional.of(2000L));
+        assertThat(GroupOwnership.isGiven(disk, 2000)).isTrue();
+
+        Path file = Files.setAttribute(Files.createFile(disk.resolve("file")), "unix:gid", 0);
+        Trees.delete(files.pod("p1"));
+        volumes.prepare(pod, volume, Optional.of(2000L));
+        assertThat(Files.getAttribute(file, "unix:gid")).isEqualTo(groupOfALaterFile);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"4321, [4321]", "staff, []", "-1, []", "4294967296, []"})
+    void theGroupOfAVolumesAnnotationIsSavedWithThePod(String annotation, String groups) throws Exception {
+        PersistentVolume volume = local(NodeDirectory.path("c1"));
+        volume.getMetadata().setAnnotations(Map.of("pv.beta.kubernetes.io/gid", annotation));
+        PodFiles files = PodFiles.under(data);
+
+        new Volumes(
+                        files,
+                        new OneClaim(volume),
+                        () -> Optional.of(node("n1", Map.of())),
+                        DriverVolumes.NONE,
+                        PodEvents.NONE)
+                .prepare(pod, null);
+
+        assertThat(VolumeGroups.of(pod, files)).hasToString(groups);
+    }
+
+    @Test
     void whereAVolumeIsCanBeToldWithoutTheCluster() throws Exception {
         Path made = prepare("n1", local(NodeDirectory.path("c1")));
 
-        ClaimedVolumes alone = new ClaimedVolumes(PodFiles.under(data), null, Optional::empty);
+        ClaimedVolumes alone = new ClaimedVolumes(PodFiles.under(data), null, Optional::empty, PodEvents.NONE);
 
         assertThat(alone.remembered(pod, "data")).contains(made);
         assertThat(alone.remembered(pod, "other")).isEmpty();
@@ -222,7 +290,7 @@ class ClaimedVolumesTest {
                         .withName("git")
                         .withNewGitRepo(".", "/var/lib/other", "")
                         .build()));
-        Volumes volumes = new Volumes(PodFiles.under(data), null, Optional::empty, DriverVolumes.NONE);
+        Volumes volumes = new Volumes(PodFiles.under(data), null, Optional::empty, DriverVolumes.NONE, PodEvents.NONE);
 
         assertThatThrownBy(() -> volumes.prepare(pod, null))
                 .hasMessageContaining("this node supports volumes of the types");
@@ -233,7 +301,10 @@ class ClaimedVolumesTest {
         assumeTrue("root".equals(System.getProperty("user.name")), "changing the group needs root");
         PodFiles files = PodFiles.under(data);
         ClaimedVolumes volumes = new ClaimedVolumes(
-                files, new OneClaim(local(NodeDirectory.path("c1"))), () -> Optional.of(node("n1", Map.of())));
+                files,
+                new OneClaim(local(NodeDirectory.path("c1"))),
+                () -> Optional.of(node("n1", Map.of())),
+                PodEvents.NONE);
         Volume volume = pod.getSpec().getVolumes().get(0);
 
         Path directory = volumes.prepare(pod, volume, Optional.of(2000L));

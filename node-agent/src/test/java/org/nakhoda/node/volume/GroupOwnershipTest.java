@@ -7,7 +7,6 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.AccessDeniedException;
-import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
@@ -93,11 +92,7 @@ class GroupOwnershipTest {
         });
         try (HeldFolder root = HeldFolder.withoutDevices(volume)) {
             for (int i = 0; i < 5000; i++) {
-                try {
-                    GroupOwnership.give(root, GROUP);
-                } catch (FileSystemException metALink) {
-                    // as the pod's loop does: once more
-                }
+                GroupOwnership.give(root, GROUP);
             }
         } finally {
             over.set(true);
@@ -124,9 +119,9 @@ class GroupOwnershipTest {
 
     @Test
     void the_folders_of_a_sub_path_are_made_with_the_mode_of_the_one_above() throws Exception {
-        Modes.set(volume, 0777);
+        Modes.set(volume, 03777);
 
-        assertThat(Modes.get(SubPaths.resolve(volume, "one/two"))).isEqualTo(0777);
+        assertThat(Modes.get(SubPaths.resolve(volume, "one/two"))).isEqualTo(03777);
     }
 
     @Test
@@ -143,16 +138,28 @@ class GroupOwnershipTest {
         });
         try (HeldFolder root = HeldFolder.withoutDevices(volume)) {
             for (int i = 0; i < 1000; i++) {
-                try {
-                    GroupOwnership.give(root, GROUP);
-                } catch (FileSystemException metThePipe) {
-                    // The pod's loop retries too.
-                }
+                GroupOwnership.give(root, GROUP);
             }
         } finally {
             over.set(true);
             otherPod.join();
         }
+    }
+
+    @Test
+    void what_cannot_be_changed_is_named_and_the_rest_is_changed() throws IOException {
+        Path snapshots = Files.createDirectory(volume.resolve(".snapshot"));
+        Command.run("mount", "-t", "tmpfs", "-o", "ro", "tmpfs", snapshots.toString());
+        try (HeldFolder root = HeldFolder.of(volume)) {
+            assertThat(GroupOwnership.give(root, GROUP))
+                    .contains("fsGroup 4242 was not applied to 1 of the volume's files and directories."
+                            + " The first is ./.snapshot: Read-only file system");
+        } finally {
+            Mounts.removeAll(volume);
+        }
+
+        assertThat(state(volume.resolve("folder"))).isEqualTo("3770 4242, 660 4242");
+        assertThat(GroupOwnership.isGiven(volume, GROUP)).isTrue();
     }
 
     @Test

@@ -19,6 +19,9 @@ public final class NodeDirectory {
     public static final String REMOVE = "remove";
     public static final String REMOVED = "removed";
 
+    /** Annotation of a PersistentVolume: a pod has had its directory, so a missing one means lost data. */
+    public static final String USED = "nakhoda.org/directory-used";
+
     private static final String VOLUME = "pvc-";
     private static final String FOLDER = "volumes/";
     private static final String ANNOTATIONS = "volumes.nakhoda.org/";

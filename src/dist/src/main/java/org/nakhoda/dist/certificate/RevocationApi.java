@@ -67,8 +67,20 @@ public final class RevocationApi {
             require(answer);
         } else if (revocation.path("spec").has("user")) {
             require(send("PUT", RevocationKind.PATH + "/" + Columns.name(revocation), Optional.of(revocation)));
+        } else if (revocation.path("spec").has("expiresAt")) {
+            extend(Revocation.read(revocation));
         }
         return true;
+    }
+
+    /** An earlier revocation by serial number may have had to guess when the certificate expires. */
+    private void extend(Revocation wanted) throws Failure, InterruptedException {
+        String path = RevocationKind.PATH + "/" + wanted.name();
+        JsonNode stored = require(send("GET", path, Optional.empty()));
+        if (Revocation.read(stored).expiresAt().isBefore(wanted.expiresAt())) {
+            stored.withObject("/spec").put("expiresAt", wanted.expiresAt().toString());
+            require(send("PUT", path, Optional.of(stored)));
+        }
     }
 
     /** @return false if there is no such revocation */

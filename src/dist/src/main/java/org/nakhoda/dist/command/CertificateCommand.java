@@ -150,7 +150,7 @@ final class CertificateCommand extends ClusterCommand {
             mixinStandardHelpOptions = true,
             sortOptions = false,
             description =
-                    "Replaces this master's client certificates, including the administrator's. Works without the API server.")
+                    "Replaces this master's client certificates, including the administrator's, without revoking the old ones. Works without the API server.")
     static final class Renew extends ClusterCommand {
         @Override
         public Integer call() throws Exception {

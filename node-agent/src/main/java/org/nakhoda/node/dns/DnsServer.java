@@ -1,226 +1,159 @@
 package org.nakhoda.node.dns;
 
-import io.fabric8.kubernetes.api.model.Service;
-import io.fabric8.kubernetes.api.model.discovery.v1.EndpointSlice;
-import java.io.DataInputStream;
-import java.io.DataOutputStream;
+import io.netty.bootstrap.Bootstrap;
+import io.netty.bootstrap.ServerBootstrap;
+import io.netty.buffer.ByteBufUtil;
+import io.netty.channel.Channel;
+import io.netty.channel.ChannelFuture;
+import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.ChannelOption;
+import io.netty.channel.EventLoop;
+import io.netty.channel.EventLoopGroup;
+import io.netty.channel.FixedRecvByteBufAllocator;
+import io.netty.channel.MultiThreadIoEventLoopGroup;
+import io.netty.channel.SimpleChannelInboundHandler;
+import io.netty.channel.epoll.EpollDatagramChannel;
+import io.netty.channel.epoll.EpollIoHandler;
+import io.netty.channel.epoll.EpollServerSocketChannel;
+import io.netty.channel.socket.DatagramPacket;
+import io.netty.util.concurrent.DefaultThreadFactory;
 import java.io.IOException;
-import java.net.DatagramPacket;
-import java.net.DatagramSocket;
-import java.net.InetAddress;
 import java.net.InetSocketAddress;
-import java.net.ServerSocket;
-import java.net.Socket;
-import java.net.SocketAddress;
-import java.util.Arrays;
-import java.util.Collection;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
-import java.util.concurrent.RejectedExecutionException;
-import java.util.concurrent.SynchronousQueue;
-import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Supplier;
-import org.nakhoda.api.settings.IpRange;
+import org.nakhoda.api.net.IpAddress;
+import org.nakhoda.api.settings.DnsSettings;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import org.xbill.DNS.Message;
 
 /**
- * The cluster's DNS server of this node, on UDP and TCP. The zone is built anew, at the next query, after the cluster
- * changed. Cluster names are answered on the receiving thread, out of memory; only what has to be asked for elsewhere goes
- * to the workers, so that a name server that does not answer never holds up the cluster's own names. Threads and waiting
- * queries are bounded, also for each client; what is beyond is dropped, as UDP allows, and clients ask again.
+ * The cluster DNS server of this node, on UDP and TCP. One thread serves all addresses, clients and upstream servers, and never waits for
+ * any of them. Thread-safe; closing is idempotent.
  */
 public final class DnsServer implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(DnsServer.class);
-    private static final int WORKERS = 64;
-    private static final int WORKERS_PER_CLIENT = 16;
-    private static final int MAX_CONNECTIONS = 256;
+    private static final int DATAGRAMS_PER_READ = 64;
 
-    /** So that one pod cannot hold all connections open. */
-    private static final int MAX_CONNECTIONS_PER_CLIENT = 32;
+    /** For the queries that arrive during a garbage collection. The kernel grants {@code net.core.rmem_max} at most. */
+    private static final int RECEIVE_BUFFER_BYTES = 1 << 20;
 
-    private static final int MOST_WAITING = 1024;
-    private static final int LARGEST_QUERY = 4096;
-    private static final int TCP_IDLE_MILLIS = 10_000;
+    private final EventLoopGroup group =
+            new MultiThreadIoEventLoopGroup(1, new DefaultThreadFactory("dns", true), EpollIoHandler.newFactory());
+    private final Resolver resolver;
+    private final TcpClients tcpClients;
+    private final Object lock = new Object();
 
-    private final Answers answers;
-    private final DatagramSocket udp;
-    private final ServerSocket tcp;
-    private final ExecutorService askers = Executors.newCachedThreadPool(DnsServer::thread);
-    private final FairExecutor<InetAddress> forwarding =
-            new FairExecutor<>(askers, WORKERS, WORKERS_PER_CLIENT, MOST_WAITING);
-    private final ExecutorService connections = new ThreadPoolExecutor(
-            0, MAX_CONNECTIONS, 30, TimeUnit.SECONDS, new SynchronousQueue<>(), DnsServer::thread);
-    private final Map<InetAddress, Integer> connectionsByClient = new ConcurrentHashMap<>();
+    /** Changed under the lock. */
+    private final Map<InetSocketAddress, List<Channel>> listeners = new ConcurrentHashMap<>();
 
-    private DnsServer(InetSocketAddress address, Answers answers) throws IOException {
-        this.answers = answers;
-        this.udp = new DatagramSocket(address);
+    /** It listens nowhere until {@link #listenAt} is called. */
+    public DnsServer(ZoneCache zone, DnsSettings settings) {
+        EventLoop loop = group.next();
+        Timers timers = new Timers() {
+            @Override
+            public long nanoTime() {
+                return System.nanoTime();
+            }
+
+            @Override
+            public void after(Duration delay, Runnable task) {
+                loop.schedule(task, delay.toNanos(), TimeUnit.NANOSECONDS);
+            }
+        };
+        resolver = new Resolver(zone::get, settings, listeners::containsKey, new SocketExchange(loop), timers);
+        tcpClients = new TcpClients(resolver);
+    }
+
+    /**
+     * Listens at these addresses and no others. Does nothing once the server is closed.
+     *
+     * @throws IOException if an address cannot be bound; the message names it
+     */
+    public void listenAt(List<InetSocketAddress> addresses) throws IOException {
+        synchronized (lock) {
+            if (group.isShuttingDown()) {
+                return;
+            }
+            for (InetSocketAddress former : List.copyOf(listeners.keySet())) {
+                if (!addresses.contains(former)) {
+                    listeners.remove(former).forEach(channel -> channel.close().awaitUninterruptibly());
+                }
+            }
+            for (InetSocketAddress address : addresses) {
+                if (!listeners.containsKey(address)) {
+                    listeners.put(address, bind(address));
+                }
+            }
+        }
+    }
+
+    private List<Channel> bind(InetSocketAddress address) throws IOException {
+        Channel udp = bound(
+                address,
+                new Bootstrap()
+                        .group(group)
+                        .channel(EpollDatagramChannel.class)
+                        .option(ChannelOption.SO_RCVBUF, RECEIVE_BUFFER_BYTES)
+                        .option(
+                                ChannelOption.RECVBUF_ALLOCATOR,
+                                new FixedRecvByteBufAllocator(Client.MAX_UDP_BYTES)
+                                        .maxMessagesPerRead(DATAGRAMS_PER_READ))
+                        .handler(new UdpClients())
+                        .bind(address));
         try {
-            this.tcp = listen(address);
+            return List.of(
+                    udp,
+                    bound(
+                            address,
+                            new ServerBootstrap()
+                                    .group(group)
+                                    .channel(EpollServerSocketChannel.class)
+                                    .option(ChannelOption.SO_REUSEADDR, true)
+                                    .childHandler(tcpClients)
+                                    .bind(address)));
         } catch (IOException e) {
-            udp.close(); // or who tries again would be refused for good
+            udp.close().awaitUninterruptibly(); // or the next attempt would find the port taken
             throw e;
         }
     }
 
-    private static ServerSocket listen(InetSocketAddress address) throws IOException {
-        ServerSocket socket = new ServerSocket();
-        socket.setReuseAddress(true);
-        socket.bind(address);
-        return socket;
-    }
-
-    /** Where the zone's content comes from: what the informers hold now. */
-    public record Source(
-            String domain,
-            List<IpRange> podNetworks,
-            Supplier<Collection<Service>> services,
-            Supplier<Collection<EndpointSlice>> slices,
-            Supplier<Collection<String>> namespaces) {
-        Zone zone() {
-            return Zone.of(domain, podNetworks, services.get(), slices.get(), namespaces.get());
-        }
-    }
-
-    /**
-     * Starts to listen.
-     *
-     * @throws IOException if the address cannot be bound; the message names it
-     */
-    public static DnsServer start(InetAddress address, int port, ZoneCache zone, java.nio.file.Path resolvConf)
-            throws IOException {
-        return start(address, port, zone, Upstream.fromResolvConf(resolvConf, address.getHostAddress()));
-    }
-
-    static DnsServer start(InetAddress address, int port, ZoneCache zone, Upstream upstream) throws IOException {
-        DnsServer server;
-        try {
-            server = new DnsServer(new InetSocketAddress(address, port), new Answers(zone, upstream));
-        } catch (IOException e) {
+    private static Channel bound(InetSocketAddress address, ChannelFuture binding) throws IOException {
+        if (!binding.awaitUninterruptibly().isSuccess()) {
             throw new IOException(
-                    "cluster DNS cannot listen on " + address.getHostAddress() + ":" + port + ": " + e.getMessage(), e);
+                    "cluster DNS cannot listen on "
+                            + IpAddress.of(address.getAddress()).toUrlHost() + ":" + address.getPort() + ": "
+                            + binding.cause().getMessage(),
+                    binding.cause());
         }
-        thread(server::serveUdp).start();
-        thread(server::serveTcp).start();
-        return server;
+        return binding.channel();
     }
 
-    private static Thread thread(Runnable task) {
-        Thread thread = new Thread(task, "dns");
-        thread.setDaemon(true);
-        return thread;
-    }
-
-    private void serveUdp() {
-        byte[] buffer = new byte[LARGEST_QUERY];
-        while (!udp.isClosed()) {
-            try {
-                DatagramPacket packet = new DatagramPacket(buffer, buffer.length);
-                udp.receive(packet);
-                serve(Arrays.copyOf(buffer, packet.getLength()), (InetSocketAddress) packet.getSocketAddress());
-            } catch (IOException e) {
-                if (!udp.isClosed()) {
-                    LOG.warn("DNS over UDP: {}", e.getMessage());
-                }
-            } catch (RuntimeException e) {
-                LOG.error("a query broke off", e); // and the next one is answered all the same
-            }
+    private final class UdpClients extends SimpleChannelInboundHandler<DatagramPacket> {
+        @Override
+        protected void channelRead0(ChannelHandlerContext context, DatagramPacket packet) {
+            InetSocketAddress sender = packet.sender();
+            Query.of(ByteBufUtil.getBytes(packet.content()))
+                    .ifPresent(query -> resolver.answer(query, sender.getAddress(), false, response -> {
+                        if (context.channel().isWritable()) { // otherwise it is dropped, and the client asks again
+                            context.writeAndFlush(new DatagramPacket(
+                                    context.alloc().ioBuffer(response.length).writeBytes(response), sender));
+                        }
+                    }));
         }
-    }
 
-    private void serve(byte[] bytes, InetSocketAddress from) {
-        Query query = Query.of(bytes).orElse(null);
-        if (query == null) {
-            return;
-        }
-        Optional<byte[]> answer = answers.known(query, Answers.Transport.UDP);
-        if (answer.isPresent()) {
-            send(answer.get(), from);
-        } else {
-            Message message = query.message().orElseThrow();
-            forwarding.execute(from.getAddress(), () -> send(answers.ask(message, bytes, Answers.Transport.UDP), from));
-        }
-    }
-
-    private void send(byte[] answer, SocketAddress to) {
-        try {
-            udp.send(new DatagramPacket(answer, answer.length, to));
-        } catch (IOException e) {
-            LOG.debug("an answer was not sent: {}", e.getMessage());
-        }
-    }
-
-    private void serveTcp() {
-        while (!tcp.isClosed()) {
-            try {
-                Socket socket = tcp.accept();
-                socket.setSoTimeout(TCP_IDLE_MILLIS);
-                accept(socket);
-            } catch (IOException e) {
-                if (!tcp.isClosed()) {
-                    LOG.warn("DNS over TCP: {}", e.getMessage());
-                }
-            }
-        }
-    }
-
-    private void accept(Socket socket) throws IOException {
-        InetAddress client = socket.getInetAddress();
-        Runnable closed =
-                () -> connectionsByClient.computeIfPresent(client, (address, open) -> open == 1 ? null : open - 1);
-        try {
-            if (connectionsByClient.merge(client, 1, Integer::sum) <= MAX_CONNECTIONS_PER_CLIENT) {
-                connections.execute(() -> {
-                    try {
-                        serve(socket);
-                    } finally {
-                        closed.run();
-                    }
-                });
-                return;
-            }
-            LOG.debug("Rejected a connection: {} has {} open", client, MAX_CONNECTIONS_PER_CLIENT);
-        } catch (RejectedExecutionException e) {
-            LOG.debug("Rejected a connection: {} are open", MAX_CONNECTIONS);
-        }
-        closed.run();
-        socket.close();
-    }
-
-    private void serve(Socket socket) {
-        try (socket;
-                DataInputStream in = new DataInputStream(socket.getInputStream());
-                DataOutputStream out = new DataOutputStream(socket.getOutputStream())) {
-            while (true) {
-                byte[] bytes = new byte[in.readUnsignedShort()];
-                in.readFully(bytes);
-                Query query = Query.of(bytes).orElse(null);
-                if (query == null) {
-                    return;
-                }
-                byte[] answer = answers.known(query, Answers.Transport.TCP)
-                        .orElseGet(() -> answers.ask(query.message().orElseThrow(), bytes, Answers.Transport.TCP));
-                out.writeShort(answer.length);
-                out.write(answer);
-                out.flush();
-            }
-        } catch (IOException e) {
-            LOG.debug("DNS over TCP ended: {}", e.getMessage());
+        @Override
+        public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
+            LOG.warn("Failed to serve a DNS query over UDP: {}", cause.toString());
         }
     }
 
     @Override
-    public void close() throws IOException {
-        udp.close();
-        tcp.close();
-        askers.shutdownNow();
-        connections.shutdownNow();
+    public void close() {
+        synchronized (lock) {
+            group.shutdownGracefully(0, 1, TimeUnit.SECONDS).awaitUninterruptibly();
+        }
     }
 }

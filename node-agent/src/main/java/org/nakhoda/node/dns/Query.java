@@ -22,10 +22,11 @@ record Query(Header header, Optional<Message> message) {
         } catch (IOException e) {
             return Optional.empty();
         }
-        return header.getFlag(Flags.QR) ? Optional.empty() : Optional.of(new Query(header, message(bytes)));
+        return header.getFlag(Flags.QR) ? Optional.empty() : Optional.of(new Query(header, parse(bytes)));
     }
 
-    private static Optional<Message> message(byte[] bytes) {
+    /** Empty if the message is malformed. */
+    static Optional<Message> parse(byte[] bytes) {
         try {
             return Optional.of(new Message(bytes));
         } catch (IOException | RuntimeException e) {

@@ -1,139 +1,153 @@
 package org.nakhoda.node.dns;
 
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import org.nakhoda.api.settings.DnsSettings;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 import org.xbill.DNS.CNAMERecord;
 import org.xbill.DNS.DClass;
-import org.xbill.DNS.Flags;
-import org.xbill.DNS.Header;
 import org.xbill.DNS.Message;
 import org.xbill.DNS.Name;
-import org.xbill.DNS.OPTRecord;
 import org.xbill.DNS.Opcode;
 import org.xbill.DNS.Rcode;
 import org.xbill.DNS.Record;
-import org.xbill.DNS.SOARecord;
 import org.xbill.DNS.Section;
-import org.xbill.DNS.TextParseException;
 import org.xbill.DNS.Type;
 
-/** Answers a query out of a zone. Pure. */
+/** Answers a query from the first of these that has its name: the host entries, the cluster's zone, the cache, the upstream servers. */
 final class Resolver {
-    private static final int NEGATIVE_TTL = 5;
-    private static final int MOST_ALIASES = 8;
-    /** What fits into one packet on nearly every way. */
-    private static final int UDP_SIZE = 1232;
+    private static final Logger LOG = LoggerFactory.getLogger(Resolver.class);
+    private static final long CACHE_BYTES = 4 << 20;
 
-    private Resolver() {}
+    private final Supplier<Zone> zones;
+    private final HostEntries hosts;
+    private final ReplyCache cache;
 
-    /** @return the answer, or empty if the name is not the cluster's and has to be asked for elsewhere */
-    static Optional<Message> answer(Message query, Zone zone) {
+    /** The most specific domain first; the last one is the root. */
+    private final List<Forwarder> forwarders = new ArrayList<>();
+
+    /** The last one of the server's own, so that a client that repeats its query does not fill the log. */
+    private String failure = "";
+
+    /** @param own whether this server listens at an address, which is then no upstream server */
+    Resolver(
+            Supplier<Zone> zones,
+            DnsSettings settings,
+            Predicate<InetSocketAddress> own,
+            Exchange exchange,
+            Timers timers) {
+        this.zones = zones;
+        this.hosts = new HostEntries(settings.hosts());
+        this.cache = new ReplyCache(CACHE_BYTES, timers::nanoTime);
+        settings.stubDomains().stream()
+                .collect(Collectors.groupingBy(
+                        stub -> DnsNames.absolute(stub.domain()),
+                        Collectors.mapping(stub -> stub.server().toSocketAddress(), Collectors.toList())))
+                .forEach((domain, servers) -> forwarders.add(new Forwarder(domain, () -> servers, exchange, timers)));
+        List<InetSocketAddress> named = settings.upstreams().stream()
+                .map(DnsSettings.Server::toSocketAddress)
+                .toList();
+        ResolvConf file = new ResolvConf(settings.resolvConf());
+        forwarders.add(new Forwarder(
+                Name.root,
+                () -> named.isEmpty()
+                        ? file.servers().stream().filter(own.negate()).toList()
+                        : named,
+                exchange,
+                timers));
+        forwarders.sort(Comparator.comparingInt(forwarder -> -forwarder.domain().labels()));
+    }
+
+    /** @param respond is called once, before this method returns unless an upstream server has to be asked */
+    void answer(Query query, InetAddress from, boolean tcp, Consumer<byte[]> respond) {
+        Message message = query.message().orElse(null);
+        if (message == null) {
+            respond.accept(query.refusal());
+            return;
+        }
+        Client client = Client.of(from, tcp, message);
+        Consumer<Reply> send = reply -> respond.accept(ReplyEncoder.encode(message, reply.shuffled(), client.limit()));
+        int rcode = check(message);
+        if (rcode != Rcode.NOERROR) {
+            send.accept(Reply.error(rcode));
+            return;
+        }
+        try {
+            resolve(Question.of(message), client, true, send);
+        } catch (RuntimeException e) {
+            if (!e.toString().equals(failure)) {
+                failure = e.toString();
+                LOG.error("Failed to answer the DNS query {}", message.getQuestion(), e);
+            }
+            send.accept(Reply.error(Rcode.SERVFAIL));
+        }
+    }
+
+    private static int check(Message query) {
         Record question = query.getQuestion();
-        if (query.getHeader().getOpcode() != Opcode.QUERY || question == null) {
-            return Optional.of(refusal(query, question == null ? Rcode.FORMERR : Rcode.NOTIMP));
+        if (query.getHeader().getOpcode() != Opcode.QUERY) {
+            return Rcode.NOTIMP;
+        }
+        if (question == null || query.getHeader().getCount(Section.QUESTION) != 1) {
+            return Rcode.FORMERR;
         }
         if (query.getOPT() != null && query.getOPT().getVersion() > 0) {
-            return Optional.of(refusal(query, Rcode.BADVERS));
+            return Rcode.BADVERS;
         }
-        Name name = question.getName();
-        if (question.getDClass() != DClass.IN && question.getDClass() != DClass.ANY) {
-            return Optional.of(refusal(query, Rcode.REFUSED));
-        }
-        if (!zone.holds(name)) {
-            return Optional.empty();
-        }
-        Message answer = reply(query, Rcode.NOERROR);
-        answer.getHeader().setFlag(Flags.AA);
-        List<Record> found = zone.find(name);
-        if (found == null) {
-            answer.getHeader().setRcode(Rcode.NXDOMAIN);
+        return question.getDClass() == DClass.IN || question.getDClass() == DClass.ANY ? Rcode.NOERROR : Rcode.REFUSED;
+    }
+
+    /** @param inZone false for the target of an alias that has left the zone */
+    private void resolve(Question question, Client client, boolean inZone, Consumer<Reply> done) {
+        Name name = question.name();
+        Zone zone = zones.get();
+        Forwarder forwarder = forwarders.stream()
+                .filter(one -> name.subdomain(one.domain()))
+                .findFirst()
+                .orElseThrow();
+        boolean delegated = forwarder.domain().subdomain(zone.domain());
+        Reply local = hosts.answer(name, question.type())
+                .or(() -> inZone && !delegated
+                        ? new ClusterRecords(zone).answer(name, question.type())
+                        : Optional.empty())
+                .orElse(null);
+        if (local == null) {
+            forward(forwarder, question, client, done);
+        } else if (question.type() != Type.CNAME
+                && !local.answer().isEmpty()
+                && local.answer().get(local.answer().size() - 1) instanceof CNAMERecord alias) {
+            // the client cannot repeat this query over TCP, so it is done here if the response is truncated
+            resolve(
+                    Question.of(alias.getTarget(), question.type()),
+                    new Client(client.address(), true, client.udpSize()),
+                    false,
+                    target -> done.accept(local.followedBy(target)));
         } else {
-            found.stream()
-                    .filter(record -> record.getType() == question.getType()
-                            || question.getType() == Type.ANY
-                            || record.getType() == Type.CNAME)
-                    .forEach(record -> {
-                        answer.addRecord(record, Section.ANSWER);
-                        if (record instanceof CNAMERecord alias && question.getType() != Type.CNAME) {
-                            follow(alias, question.getType(), zone, answer);
-                        }
-                    });
-        }
-        if (answer.getSection(Section.ANSWER).isEmpty()) {
-            answer.addRecord(authority(zone.domain()), Section.AUTHORITY);
-        }
-        return Optional.of(answer);
-    }
-
-    private static void follow(CNAMERecord alias, int type, Zone zone, Message answer) {
-        Optional<CNAMERecord> next = Optional.of(alias);
-        for (int followed = 0; next.isPresent() && followed < MOST_ALIASES; followed++) {
-            Name target = next.get().getTarget();
-            List<Record> found = zone.holds(target) ? zone.find(target) : null;
-            next = Optional.empty();
-            for (Record record : found == null ? List.<Record>of() : found) {
-                if (record.getType() == type || record instanceof CNAMERecord) {
-                    answer.addRecord(record, Section.ANSWER);
-                }
-                if (record instanceof CNAMERecord further) {
-                    next = Optional.of(further);
-                }
-            }
+            done.accept(local);
         }
     }
 
-    /** The name that an answer leads to and that is not the cluster's, so that others have to be asked for its records. */
-    static Optional<Name> elsewhere(Message answer, Zone zone) {
-        int type =
-                answer.getQuestion() == null ? Type.ANY : answer.getQuestion().getType();
-        List<Record> records = answer.getSection(Section.ANSWER);
-        return type != Type.ANY
-                        && type != Type.CNAME
-                        && !records.isEmpty()
-                        && records.get(records.size() - 1) instanceof CNAMERecord last
-                        && !zone.holds(last.getTarget())
-                ? Optional.of(last.getTarget())
-                : Optional.empty();
-    }
-
-    static Message refusal(Message query, int rcode) {
-        return reply(query, rcode);
-    }
-
-    private static Message reply(Message query, int rcode) {
-        Message answer = new Message(query.getHeader().getID());
-        Header header = answer.getHeader();
-        header.setFlag(Flags.QR);
-        header.setFlag(Flags.RA);
-        header.setOpcode(query.getHeader().getOpcode());
-        if (query.getHeader().getFlag(Flags.RD)) {
-            header.setFlag(Flags.RD);
-        }
-        header.setRcode(rcode & 15);
-        if (query.getQuestion() != null) {
-            answer.addRecord(query.getQuestion(), Section.QUESTION);
-        }
-        if (query.getOPT() != null) {
-            answer.addRecord(new OPTRecord(UDP_SIZE, rcode >> 4, 0), Section.ADDITIONAL);
-        }
-        return answer;
-    }
-
-    private static Record authority(Name domain) {
-        try {
-            return new SOARecord(
-                    domain,
-                    DClass.IN,
-                    NEGATIVE_TTL,
-                    Name.fromString("ns.dns", domain),
-                    Name.fromString("hostmaster", domain),
-                    1,
-                    7200,
-                    1800,
-                    86400,
-                    NEGATIVE_TTL);
-        } catch (TextParseException e) {
-            throw new IllegalStateException("fixed names are well-formed", e);
-        }
+    private void forward(Forwarder forwarder, Question question, Client client, Consumer<Reply> done) {
+        cache.get(question)
+                .ifPresentOrElse(
+                        done,
+                        () -> forwarder.ask(
+                                question,
+                                client,
+                                response -> {
+                                    Reply reply = Reply.of(response);
+                                    cache.put(question, reply);
+                                    done.accept(reply);
+                                },
+                                rcode -> done.accept(Reply.error(rcode))));
     }
 }

@@ -1,6 +1,6 @@
 /**
- * Cluster DNS, by Kubernetes' "DNS for Services and Pods" and its DNS specification. {@link org.nakhoda.node.dns.Zone} is the
- * cluster's domain as a pure function of Services and EndpointSlices; the server speaks UDP and TCP and passes on what is
- * not the cluster's.
+ * Cluster DNS, which answers as CoreDNS does with kubeadm's Corefile. {@link org.nakhoda.node.dns.DnsServer} receives queries, and
+ * {@link org.nakhoda.node.dns.Resolver} answers them from the host entries, the cluster's {@link org.nakhoda.node.dns.Zone} or the
+ * upstream servers. All of it runs on one event loop, so the classes have no locks unless they say otherwise.
  */
 package org.nakhoda.node.dns;

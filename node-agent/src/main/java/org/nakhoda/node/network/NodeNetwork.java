@@ -1,12 +1,11 @@
 package org.nakhoda.node.network;
 
-import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.fabric8.kubernetes.api.model.Namespace;
 import io.fabric8.kubernetes.api.model.Node;
 import io.fabric8.kubernetes.api.model.Service;
 import io.fabric8.kubernetes.api.model.discovery.v1.EndpointSlice;
 import java.io.IOException;
-import java.nio.file.Path;
+import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -19,6 +18,7 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.nakhoda.api.net.IpAddress;
 import org.nakhoda.api.net.IpPrefix;
+import org.nakhoda.api.settings.DnsSettings;
 import org.nakhoda.api.settings.IpRange;
 import org.nakhoda.api.settings.IpRange.Family;
 import org.nakhoda.api.settings.Settings;
@@ -55,7 +55,6 @@ import org.slf4j.LoggerFactory;
 public final class NodeNetwork implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(NodeNetwork.class);
     private static final Backoff RETRY = new Backoff(Duration.ofMillis(500), TableStamp.CHECK_INTERVAL);
-    private static final int DNS_PORT = 53;
 
     /** For what {@link NetworkState} does not show: the CNI configuration, and a route that could not be set. */
     private static final Duration FULL_SETUP_INTERVAL = Duration.ofMinutes(1);
@@ -68,13 +67,7 @@ public final class NodeNetwork implements AutoCloseable {
     private final ObjectWarnings nodeWarnings;
     private final NetworkRepair repair = new NetworkRepair();
     private final ControllerRunner<String> runner;
-    private final Object lock = new Object();
-
-    @GuardedBy("lock")
-    private boolean closed;
-
-    @GuardedBy("lock")
-    private final SortedMap<IpAddress, DnsServer> dns = new TreeMap<>();
+    private final DnsServer dns;
 
     /** What the kernel's network is to be; null until the node has a pod network. */
     private Plan plan;
@@ -106,15 +99,15 @@ public final class NodeNetwork implements AutoCloseable {
                 .build();
         this.proxy = new ServiceProxy(settings, informers, events, executor);
         this.zone = new ZoneCache(
-                new DnsServer.Source(
+                new ZoneCache.Source(
                         settings.clusterDomain(),
-                        settings.clusterCidrs(),
                         this::services,
                         this::slices,
                         () -> informers.of(Namespace.class).all().stream()
                                 .map(namespace -> namespace.getMetadata().getName())
                                 .toList()),
                 new ObjectWarnings(events, "InvalidDNSRecords")::setAll);
+        this.dns = new DnsServer(zone, settings.dns());
         this.announcer = new PoolAnnouncer(settings, informers);
         informers.of(Node.class).onChange(change -> nodesChanged());
         informers.of(Service.class).onChange(change -> {
@@ -245,20 +238,9 @@ public final class NodeNetwork implements AutoCloseable {
     }
 
     private void answerAt(List<IpAddress> answering) throws IOException {
-        synchronized (lock) {
-            for (IpAddress former : List.copyOf(dns.keySet())) {
-                if (!answering.contains(former)) {
-                    dns.remove(former).close();
-                }
-            }
-            for (IpAddress address : answering) {
-                if (!dns.containsKey(address) && !closed) {
-                    dns.put(
-                            address,
-                            DnsServer.start(address.toInetAddress(), DNS_PORT, zone, Path.of("/etc/resolv.conf")));
-                }
-            }
-        }
+        dns.listenAt(answering.stream()
+                .map(address -> new InetSocketAddress(address.toInetAddress(), DnsSettings.PORT))
+                .toList());
     }
 
     @Override
@@ -266,13 +248,7 @@ public final class NodeNetwork implements AutoCloseable {
         runner.stop();
         proxy.close();
         announcer.close();
-        synchronized (lock) {
-            closed = true;
-
-            for (DnsServer server : dns.values()) {
-                server.close();
-            }
-        }
+        dns.close();
     }
 
     /** Takes away what a node's network consists of; for a node that is shut down. */

@@ -7,6 +7,9 @@ import io.fabric8.kubernetes.api.model.Service;
 import io.fabric8.kubernetes.api.model.ServiceBuilder;
 import io.fabric8.kubernetes.api.model.discovery.v1.EndpointSlice;
 import io.fabric8.kubernetes.api.model.discovery.v1.EndpointSliceBuilder;
+import java.io.BufferedOutputStream;
+import java.io.DataInputStream;
+import java.io.DataOutputStream;
 import java.io.IOException;
 import java.net.DatagramPacket;
 import java.net.DatagramSocket;
@@ -24,8 +27,9 @@ import java.util.Set;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.nakhoda.api.net.IpAddress;
+import org.nakhoda.api.settings.DnsSettings;
 import org.nakhoda.api.settings.FreePorts;
-import org.nakhoda.api.settings.IpRange;
 import org.xbill.DNS.DClass;
 import org.xbill.DNS.Flags;
 import org.xbill.DNS.Message;
@@ -83,40 +87,45 @@ class DnsServerTest {
     /** A server of another domain, which one with the cluster's asks as a host's name server would be. */
     private DnsServer withOutside(int clusterPort) throws IOException {
         int outsidePort = FreePorts.on("127.0.0.1");
-        InetAddress loopback = InetAddress.getLoopbackAddress();
         Service many = service("many", "None");
         EndpointSliceBuilder slice = new EndpointSliceBuilder(slices.get(0)).withEndpoints();
         for (int i = 1; i <= 200; i++) {
             slice.addNewEndpoint().withAddresses("192.0.2." + i).endEndpoint();
         }
         slice.editMetadata().addToLabels("kubernetes.io/service-name", "many").endMetadata();
-        outside = DnsServer.start(
-                loopback,
+        outside = listenAt(
                 outsidePort,
                 new ZoneCache(
-                        new DnsServer.Source(
+                        new ZoneCache.Source(
                                 "example.org",
-                                List.of(IpRange.parse("10.244.0.0/16"), IpRange.parse("fd00:10:244::/56")),
                                 () -> List.of(many, service("one", "192.0.2.77")),
                                 () -> List.of(slice.build()),
                                 () -> Set.of("shop")),
-                        warnings -> {}),
-                Path.of("/nonexistent"));
-        return DnsServer.start(
-                loopback, clusterPort, zone, new Upstream(() -> List.of(new InetSocketAddress(loopback, outsidePort))));
+                        warnings -> {}));
+        return listenAt(clusterPort, zone, outsidePort);
     }
 
-    private DnsServer.Source source() {
-        return new DnsServer.Source(
-                "cluster.local",
-                List.of(IpRange.parse("10.244.0.0/16"), IpRange.parse("fd00:10:244::/56")),
-                () -> services,
-                () -> slices,
-                () -> Set.of("shop"));
+    private ZoneCache.Source source() {
+        return new ZoneCache.Source("cluster.local", () -> services, () -> slices, () -> Set.of("shop"));
     }
 
     private DnsServer listenAt(int port) throws IOException {
-        return DnsServer.start(InetAddress.getLoopbackAddress(), port, zone, Path.of("/nonexistent"));
+        return listenAt(port, zone);
+    }
+
+    private static DnsServer listenAt(int port, ZoneCache zone, int... upstreamPorts) throws IOException {
+        List<DnsSettings.Server> upstreams = Arrays.stream(upstreamPorts)
+                .mapToObj(one -> new DnsSettings.Server(IpAddress.parse("127.0.0.1"), one))
+                .toList();
+        DnsServer started =
+                new DnsServer(zone, new DnsSettings(upstreams, Path.of("/nonexistent"), List.of(), List.of()));
+        try {
+            started.listenAt(List.of(new InetSocketAddress(InetAddress.getLoopbackAddress(), port)));
+        } catch (IOException e) {
+            started.close();
+            throw e;
+        }
+        return started;
     }
 
     @AfterEach
@@ -151,8 +160,7 @@ class DnsServerTest {
                 .containsExactly("0 100 80 web.shop.svc.cluster.local.");
         assertThat(ask("_sql._tcp.db.shop.svc.cluster.local.", Type.SRV, false))
                 .containsExactlyInAnyOrder(
-                        "0 100 5432 db-0.db.shop.svc.cluster.local.",
-                        "0 100 5432 10-244-0-8.db.shop.svc.cluster.local.");
+                        "0 50 5432 db-0.db.shop.svc.cluster.local.", "0 50 5432 10-244-0-8.db.shop.svc.cluster.local.");
     }
 
     @Test
@@ -190,8 +198,7 @@ class DnsServerTest {
                 .containsExactly("db-0.db.shop.svc.cluster.local.");
         assertThat(ask("fd00-10-244--7.shop.pod.cluster.local.", Type.AAAA, false))
                 .containsExactly("fd00:10:244:0:0:0:0:7");
-        assertThat(send("fd00-99--7.shop.pod.cluster.local.", Type.AAAA, false).getRcode())
-                .isEqualTo(Rcode.NXDOMAIN);
+        assertThat(ask("fd00-99--7.shop.pod.cluster.local.", Type.AAAA, false)).containsExactly("fd00:99:0:0:0:0:0:7");
     }
 
     @Test
@@ -259,6 +266,7 @@ class DnsServerTest {
         Message first = new Message(exchange(query));
 
         assertThat(first.getHeader().getFlag(Flags.TC)).isTrue();
+        assertThat(first.getSection(Section.ANSWER)).as("those that fit").hasSize(29);
         assertThat(ask("many.shop.svc.example.org.", Type.A, true)).hasSize(200);
     }
 
@@ -342,6 +350,85 @@ class DnsServerTest {
                 socket.close();
             }
         }
+    }
+
+    @Test
+    void a_thousand_tcp_clients_that_wait_for_a_silent_upstream_cost_no_threads_and_block_nobody() throws IOException {
+        List<Socket> held = new ArrayList<>();
+        try (DatagramSocket silent = new DatagramSocket(0, InetAddress.getLoopbackAddress())) {
+            server.close();
+            server = listenAt(port, zone, silent.getLocalPort());
+            for (int i = 0; i < 1_000; i++) {
+                Socket socket = connect("127.0.0." + (2 + i / 32));
+                held.add(socket);
+                write(socket, "web.shop.svc.cluster.local.");
+                assertThat(read(socket).getSection(Section.ANSWER)).hasSize(1);
+                write(socket, "name" + i + ".example.org.");
+            }
+
+            assertThat(ask("web.shop.svc.cluster.local.", Type.A, true)).containsExactly("10.96.0.50");
+            assertThat(ask("web.shop.svc.cluster.local.", Type.A, false)).containsExactly("10.96.0.50");
+            assertThat(Thread.getAllStackTraces().keySet())
+                    .filteredOn(thread -> thread.getName().startsWith("dns"))
+                    .hasSizeLessThan(5);
+            try (Socket oneTooMany = connect("127.0.0.2")) {
+                assertThat(oneTooMany.getInputStream().read()).isEqualTo(-1);
+            }
+        } finally {
+            for (Socket socket : held) {
+                socket.close();
+            }
+        }
+    }
+
+    @Test
+    void pipelined_queries_are_answered_in_order_after_the_client_has_ended_its_output() throws IOException {
+        server.close();
+        server = withOutside(port);
+        List<String> names =
+                List.of("one.shop.svc.example.org.", "web.shop.svc.cluster.local.", "many.shop.svc.example.org.");
+        try (Socket socket = connect("127.0.0.1")) {
+            for (String name : names) {
+                write(socket, name);
+            }
+            socket.shutdownOutput();
+
+            for (String name : names) {
+                assertThat(read(socket).getSection(Section.ANSWER).get(0).getName())
+                        .hasToString(name);
+            }
+            assertThat(socket.getInputStream().read()).isEqualTo(-1);
+        }
+    }
+
+    @Test
+    void an_upstream_server_whose_port_is_closed_is_passed_over() throws IOException {
+        int second = FreePorts.on("127.0.0.1");
+        server.close();
+        server = withOutside(second);
+        try (DnsServer front = listenAt(port, zone, FreePorts.on("127.0.0.1"), second)) {
+            assertThat(ask("one.shop.svc.example.org.", Type.A, false)).containsExactly("192.0.2.77");
+        }
+    }
+
+    private Socket connect(String from) throws IOException {
+        Socket socket = new Socket(InetAddress.getLoopbackAddress(), port, InetAddress.getByName(from), 0);
+        socket.setSoTimeout(60_000);
+        return socket;
+    }
+
+    private static void write(Socket socket, String name) throws IOException {
+        byte[] query = Message.newQuery(Record.newRecord(Name.fromString(name), Type.A, DClass.IN))
+                .toWire();
+        DataOutputStream out = new DataOutputStream(new BufferedOutputStream(socket.getOutputStream()));
+        out.writeShort(query.length);
+        out.write(query);
+        out.flush();
+    }
+
+    private static Message read(Socket socket) throws IOException {
+        DataInputStream in = new DataInputStream(socket.getInputStream());
+        return new Message(in.readNBytes(in.readUnsignedShort()));
     }
 
     @Test

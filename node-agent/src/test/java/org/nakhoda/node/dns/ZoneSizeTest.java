@@ -18,41 +18,59 @@ import org.junit.jupiter.api.Test;
 import org.nakhoda.api.settings.IpRange;
 import org.nakhoda.node.budget.SmallHeap;
 import org.nakhoda.node.event.ObjectWarnings;
-import org.xbill.DNS.Name;
+import org.xbill.DNS.Record;
+import org.xbill.DNS.Type;
 
-/** A headless Service has a record for each endpoint and port. */
+/** Large Services cost bounded memory and time. */
 class ZoneSizeTest {
     private static final IpRange PODS = IpRange.parse("10.244.0.0/16");
 
     @Test
     void a_service_beyond_its_namespaces_share_costs_only_its_own_records() {
         Service huge = headless("greedy", "huge");
-        Zone zone = Zone.of(
-                "cluster.local",
-                List.of(PODS),
+        ZoneContent content = new ZoneContent(
                 List.of(huge, headless("greedy", "small"), headless("other", "small")),
                 List.of(
-                        slice("greedy", "huge", 1_000, 1_000),
+                        slice("greedy", "huge", 1, 3_000),
                         slice("greedy", "small", 1, 2),
                         slice("other", "small", 1, 2)),
-                List.of());
+                1 << 20);
+        Zone zone = new Zone(DnsNames.absolute("cluster.local"), 1, List.of(), content.entries());
 
-        assertThat(zone.warnings()).extracting(ObjectWarnings.Warning::object).containsExactly(huge);
-        assertThat(zone.find(Name.fromConstantString("small.greedy.svc.cluster.local.")))
-                .hasSize(2);
-        assertThat(zone.find(Name.fromConstantString("small.other.svc.cluster.local.")))
-                .hasSize(2);
+        assertThat(content.warnings())
+                .extracting(ObjectWarnings.Warning::object)
+                .containsExactly(huge);
+        assertThat(records(zone, "small.greedy", Type.A)).hasSize(2);
+        assertThat(records(zone, "small.other", Type.A)).hasSize(2);
+    }
+
+    @Test
+    void the_work_for_a_query_does_not_grow_with_endpoints_times_ports() {
+        ZoneContent content = new ZoneContent(
+                List.of(headless("shop", "db")), List.of(slice("shop", "db", 1_000, 1_000)), ZoneContent.BUDGET_BYTES);
+
+        assertThat(records(
+                        new Zone(DnsNames.absolute("cluster.local"), 1, List.of(), content.entries()),
+                        "db.shop",
+                        Type.SRV))
+                .hasSize(4096);
+    }
+
+    private static List<Record> records(Zone zone, String service, int type) {
+        return new ClusterRecords(zone)
+                .answer(DnsNames.absolute(service + ".svc.cluster.local"), type)
+                .orElseThrow()
+                .answer();
     }
 
     @Test
     void a_large_zone_is_rebuilt_at_most_once_a_second() {
         AtomicLong nanos = new AtomicLong();
         ZoneCache cache = new ZoneCache(
-                new DnsServer.Source(
+                new ZoneCache.Source(
                         "cluster.local",
-                        List.of(PODS),
                         () -> List.of(headless("shop", "db")),
-                        () -> List.of(slice("shop", "db", 40, 1_000)),
+                        () -> List.of(slice("shop", "db", 1, 10_000)),
                         List::of),
                 warnings -> {},
                 nanos::get);
@@ -81,12 +99,11 @@ class ZoneSizeTest {
             }
             AtomicLong seconds = new AtomicLong();
             ZoneCache cache = new ZoneCache(
-                    new DnsServer.Source("cluster.local", List.of(PODS), () -> services, () -> slices, List::of),
+                    new ZoneCache.Source("cluster.local", () -> services, () -> slices, List::of),
                     warnings -> {},
                     () -> seconds.incrementAndGet() * 1_000_000_000);
             for (int i = 0; i < 2; i++) {
-                assertThat(cache.get().find(Name.fromConstantString("db.large.svc.cluster.local.")))
-                        .hasSize(4096);
+                assertThat(records(cache.get(), "db.large", Type.A)).hasSize(4096);
                 cache.changed();
             }
         }

@@ -43,6 +43,13 @@ public enum Setting {
             "dns-egress-policy",
             "",
             "whether egress NetworkPolicies apply to cluster DNS: enforce or exempt; the cluster's last choice unless set"),
+    DNS_UPSTREAMS(
+            "dns-upstreams",
+            "",
+            "the servers for names outside the cluster, separated by commas, or the path of a resolv.conf; the host's unless set"),
+    DNS_STUB_DOMAINS(
+            "dns-stub-domains", "", "domains that have servers of their own, as DOMAIN=SERVER, separated by commas"),
+    DNS_HOSTS("dns-hosts", "", "names that cluster DNS answers itself, as NAME=ADDRESS, separated by commas"),
     NODE_PORT_RANGE("node-port-range", "30000-32767", "the ports of NodePort services"),
     NODE_PORT_ADDRESSES(
             "node-port-addresses",

@@ -40,6 +40,7 @@ public record Settings(
         String network,
         boolean networkPolicies,
         Optional<DnsPolicyMode> dnsEgressPolicy,
+        DnsSettings dns,
         PortRange nodePortRange,
         List<IpRange> nodePortAddresses,
         Optional<List<IpRange>> balancerAddresses,

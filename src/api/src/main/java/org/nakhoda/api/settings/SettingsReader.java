@@ -68,6 +68,7 @@ final class SettingsReader {
                 text(Setting.DNS_EGRESS_POLICY).isEmpty()
                         ? Optional.empty()
                         : Optional.of(choice(Setting.DNS_EGRESS_POLICY, DnsPolicyMode.values(), DnsPolicyMode::text)),
+                DnsSettings.read(this, faults),
                 portRange(),
                 networks.nodePorts(text(Setting.NODE_PORT_ADDRESSES), addresses),
                 networks.balancers(text(Setting.LOAD_BALANCER)),

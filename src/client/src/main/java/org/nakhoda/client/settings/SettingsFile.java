@@ -137,6 +137,9 @@ public final class SettingsFile {
             case NETWORK_POLICIES -> Boolean.toString(s.networkPolicies());
             case DNS_EGRESS_POLICY ->
                 s.dnsEgressPolicy().map(DnsPolicyMode::text).orElse("");
+            case DNS_UPSTREAMS -> s.dns().upstreamsText();
+            case DNS_STUB_DOMAINS -> joined(s.dns().stubDomains());
+            case DNS_HOSTS -> joined(s.dns().hosts());
             case NODE_PORT_RANGE ->
                 s.nodePortRange().first() + "-" + s.nodePortRange().last();
             case NODE_PORT_ADDRESSES ->

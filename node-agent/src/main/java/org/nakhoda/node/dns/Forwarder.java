@@ -1,0 +1,147 @@
+package org.nakhoda.node.dns;
+
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.function.IntConsumer;
+import java.util.function.Supplier;
+import org.xbill.DNS.Flags;
+import org.xbill.DNS.Message;
+import org.xbill.DNS.Name;
+import org.xbill.DNS.Rcode;
+
+/**
+ * Asks the upstream servers of one domain, in their order, and skips those that are down unless all are. Each domain has its own queue,
+ * so a silent server of one does not delay the names of another.
+ */
+final class Forwarder {
+    private static final Duration ATTEMPT_TIMEOUT = Duration.ofSeconds(2);
+
+    /** Counts from a query's arrival, so that queries whose clients have given up do not hold up the queue. */
+    private static final Duration QUERY_TIMEOUT = Duration.ofSeconds(5);
+
+    private static final Duration REFRESH_INTERVAL = Duration.ofSeconds(1);
+    private static final int MAX_RUNNING = 1000;
+    private static final int MAX_RUNNING_PER_CLIENT = 16;
+    private static final int MAX_WAITING = 1024;
+
+    private final Name domain;
+    private final Supplier<List<InetSocketAddress>> configured;
+    private final Exchange exchange;
+    private final Timers timers;
+    private final FairQueue<InetAddress> queue = new FairQueue<>(MAX_RUNNING, MAX_RUNNING_PER_CLIENT, MAX_WAITING);
+    private List<UpstreamServer> servers = List.of();
+    private long refreshedAt;
+
+    /** @param configured is asked again every second while there are queries, because a host may change its network */
+    Forwarder(Name domain, Supplier<List<InetSocketAddress>> configured, Exchange exchange, Timers timers) {
+        this.domain = domain;
+        this.configured = configured;
+        this.exchange = exchange;
+        this.timers = timers;
+        this.refreshedAt = timers.nanoTime() - REFRESH_INTERVAL.toNanos();
+    }
+
+    Name domain() {
+        return domain;
+    }
+
+    /**
+     * @param responded gets a server's response
+     * @param failed gets the response code for the client if there is none
+     */
+    void ask(Question question, Client client, Consumer<Message> responded, IntConsumer failed) {
+        if (servers.stream().anyMatch(server -> server.recognizeProbe(question))) {
+            failed.accept(Rcode.REFUSED);
+            return;
+        }
+        long deadline = timers.nanoTime() + QUERY_TIMEOUT.toNanos();
+        queue.add(
+                client.address(),
+                new FairQueue.Task(
+                        ended -> new Attempts(question, client, deadline, response -> {
+                                    ended.run();
+                                    response.ifPresentOrElse(responded, () -> failed.accept(Rcode.SERVFAIL));
+                                })
+                                .next(),
+                        () -> failed.accept(Rcode.REFUSED)));
+    }
+
+    private List<UpstreamServer> usable() {
+        if (timers.nanoTime() - refreshedAt >= REFRESH_INTERVAL.toNanos()) {
+            refreshedAt = timers.nanoTime();
+            Map<InetSocketAddress, UpstreamServer> former = new HashMap<>();
+            servers.forEach(server -> former.put(server.address(), server));
+            servers = configured.get().stream()
+                    .distinct()
+                    .map(address -> Objects.requireNonNullElseGet(
+                            former.remove(address), () -> new UpstreamServer(address, domain, exchange, timers)))
+                    .toList();
+            former.values().forEach(UpstreamServer::retire);
+        }
+        List<UpstreamServer> usable = new ArrayList<>();
+        for (UpstreamServer server : servers) {
+            if (server.looping()) {
+                server.probeForLoopIfDue();
+            } else {
+                usable.add(server);
+            }
+        }
+        return usable.stream().allMatch(UpstreamServer::down)
+                ? usable
+                : usable.stream().filter(server -> !server.down()).toList();
+    }
+
+    /** One query's way through the servers. A server that was silent gets another turn while there is time. */
+    private final class Attempts {
+        private final Question question;
+        private final Client client;
+        private final long deadline;
+        private final Consumer<Optional<Message>> done;
+        private final Deque<UpstreamServer> turns = new ArrayDeque<>(usable());
+
+        Attempts(Question question, Client client, long deadline, Consumer<Optional<Message>> done) {
+            this.question = question;
+            this.client = client;
+            this.deadline = deadline;
+            this.done = done;
+        }
+
+        void next() {
+            if (turns.isEmpty() || deadline - timers.nanoTime() <= 0) {
+                timers.after(Duration.ZERO, () -> done.accept(Optional.empty()));
+                return;
+            }
+            UpstreamServer server = turns.remove();
+            server.probeForLoopIfDue();
+            send(server, false);
+        }
+
+        private void send(UpstreamServer server, boolean tcp) {
+            exchange.send(server.address(), question, client.udpSize(), tcp, ATTEMPT_TIMEOUT, outcome -> {
+                if (!(outcome instanceof Exchange.Response response)) {
+                    server.queryFailed();
+                    if (outcome instanceof Exchange.Timeout) {
+                        turns.add(server);
+                    }
+                    next();
+                } else if (!tcp
+                        && client.tcp()
+                        && response.message().getHeader().getFlag(Flags.TC)) {
+                    send(server, true);
+                } else {
+                    done.accept(Optional.of(response.message()));
+                }
+            });
+        }
+    }
+}

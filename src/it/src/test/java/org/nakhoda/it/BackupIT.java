@@ -19,6 +19,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.TestMethodOrder;
@@ -206,6 +207,20 @@ class BackupIT {
 
     @Test
     @Order(2)
+    @Tag("long")
+    void a_running_cluster_is_replaced_in_place() throws IOException {
+        String before = objects();
+        backUp();
+        kubectl.ok("delete configmap log -n harbour");
+
+        String said = restore("--replace", encryptedWith("first"));
+
+        assertThat(said).contains("The former database is kept as");
+        assertThat(objects()).isEqualTo(before);
+    }
+
+    @Test
+    @Order(3)
     void a_deleted_object_comes_back_with_the_state_of_before_and_the_keys_with_their_backup() throws IOException {
         // given
         String before = objects();

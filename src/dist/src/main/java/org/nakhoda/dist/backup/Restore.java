@@ -50,13 +50,48 @@ public final class Restore {
     /** @param asOf the revision whose state will be restored */
     public record Placed(BackupHeader header, Revision asOf, boolean withKeys) {}
 
+    /** Stops the cluster whose state is to be replaced. */
+    public interface Shutdown {
+        void run() throws Exception;
+    }
+
+    /** What a backup holds, once all of it has been read. */
+    private record Checked(BackupHeader header, Revision revision, List<KeyFile> keys) {}
+
+    /**
+     * Like {@link #place}, for a data folder that has a cluster. That is stopped once the file has been checked, and its database is
+     * moved to {@code formerDatabase}. Volumes, images and keys stay.
+     *
+     * @throws Failure if the cluster is one of several masters, or the file cannot be used
+     */
+    public Placed replace(Path file, AsOf asked, Shutdown shutdown, Path formerDatabase) throws Exception {
+        refuseIfBegun();
+        if (Files.exists(layout.masters())) {
+            throw new Failure("--replace is for a cluster that has always had one master. For several, see"
+                    + " \"Restoring in place\" in the manual");
+        }
+        Checked checked = check(file, asked);
+        // First, so that a full disk fails the command while the cluster still runs.
+        Path copy = copy(file);
+        shutdown.run();
+        if (Files.exists(layout.database())) {
+            Files.move(layout.database(), formerDatabase, StandardCopyOption.ATOMIC_MOVE);
+        }
+        return submit(checked, copy);
+    }
+
     /**
      * Checks the whole file before anything is changed.
      *
      * @throws Failure if there is a cluster already, or the file cannot be used
      */
     public Placed place(Path file, AsOf asked) throws IOException, Failure {
+        refuseIfBegun();
         refuseIfThereIsACluster();
+        return submit(check(file, asked), copy(file));
+    }
+
+    private Checked check(Path file, AsOf asked) throws IOException, Failure {
         List<KeyFile> keys = new ArrayList<>();
         BackupHeader header;
         Revision revision;
@@ -79,17 +114,19 @@ public final class Restore {
             throw new Failure("the backup holds keys, and there are others in " + layout.pki()
                     + "; move that folder away to use the" + " backup's keys");
         }
-        Files.createDirectories(layout.data());
-        PrivateFiles.createDirectory(layout.restore());
-        if (!keys.isEmpty()) {
-            KeyFiles.write(layout.pki(), keys);
+        return new Checked(header, revision, keys);
+    }
+
+    private Placed submit(Checked checked, Path copy) throws IOException {
+        if (!checked.keys.isEmpty()) {
+            KeyFiles.write(layout.pki(), checked.keys);
         }
         Files.deleteIfExists(asOf);
-        if (header.revision().isAfter(revision)) {
-            PrivateFiles.write(asOf, revision + "\n");
+        if (checked.header.revision().isAfter(checked.revision)) {
+            PrivateFiles.write(asOf, checked.revision + "\n");
         }
-        copy(file);
-        return new Placed(header, revision, !keys.isEmpty());
+        Files.move(copy, backup, StandardCopyOption.ATOMIC_MOVE);
+        return new Placed(checked.header, checked.revision, !checked.keys.isEmpty());
     }
 
     /** Some browsers unpack what they download. */
@@ -99,28 +136,33 @@ public final class Restore {
         }
     }
 
-    private void copy(Path file) throws IOException {
+    private Path copy(Path file) throws IOException {
+        Files.createDirectories(layout.data());
+        PrivateFiles.createDirectory(layout.restore());
         Path part = layout.restore().resolve("backup.gz.part");
         try (OutputStream plain = PrivateFiles.create(part);
                 OutputStream out = isUnpacked(file) ? new GZIPOutputStream(plain, BUFFER) : plain) {
             Files.copy(file, out);
         }
-        Files.move(part, backup, StandardCopyOption.ATOMIC_MOVE);
+        return part;
+    }
+
+    private void refuseIfBegun() throws Failure {
+        if (Files.exists(backup)) {
+            throw new Failure("a restore into " + layout.data()
+                    + " has begun already; `nakhoda up` goes on with it, and" + " deleting " + backup + " cancels it");
+        }
     }
 
     private void refuseIfThereIsACluster() throws Failure {
-        if (Files.exists(backup)) {
-            throw new Failure("a restore into " + layout.data()
-                    + " has begun already; `nakhoda up` goes on with it, and" + " `nakhoda down --purge` forgets it");
-        }
         boolean running =
                 new PidFile(layout.run(), Supervisor.COMPONENT).running().isPresent();
         if (running
                 || Files.exists(layout.database())
                 || Files.exists(layout.data().resolve("masters"))) {
-            throw new Failure(
-                    "there is a cluster in " + layout.data() + ", and a backup is restored into a new one only;"
-                            + " name another folder with --data-dir, or forget this cluster with `nakhoda down --purge`");
+            throw new Failure("there is a cluster in " + layout.data()
+                    + ". Add --replace to replace its state and keep its volumes,"
+                    + " or name another folder with --data-dir");
         }
     }
 }

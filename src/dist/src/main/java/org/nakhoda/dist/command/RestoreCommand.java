@@ -1,6 +1,9 @@
 package org.nakhoda.dist.command;
 
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
+import java.util.List;
 import org.nakhoda.api.backup.AsOf;
 import org.nakhoda.api.encryption.EncryptionConfiguration;
 import org.nakhoda.api.encryption.EncryptionException;
@@ -10,6 +13,7 @@ import org.nakhoda.client.host.Layout;
 import org.nakhoda.dist.backup.Restore;
 import org.nakhoda.dist.cluster.Distribution;
 import org.nakhoda.dist.cluster.Start;
+import org.nakhoda.dist.cluster.Stop;
 import org.nakhoda.dist.progress.Progress;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -19,7 +23,7 @@ import picocli.CommandLine.Parameters;
         name = "restore",
         mixinStandardHelpOptions = true,
         sortOptions = false,
-        description = "Starts a new cluster with the state that a backup holds.")
+        description = "Starts a cluster with the state that a backup holds.")
 final class RestoreCommand extends ClusterCommand {
     @Parameters(paramLabel = "FILE", description = "written by `nakhoda backup`")
     private Path file;
@@ -30,6 +34,11 @@ final class RestoreCommand extends ClusterCommand {
             description = "an earlier state, such as 2026-03-01T12:00:00Z; what the backup's history reaches back to")
     private String asOf;
 
+    @Option(
+            names = "--replace",
+            description = "stop the cluster in the data folder and replace its state; volumes are kept")
+    private boolean replace;
+
     @Override
     public Integer call() throws Exception {
         Settings settings = settings();
@@ -37,18 +46,39 @@ final class RestoreCommand extends ClusterCommand {
             throw new Failure("this machine is a worker, and the state is with the masters; restore it on one of them");
         }
         Layout layout = new Layout(settings.dataDir());
+        if (replace && !settings.embeddedDatabase()) {
+            throw new Failure("--replace does not change an external database. Run `nakhoda down`, drop or rename the"
+                    + " schema nakhoda, and restore without --replace; volumes are kept");
+        }
         AsOf asked = asked();
+        Path formerDatabase =
+                layout.postgres().resolve("replaced-" + Instant.now().getEpochSecond());
         try (Progress progress = Progress.onStandardOutput()) {
             progress.begin("checking " + file);
-            Restore.Placed placed = new Restore(layout, encryption(settings)).place(file, asked);
+            Restore restore = new Restore(layout, encryption(settings));
+            Restore.Placed placed = replace
+                    ? restore.replace(file, asked, () -> stop(layout, progress), formerDatabase)
+                    : restore.place(file, asked);
             progress.done("backup", "whole, from " + placed.header().created());
             Start start = new Start(settings, Distribution.current(), progress);
             start.run();
             progress.close();
             System.out.print(summary(placed, layout));
+            if (Files.exists(formerDatabase)) {
+                System.out.println(
+                        "The former database is kept as " + formerDatabase + ". Delete it when you no longer need it.");
+            }
             System.out.print(UpCommand.summary(settings, start.server(), true));
         }
         return 0;
+    }
+
+    private static void stop(Layout layout, Progress progress) throws Exception {
+        List<String> troubles = new Stop(layout, Distribution.current(), progress).run(false);
+        if (!troubles.isEmpty()) {
+            throw new Failure(
+                    "nothing was restored, because the cluster did not stop:\n" + String.join("\n", troubles));
+        }
     }
 
     private static EncryptionConfiguration encryption(Settings settings) throws Failure {

@@ -16,6 +16,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
 import java.util.zip.GZIPInputStream;
 import org.junit.jupiter.api.BeforeEach;
@@ -218,8 +219,31 @@ class BackupFilesTest {
         assertThatThrownBy(() -> restore().place(file, new AsOf.Newest()))
                 .isInstanceOf(Failure.class)
                 .hasMessageContaining("there is a cluster in")
-                .hasMessageContaining("down --purge");
+                .hasMessageContaining("--replace");
         assertThat(layout.restore()).doesNotExist();
+    }
+
+    @Test
+    void replacing_stops_the_cluster_only_for_a_good_file_and_keeps_its_volumes_and_database() throws Exception {
+        Files.writeString(Files.createDirectories(layout.database()).resolve("PG_VERSION"), "15");
+        Path rows = Files.writeString(
+                Files.createDirectories(layout.volumes().resolve("c1")).resolve("rows"), "kept");
+        Path former = layout.postgres().resolve("former");
+        AtomicInteger stops = new AtomicInteger();
+        Files.writeString(file, "no backup");
+
+        assertThatThrownBy(() -> restore().replace(file, new AsOf.Newest(), stops::incrementAndGet, former))
+                .isInstanceOf(Failure.class);
+        assertThat(stops).hasValue(0);
+
+        write(sent());
+        restore().replace(file, new AsOf.Newest(), stops::incrementAndGet, former);
+
+        assertThat(stops).hasValue(1);
+        assertThat(layout.database()).doesNotExist();
+        assertThat(former.resolve("PG_VERSION")).exists();
+        assertThat(rows).hasContent("kept");
+        assertThat(layout.restore().resolve("backup.gz")).exists();
     }
 
     @Test

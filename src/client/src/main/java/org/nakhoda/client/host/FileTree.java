@@ -27,7 +27,7 @@ public final class FileTree {
     }
 
     /**
-     * Deletes a folder with everything in it, if it is there. Links are deleted, not followed.
+     * Deletes a folder with everything in it, if it is there. Links are deleted, not followed. A mount point is only emptied.
      *
      * @throws IOException before anything is deleted, if something is mounted inside: that would be somebody else's data
      */
@@ -53,7 +53,9 @@ public final class FileTree {
 
             @Override
             public FileVisitResult postVisitDirectory(Path directory, IOException failure) throws IOException {
-                Files.deleteIfExists(directory);
+                if (!directory.equals(tree) || !Mount.isAt(tree)) {
+                    Files.deleteIfExists(directory);
+                }
                 return FileVisitResult.CONTINUE;
             }
         });

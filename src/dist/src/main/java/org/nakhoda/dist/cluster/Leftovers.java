@@ -101,11 +101,13 @@ final class Leftovers {
         return Files.getAttribute(file, "unix:ino");
     }
 
-    /** Deepest first. */
+    /** Deepest first. Disks that an administrator has mounted for a whole subdirectory, or for a volume, stay. */
     private void unmount(List<String> removed) throws IOException, InterruptedException {
         List<String> mounts = Files.readAllLines(Path.of("/proc/self/mounts")).stream()
                 .map(line -> line.split(" ")[1].replace("\\040", " "))
                 .filter(point -> point.startsWith(layout.data() + "/"))
+                .filter(point -> !Path.of(point).getParent().equals(layout.data())
+                        && !Path.of(point).startsWith(layout.volumes()))
                 .sorted(Comparator.reverseOrder())
                 .toList();
         for (String mount : mounts) {

@@ -34,6 +34,7 @@ import org.nakhoda.node.dns.DnsAddresses;
 import org.nakhoda.node.dns.DnsServer;
 import org.nakhoda.node.dns.ZoneCache;
 import org.nakhoda.node.event.ObjectWarnings;
+import org.nakhoda.node.firewall.ForwardRules;
 import org.nakhoda.node.firewall.TableStamp;
 import org.nakhoda.node.policy.PolicyEnforcer;
 import org.nakhoda.node.proxy.ServiceProxy;
@@ -233,6 +234,7 @@ public final class NodeNetwork implements AutoCloseable {
                 plan.podCidrs(),
                 settings.dataDir().resolve("cni/addresses"),
                 plan.uplink().mtu() - (wrapped ? NodeRoutes.VXLAN_OVERHEAD : 0));
+        ForwardRules.HOST.ensure(settings.clusterCidrs());
         NodeRoutes.update(plan.peers(), plan.uplink(), plan.podCidrs());
         return options;
     }
@@ -257,5 +259,6 @@ public final class NodeNetwork implements AutoCloseable {
         PolicyEnforcer.removeRules();
         NodeRoutes.remove(settings.clusterCidrs());
         Bridge.remove(settings.clusterCidrs());
+        ForwardRules.HOST.remove(settings.clusterCidrs());
     }
 }

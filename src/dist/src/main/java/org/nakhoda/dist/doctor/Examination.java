@@ -13,6 +13,7 @@ import org.nakhoda.api.settings.Settings;
 import org.nakhoda.client.host.Layout;
 import org.nakhoda.client.host.PidFile;
 import org.nakhoda.dist.cluster.Distribution;
+import org.nakhoda.dist.host.HostFirewall;
 import org.nakhoda.dist.host.HostPackages;
 import org.nakhoda.dist.supervise.Supervisor;
 
@@ -37,6 +38,9 @@ public final class Examination {
             all.checks.addAll(host.ofNode());
         } else {
             all.checks.add(packages(String.join(" ", missing)));
+        }
+        if (!settings.controlPlaneOnly()) {
+            all.checks.add(new Check("firewall", () -> HostFirewall.problems(settings)));
         }
         if (new PidFile(layout.run(), Supervisor.COMPONENT).running().isPresent()) {
             all.checks.addAll(RunningChecks.of(settings, InstantSource.system()));

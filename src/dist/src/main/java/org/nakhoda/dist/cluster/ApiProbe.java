@@ -163,6 +163,18 @@ public final class ApiProbe {
         }
     }
 
+    /** Sends a JSON merge patch to the first server. */
+    Answer patch(String path, JsonNode patch) throws IOException, InterruptedException {
+        HttpResponse<String> response = client.send(
+                HttpRequest.newBuilder(servers.get(0).resolve(path))
+                        .timeout(PATIENCE)
+                        .header("Content-Type", "application/merge-patch+json")
+                        .method("PATCH", HttpRequest.BodyPublishers.ofString(patch.toString()))
+                        .build(),
+                HttpResponse.BodyHandlers.ofString());
+        return new Answer(response.statusCode(), response.body());
+    }
+
     public boolean ready() throws InterruptedException {
         return get("/readyz").isPresent();
     }

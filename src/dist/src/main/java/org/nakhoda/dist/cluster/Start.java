@@ -30,6 +30,8 @@ import org.nakhoda.client.settings.SettingsFile;
 import org.nakhoda.dist.doctor.Check;
 import org.nakhoda.dist.doctor.HostChecks;
 import org.nakhoda.dist.host.FullDisk;
+import org.nakhoda.dist.host.HostFirewall;
+import org.nakhoda.dist.host.LostAddress;
 import org.nakhoda.dist.image.BundledImages;
 import org.nakhoda.dist.progress.Progress;
 import org.nakhoda.dist.runtime.Containerd;
@@ -141,6 +143,7 @@ public final class Start {
             prepareMaster();
         }
         SettingsFile.write(layout.settingsFile(), settings);
+        LostAddress.recordStart(settings);
         if (ownContainerd()) {
             configureContainerd();
         }
@@ -248,6 +251,10 @@ public final class Start {
         ApiProbe asNode = settings.worker() ? api : ApiProbe.asNode(settings, layout);
         waiting.await(
                 "node " + settings.nodeName(), ClusterProcesses.NODE, new NodeReadiness(settings, api, asNode, alive));
+        if (!settings.worker()) {
+            ControlPlaneLabel.ensure(api, settings.nodeName()).ifPresent(progress::say);
+        }
+        HostFirewall.problems(settings).forEach(progress::say);
         if (!settings.ownNetwork() && !api.nodeReady(settings.nodeName())) {
             progress.say("The node is ready once its network is: apply that network's manifests.");
         }

@@ -20,6 +20,7 @@ import org.nakhoda.client.host.PidFile;
 import org.nakhoda.client.host.ProcessRef;
 import org.nakhoda.client.pki.Expiry;
 import org.nakhoda.client.settings.SettingsFile;
+import org.nakhoda.dist.host.LostAddress;
 import org.nakhoda.dist.host.Processes;
 import org.nakhoda.dist.runtime.Containerd;
 import org.nakhoda.dist.supervise.Supervisor;
@@ -128,6 +129,7 @@ public record Status(boolean started, List<Component> components, List<String> r
             remarks.add("data   " + layout.data());
             remarks.add("logs   " + layout.logs());
             remarks.addAll(expiring());
+            LostAddress.problem(settings).ifPresent(remarks::add);
             return new Status(true, components, remarks);
         }
 

@@ -16,6 +16,7 @@ import org.nakhoda.api.x509.Pem;
 import org.nakhoda.client.host.Layout;
 import org.nakhoda.client.join.Clocks;
 import org.nakhoda.dist.cluster.Status;
+import org.nakhoda.dist.host.LostAddress;
 
 /** How the part of a cluster fares that runs on this machine. */
 final class RunningChecks {
@@ -30,6 +31,7 @@ final class RunningChecks {
         for (Status.Component component : Status.of(layout).components()) {
             checks.add(Check.one(component.name(), () -> fault(component)));
         }
+        checks.add(Check.one("address", () -> LostAddress.problem(settings)));
         checks.add(new Check("certificates", () -> ending(layout.pki(), clock.instant())));
         checks.add(new Check("clock", () -> Clocks.faults(settings, clock)));
         return checks;

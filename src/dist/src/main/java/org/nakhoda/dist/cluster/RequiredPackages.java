@@ -36,7 +36,8 @@ public final class RequiredPackages {
         String names = String.join(" ", missing);
         if (!HostPackages.installable()) {
             throw new Failure("this host lacks what Debian calls " + names
-                    + "; install it with the host's package manager and run this again");
+                    + "; install it with the host's package manager and run this again"
+                    + HostPackages.searched(missing));
         }
         progress.say("This host lacks " + names + "; installing with apt-get.");
         progress.step("host packages", () -> install(missing, names));

@@ -48,6 +48,19 @@ public final class HostPackages {
                 .toList();
     }
 
+    /** A line for each missing package that is not found by the {@code PATH}, with where it was looked for. */
+    public static String searched(List<String> missing) {
+        String text = "";
+        if (missing.contains("containernetworking-plugins")) {
+            text +=
+                    "\nCNI plugins are looked for in --cni-bin-dir, or else in /usr/lib/cni, /usr/libexec/cni and /opt/cni/bin.";
+        }
+        if (missing.contains("busybox-static")) {
+            text += "\nA statically linked busybox is looked for in /bin, /usr/bin, /sbin and /usr/sbin.";
+        }
+        return text;
+    }
+
     /** Those that are missing of what only the tests need: a browser for the console, and npm for the checks of its sources. */
     public static List<String> missingForTests() {
         return Stream.of(

@@ -17,7 +17,8 @@ public final class BundledImages {
     public static final String PAUSE = "localhost/pause:latest";
     public static final String DEMO = "localhost/nakhoda/demo";
     private static final String PATH = "/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin";
-    private static final List<Path> BUSYBOXES = Stream.of("/bin/busybox", "/usr/bin/busybox", "/bin/busybox.static")
+    private static final List<Path> BUSYBOXES = Stream.of(
+                    "/bin/busybox", "/usr/bin/busybox", "/bin/busybox.static", "/usr/sbin/busybox", "/sbin/busybox")
             .map(Path::of)
             .toList();
 

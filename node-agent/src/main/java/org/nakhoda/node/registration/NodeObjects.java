@@ -10,6 +10,7 @@ import io.fabric8.kubernetes.api.model.NodeConditionBuilder;
 import io.fabric8.kubernetes.api.model.NodeStatus;
 import io.fabric8.kubernetes.api.model.NodeStatusBuilder;
 import io.fabric8.kubernetes.api.model.Quantity;
+import io.fabric8.kubernetes.api.model.Taint;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -80,6 +81,7 @@ final class NodeObjects {
         labels.put("kubernetes.io/arch", Machine.architecture());
         labels.put("kubernetes.io/hostname", name);
         labels.put("kubernetes.io/os", "linux");
+        labels.putAll(settings.registration().labels());
         return labels;
     }
 
@@ -90,6 +92,9 @@ final class NodeObjects {
                 .withLabels(labels())
                 .endMetadata()
                 .withNewSpec()
+                .withTaints(settings.registration().taints().stream()
+                        .map(taint -> new Taint(taint.effect(), taint.key(), null, taint.value()))
+                        .toList())
                 .endSpec()
                 .withStatus(status)
                 .build();

@@ -21,6 +21,7 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.nakhoda.api.json.Json;
 import org.nakhoda.api.settings.NodeSettings;
+import org.nakhoda.api.settings.RegistrationSettings;
 import org.nakhoda.client.event.EventRecorder;
 import org.nakhoda.node.cri.Cri;
 import org.nakhoda.node.cri.CriException;
@@ -122,6 +123,16 @@ public final class NodeRegistration implements AutoCloseable {
 
     /** A node that was here before keeps what others have given it; its own labels are made right. */
     private void adopt(Node existing) {
+        for (RegistrationSettings.Taint taint : room.settings.registration().taints()) {
+            if (existing.getSpec().getTaints().stream()
+                    .noneMatch(has -> taint.key().equals(has.getKey()))) {
+                events.warning(
+                        existing,
+                        "TaintNotApplied",
+                        "node-taints applies only when a node is first registered. To add the taint now, run: kubectl taint node "
+                                + name + " " + taint);
+            }
+        }
         boolean complete = existing.getMetadata().getLabels() != null
                 && existing.getMetadata()
                         .getLabels()

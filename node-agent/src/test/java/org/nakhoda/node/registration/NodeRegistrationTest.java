@@ -3,6 +3,7 @@ package org.nakhoda.node.registration;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.net.httpserver.HttpServer;
+import io.fabric8.kubernetes.api.model.Node;
 import io.fabric8.kubernetes.client.ConfigBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientBuilder;
@@ -13,6 +14,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.InstantSource;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -21,6 +23,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.nakhoda.api.json.Json;
+import org.nakhoda.api.settings.Settings;
 import org.nakhoda.client.event.EventRecorder;
 import org.nakhoda.node.cri.Cri;
 import org.nakhoda.node.spec.PodFixtures;
@@ -107,6 +110,31 @@ class NodeRegistrationTest {
         registration(true).update();
 
         assertThat(asked).containsExactly("GET /api/v1/nodes/w1", "POST /api/v1/nodes");
+    }
+
+    @Test
+    void aNewNodeHasTheLabelsAndTaintsOfItsSettings() {
+        Settings settings = Settings.of(Map.of(
+                "data-dir",
+                "/data",
+                "node-name",
+                "w1",
+                "node-address",
+                "10.0.0.7",
+                "node-labels",
+                "disk=ssd, topology.kubernetes.io/zone=a",
+                "node-taints",
+                "gpu=yes:NoSchedule,new:NoExecute"));
+
+        Node node = new NodeObjects("w1", List.of("10.0.0.7"), 10250, "containerd://1", settings.node()).node(null);
+
+        assertThat(node.getMetadata().getLabels())
+                .containsEntry("disk", "ssd")
+                .containsEntry("topology.kubernetes.io/zone", "a")
+                .containsEntry("kubernetes.io/hostname", "w1");
+        assertThat(node.getSpec().getTaints())
+                .extracting(taint -> taint.getKey() + " " + taint.getValue() + " " + taint.getEffect())
+                .containsExactly("gpu yes NoSchedule", "new  NoExecute");
     }
 
     @Test

@@ -45,6 +45,7 @@ public record NodeSettings(
         Duration shutdownGrace,
         Duration shutdownGraceCritical,
         boolean systemLogs,
+        RegistrationSettings registration,
         IsolationSettings isolation,
         ImageSettings images) {
     private static final String NONE = "none";
@@ -143,6 +144,7 @@ public record NodeSettings(
                 grace,
                 critical,
                 reader.flag(Setting.SYSTEM_LOGS),
+                RegistrationSettings.read(reader, faults),
                 IsolationSettings.read(reader, faults),
                 ImageSettings.read(reader, faults));
     }

@@ -15,6 +15,12 @@ public enum Setting {
             "",
             "the address under which other nodes and pods reach this machine, and an IPv6 one after a comma; found"
                     + " unless set"),
+    NODE_LABELS("node-labels", "", "labels of this machine's node, as KEY=VALUE, separated by commas"),
+    NODE_TAINTS(
+            "node-taints",
+            "",
+            "taints with which the node is first registered, as KEY=VALUE:EFFECT or KEY:EFFECT, separated by commas"),
+    TLS_SAN("tls-san", "", "further DNS names and IP addresses for this master's API certificate, separated by commas"),
     API_ADDRESS("api-address", "0.0.0.0", "the address on which the API server listens"),
     API_PORT("api-port", "6443", "the API server's port"),
     KUBELET_PORT("kubelet-port", "10250", "the node agent's port"),
@@ -64,7 +70,14 @@ public enum Setting {
     DATABASE_USER("database-user", "", "user of the external database"),
     DATABASE_PASSWORD("database-password", "", "password of the external database"),
     CRI_SOCKET("cri-socket", "", "unix socket of a running CRI runtime; its own containerd unless set"),
-    CNI_BIN_DIR("cni-bin-dir", "/usr/lib/cni", "where the CNI plugins are"),
+    CONTAINERD_CONFIG_DIR(
+            "containerd-config-dir",
+            "",
+            "directory with *.toml files that are merged into the configuration of its own containerd"),
+    CNI_BIN_DIR(
+            "cni-bin-dir",
+            "/usr/lib/cni",
+            "where the CNI plugins are; /usr/libexec/cni and /opt/cni/bin are also tried unless set"),
     CGROUP_ROOT(
             "cgroup-root",
             "",

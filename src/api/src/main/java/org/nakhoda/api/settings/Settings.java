@@ -14,6 +14,7 @@ import org.nakhoda.api.networking.DnsPolicyMode;
  * agent read through the system property {@value #FILE_PROPERTY}.
  *
  * @param nodeAddresses the one that everybody uses, and an IPv6 one after it if there is one
+ * @param tlsSans further DNS names and IP addresses of the API server
  * @param clusterCidrs the IPv4 network of pods, and the IPv6 one after it if there is one
  * @param network {@code nakhoda}, or "none" for one that is installed in the cluster
  * @param dnsEgressPolicy what a master stores as the cluster's choice; empty to leave that as it is
@@ -29,6 +30,7 @@ public record Settings(
         Path dataDir,
         String nodeName,
         List<String> nodeAddresses,
+        List<String> tlsSans,
         String apiAddress,
         int apiPort,
         int kubeletPort,
@@ -47,6 +49,7 @@ public record Settings(
         String clusterDomain,
         Optional<Database> externalDatabase,
         Optional<Path> criSocket,
+        Optional<Path> containerdConfigDir,
         Path cniBinDir,
         String cgroupRoot,
         Optional<URI> masterUrl,

@@ -6,6 +6,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -15,12 +16,14 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.nakhoda.api.apiextensions.FormattedDuration;
+import org.nakhoda.api.net.IpAddress;
 import org.nakhoda.api.networking.DnsPolicyMode;
 import org.nakhoda.api.quantity.Quantity;
 import org.nakhoda.api.settings.Settings.Database;
 import org.nakhoda.api.settings.Settings.MasterPorts;
 import org.nakhoda.api.settings.Settings.PortRange;
 import org.nakhoda.api.validation.Addresses;
+import org.nakhoda.api.validation.Names;
 
 /** Reads each setting and remembers what is wrong with it. */
 final class SettingsReader {
@@ -55,6 +58,7 @@ final class SettingsReader {
                 Path.of(required(Setting.DATA_DIR)),
                 matching(Setting.NODE_NAME, NODE_NAME, "lower-case letters, digits, '-' and '.'"),
                 addresses,
+                tlsSans(),
                 required(Setting.API_ADDRESS),
                 number(Setting.API_PORT, 1, 65535),
                 number(Setting.KUBELET_PORT, 1, 65535),
@@ -75,6 +79,7 @@ final class SettingsReader {
                 text(Setting.CLUSTER_DOMAIN),
                 database(),
                 Optional.of(text(Setting.CRI_SOCKET)).filter(s -> !s.isEmpty()).map(Path::of),
+                file(Setting.CONTAINERD_CONFIG_DIR),
                 Path.of(text(Setting.CNI_BIN_DIR)),
                 cgroupRoot(),
                 masterUrl(),
@@ -93,6 +98,9 @@ final class SettingsReader {
                 HostedSettings.read(this, faults));
         if (settings.worker() && settings.controlPlaneOnly()) {
             faults.add("control-plane-only: a worker, which has a master-url, has no control plane");
+        }
+        if (settings.criSocket().isPresent() && settings.containerdConfigDir().isPresent()) {
+            faults.add("containerd-config-dir: has no effect with cri-socket; configure that runtime itself");
         }
         if (!faults.isEmpty()) {
             throw new InvalidSettingsException(faults);
@@ -150,6 +158,20 @@ final class SettingsReader {
             faults.add(setting.key() + ": \"" + value + "\" is not " + what);
         }
         return value;
+    }
+
+    private List<String> tlsSans() {
+        List<String> names = items(Setting.TLS_SAN).stream()
+                .map(name -> name.toLowerCase(Locale.ROOT))
+                .toList();
+        for (String name : names) {
+            boolean dnsName = Names.subdomain(name.replaceFirst("^\\*\\.", "")) == null && !name.matches("[0-9.]+");
+            if (!dnsName && IpAddress.tryParse(name).isEmpty()) {
+                faults.add(
+                        "tls-san: \"" + name + "\" is neither a DNS name nor an IP address; leave out scheme and port");
+            }
+        }
+        return names;
     }
 
     private List<String> javaOptions() {

@@ -7,17 +7,16 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.regex.Pattern;
+import org.nakhoda.api.net.IpAddress;
 import org.nakhoda.api.settings.Settings;
 
 /** Under which names the servers of a cluster are reached. */
 final class SubjectNames {
-    private static final Pattern ADDRESS = Pattern.compile("\\d{1,3}(\\.\\d{1,3}){3}");
 
     private SubjectNames() {}
 
     static boolean isAddress(String name) {
-        return ADDRESS.matcher(name).matches();
+        return IpAddress.tryParse(name).isPresent();
     }
 
     static List<String> ofApiServer(Settings settings) {
@@ -34,6 +33,11 @@ final class SubjectNames {
         if (isAddress(settings.apiAddress()) && !settings.apiAddress().equals("0.0.0.0")) {
             names.add(settings.apiAddress());
         }
+        // Spelled as in a parsed certificate, or it would never seem to match and be issued at every start.
+        settings.tlsSans()
+                .forEach(name -> names.add(IpAddress.tryParse(name)
+                        .map(address -> address.toInetAddress().getHostAddress())
+                        .orElse(name)));
         return List.copyOf(names);
     }
 

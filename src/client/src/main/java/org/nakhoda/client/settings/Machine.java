@@ -11,6 +11,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * What the settings take from the machine when nobody says otherwise.
@@ -31,6 +32,15 @@ public record Machine(boolean root, Path home, String hostName, String address) 
     /** {@code /var/lib/nakhoda} for root, {@code ~/.nakhoda} for others. */
     public Path defaultDataDir() {
         return root ? Path.of("/var/lib/nakhoda") : home.resolve(".nakhoda");
+    }
+
+    /** Where Debian, the RHEL family or the plugins' own archive have put the CNI plugins below a root; Debian's place if none has. */
+    static Path cniBinDir(Path root) {
+        return Stream.of("usr/lib/cni", "usr/libexec/cni", "opt/cni/bin")
+                .map(root::resolve)
+                .filter(directory -> Files.exists(directory.resolve("ptp")))
+                .findFirst()
+                .orElse(root.resolve("usr/lib/cni"));
     }
 
     private static String readHostName() {

@@ -1,7 +1,6 @@
 package org.nakhoda.client.settings;
 
 import java.io.IOException;
-import java.io.Reader;
 import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -41,13 +40,7 @@ public final class SettingsFile {
     }
 
     public static Settings read(Path file) throws IOException {
-        Properties properties = new Properties();
-        try (Reader reader = Files.newBufferedReader(file)) {
-            properties.load(reader);
-        }
-        Map<String, String> values = new TreeMap<>();
-        properties.stringPropertyNames().forEach(name -> values.put(name, properties.getProperty(name)));
-        return Settings.of(values);
+        return Settings.of(PropertiesFile.read(file).values());
     }
 
     /**
@@ -68,15 +61,11 @@ public final class SettingsFile {
 
     /** What {@link #writeChosen} has written; what is not there was the default. */
     public static Map<Setting, String> readChosen(Path file) throws IOException {
-        Properties properties = new Properties();
-        if (Files.isRegularFile(file)) {
-            try (Reader reader = Files.newBufferedReader(file)) {
-                properties.load(reader);
-            }
-        }
+        Map<String, String> values =
+                Files.isRegularFile(file) ? PropertiesFile.read(file).values() : Map.of();
         Map<Setting, String> chosen = new TreeMap<>();
         for (Setting setting : Setting.values()) {
-            chosen.put(setting, properties.getProperty(setting.key(), setting.defaultValue()));
+            chosen.put(setting, values.getOrDefault(setting.key(), setting.defaultValue()));
         }
         return chosen;
     }
@@ -123,6 +112,9 @@ public final class SettingsFile {
             case DATA_DIR -> s.dataDir().toString();
             case NODE_NAME -> s.nodeName();
             case NODE_ADDRESS -> String.join(",", s.nodeAddresses());
+            case NODE_LABELS -> joined(s.node().registration().labels().entrySet());
+            case NODE_TAINTS -> joined(s.node().registration().taints());
+            case TLS_SAN -> joined(s.tlsSans());
             case API_ADDRESS -> s.apiAddress();
             case API_PORT -> Integer.toString(s.apiPort());
             case KUBELET_PORT -> Integer.toString(s.kubeletPort());
@@ -153,6 +145,7 @@ public final class SettingsFile {
             case DATABASE_PASSWORD ->
                 s.externalDatabase().map(Settings.Database::password).orElse("");
             case CRI_SOCKET -> text(s.criSocket());
+            case CONTAINERD_CONFIG_DIR -> text(s.containerdConfigDir());
             case CNI_BIN_DIR -> s.cniBinDir().toString();
             case CGROUP_ROOT -> s.cgroupRoot();
             case EVICTION_HARD -> s.node().thresholdsText();

@@ -1,19 +1,20 @@
 package org.nakhoda.client.settings;
 
 import java.io.IOException;
-import java.io.StringReader;
+import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Properties;
 import java.util.TreeMap;
 import org.nakhoda.api.settings.InvalidSettingsException;
 import org.nakhoda.api.settings.Setting;
 import org.nakhoda.api.settings.Settings;
+import org.nakhoda.client.host.Layout;
 
 /**
  * Resolves the settings. For each one the first of these that names it counts: command-line flag, environment variable,
@@ -45,7 +46,25 @@ public final class SettingsResolver {
      * @throws InvalidSettingsException naming every fault at once
      */
     public Settings resolve(Map<Setting, String> flags, Optional<Path> file) {
-        return Settings.of(values(flags, file));
+        return Settings.of(withMachine(asked(flags, file)));
+    }
+
+    /**
+     * Like {@link #resolve(Map, Optional)}, for a data folder whose cluster is stopped or not yet created: what it {@linkplain
+     * RememberedSettings remembers} goes before the defaults.
+     *
+     * @throws InvalidSettingsException also for a change that the cluster cannot follow
+     */
+    public Settings resolveStopped(Map<Setting, String> flags, Optional<Path> file) {
+        Map<String, String> values = asked(flags, file);
+        RememberedSettings remembered = new RememberedSettings(new Layout(Path.of(values.get(Setting.DATA_DIR.key()))));
+        remembered.fillIn(values);
+        Settings settings = Settings.of(withMachine(values));
+        List<String> conflicts = remembered.conflicts(settings);
+        if (!conflicts.isEmpty()) {
+            throw new InvalidSettingsException(conflicts);
+        }
+        return settings;
     }
 
     /**
@@ -55,7 +74,7 @@ public final class SettingsResolver {
     public Settings resolve(Map<Setting, String> flags, Optional<Path> file, Settings running) {
         Map<String, String> values = new TreeMap<>();
         SettingsFile.toMap(running).forEach((setting, value) -> values.put(setting.key(), value));
-        Map<String, String> asked = values(flags, file);
+        Map<String, String> asked = asked(flags, file);
         List.of(Setting.NODE_NAME, Setting.NODE_ADDRESS).forEach(setting -> {
             if (!flags.containsKey(setting) && !environment.containsKey(setting.environmentVariable())) {
                 asked.remove(setting.key());
@@ -67,25 +86,37 @@ public final class SettingsResolver {
 
     /** Only the data folder: what the commands need that ask a cluster which is there already. */
     public Path dataDir(Map<Setting, String> flags, Optional<Path> file) {
-        return Path.of(values(flags, file).get(Setting.DATA_DIR.key())).toAbsolutePath();
+        return Path.of(asked(flags, file).get(Setting.DATA_DIR.key())).toAbsolutePath();
     }
 
-    private Map<String, String> values(Map<Setting, String> flags, Optional<Path> file) {
+    /** What flags, environment and file say, and the data folder in any case. */
+    private Map<String, String> asked(Map<Setting, String> flags, Optional<Path> file) {
         List<String> faults = new ArrayList<>();
-        Map<Setting, String> direct = new EnumMap<>(fromEnvironment());
-        direct.putAll(flags);
+        Map<Setting, String> direct = direct(flags);
         Map<String, String> values = new TreeMap<>(read(file.or(() -> defaultFile(direct)), faults));
         direct.forEach((setting, value) -> values.put(setting.key(), value));
         values.values().removeIf(String::isBlank);
         values.putIfAbsent(Setting.DATA_DIR.key(), machine.defaultDataDir().toString());
-        values.putIfAbsent(Setting.NODE_NAME.key(), machine.hostName());
-        values.putIfAbsent(Setting.NODE_ADDRESS.key(), machine.address());
         values.computeIfPresent(
                 Setting.DATA_DIR.key(),
                 (k, v) -> Path.of(v).toAbsolutePath().normalize().toString());
         if (!faults.isEmpty()) {
-            throw new InvalidSettingsException(withFaultsOf(values, faults));
+            throw new InvalidSettingsException(withFaultsOf(withMachine(values), faults));
         }
+        return values;
+    }
+
+    private Map<Setting, String> direct(Map<Setting, String> flags) {
+        Map<Setting, String> direct = new EnumMap<>(fromEnvironment());
+        direct.putAll(flags);
+        return direct;
+    }
+
+    private Map<String, String> withMachine(Map<String, String> values) {
+        values.putIfAbsent(Setting.NODE_NAME.key(), machine.hostName());
+        values.putIfAbsent(Setting.NODE_ADDRESS.key(), machine.address());
+        values.putIfAbsent(
+                Setting.CNI_BIN_DIR.key(), Machine.cniBinDir(Path.of("/")).toString());
         return values;
     }
 
@@ -122,16 +153,30 @@ public final class SettingsResolver {
         if (file.isEmpty()) {
             return Map.of();
         }
-        Properties properties = new Properties();
         try {
-            // some editors begin a file with a byte-order mark
-            properties.load(new StringReader(Files.readString(file.get()).replaceFirst("^\\x{FEFF}", "")));
+            return PropertiesFile.read(file.get()).values();
+        } catch (NoSuchFileException e) {
+            faults.add("config: " + file.get() + " does not exist");
+        } catch (AccessDeniedException e) {
+            faults.add("config: " + file.get() + " cannot be read: permission denied");
         } catch (IOException | IllegalArgumentException e) {
-            faults.add("config: " + file.get() + " cannot be read: " + e);
+            faults.add("config: " + file.get() + " cannot be read: " + e.getMessage());
         }
-        Map<String, String> values = new TreeMap<>();
-        properties.stringPropertyNames().forEach(name -> values.put(name, properties.getProperty(name)));
-        return values;
+        return Map.of();
+    }
+
+    /** A warning for each key that the file has twice. A file that cannot be read is reported when the settings are resolved. */
+    public List<String> repeatedKeys(Map<Setting, String> flags, Optional<Path> file) {
+        Optional<Path> used = file.or(() -> defaultFile(direct(flags)));
+        try {
+            return used.isEmpty()
+                    ? List.of()
+                    : PropertiesFile.read(used.get()).repeated().stream()
+                            .map(key -> used.get() + " sets " + key + " more than once, and only the last value counts")
+                            .toList();
+        } catch (IOException | IllegalArgumentException e) {
+            return List.of();
+        }
     }
 
     /** The environment variables that look like settings and are none: said as a warning, for they may be another tool's. */

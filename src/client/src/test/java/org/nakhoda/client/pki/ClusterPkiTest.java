@@ -32,8 +32,10 @@ import java.util.stream.Stream;
 import javax.security.auth.x500.X500Principal;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.nakhoda.api.settings.Setting;
 import org.nakhoda.api.settings.Settings;
 import org.nakhoda.api.x509.Pem;
+import org.nakhoda.client.settings.SettingsFile;
 
 class ClusterPkiTest {
     private static final Instant NOW = Instant.parse("2026-11-01T00:00:00Z");
@@ -50,6 +52,25 @@ class ClusterPkiTest {
             assertThatCode(() -> validate(certificate(name))).as(name).doesNotThrowAnyException();
         }
         assertThatCode(() -> validate(apiServerCertificate())).doesNotThrowAnyException();
+    }
+
+    @Test
+    void furtherNamesAreAddedToTheApiServersCertificateOnce() throws Exception {
+        prepare(NOW, "10.0.0.5");
+        Settings settings = SettingsFile.with(
+                settings(directory, "10.0.0.5"),
+                Map.of(Setting.TLS_SAN, "API.example.com,*.example.org,203.0.113.7,2001:db8::7"));
+        ClusterPki pki = new ClusterPki(directory, Clock.fixed(NOW, ZoneOffset.UTC));
+
+        assertThat(pki.prepare(settings)).hasSize(1);
+
+        assertThat(apiServerCertificate().getSubjectAlternativeNames())
+                .contains(
+                        List.of(2, "api.example.com"),
+                        List.of(2, "*.example.org"),
+                        List.of(7, "203.0.113.7"),
+                        List.of(7, "2001:db8:0:0:0:0:0:7"));
+        assertThat(pki.prepare(settings)).isEmpty();
     }
 
     @Test

@@ -12,6 +12,9 @@ import java.util.Optional;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.nakhoda.api.settings.InvalidSettingsException;
 import org.nakhoda.api.settings.IpRange;
 import org.nakhoda.api.settings.Setting;
@@ -138,6 +141,66 @@ class SettingsResolverTest {
         Settings settings = resolver(Map.of()).resolve(Map.of(Setting.LOAD_BALANCER, value), Optional.empty());
         assertThat(SettingsFile.with(settings, Map.of())).isEqualTo(settings);
         return settings.balancerAddresses();
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "UTF-8,true",
+        "UTF-8,false",
+        "UTF-16LE,true",
+        "UTF-16LE,false",
+        "UTF-16BE,true",
+        "UTF-16BE,false",
+        "ISO-8859-1,false"
+    })
+    void aFileIsReadInTheEncodingsThatEditorsSave(String encoding, boolean byteOrderMark) throws IOException {
+        String text = (byteOrderMark ? "\uFEFF" : "") + "api-port=7443\r\n# für alle\r\noidc-groups-prefix=büro:\r\n";
+        Path file = Files.write(home.resolve("saved.properties"), text.getBytes(encoding));
+
+        Settings settings = resolver(Map.of()).resolve(Map.of(), Optional.of(file));
+
+        assertThat(settings.apiPort()).isEqualTo(7443);
+        assertThat(settings.login().oidc().groupsPrefix()).isEqualTo("büro:");
+    }
+
+    @Test
+    void aKeyWithTwoValuesIsAWarningAndTheLastCounts() throws IOException {
+        Optional<Path> file = Optional.of(write("api-port=1001\nlog-level=WARN\napi-port=1002\nlog-level=WARN\n"));
+
+        assertThat(resolver(Map.of()).resolve(Map.of(), file).apiPort()).isEqualTo(1002);
+        assertThat(resolver(Map.of()).repeatedKeys(Map.of(), file))
+                .containsExactly(file.get() + " sets api-port more than once, and only the last value counts");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"usr/lib/cni", "usr/libexec/cni", "opt/cni/bin"})
+    void theCniPluginsAreFoundWhereDistributionsPutThem(String directory) throws IOException {
+        Files.createFile(Files.createDirectories(home.resolve(directory)).resolve("ptp"));
+
+        assertThat(Machine.cniBinDir(home)).isEqualTo(home.resolve(directory));
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        NODE_LABELS | disk                                  | is not a valid label
+        NODE_LABELS | disk=a/b                              | is not a valid label
+        NODE_LABELS | a=1,a=2                               | given twice
+        NODE_LABELS | node-role.kubernetes.io/worker=       | kubectl label node
+        NODE_TAINTS | gpu=yes                               | KEY=VALUE:EFFECT
+        NODE_TAINTS | gpu:Never                             | KEY=VALUE:EFFECT
+        NODE_TAINTS | gpu=a:NoSchedule,gpu=b:NoSchedule     | given twice
+        TLS_SAN     | https://example.com                   | neither a DNS name nor an IP address
+        TLS_SAN     | example.com:6443                      | neither a DNS name nor an IP address
+        TLS_SAN     | 203.0.113.700                         | neither a DNS name nor an IP address
+        """)
+    void whatTheApiOrACertificateWouldNotTakeIsRejectedBeforeTheStart(Setting setting, String value, String message) {
+        assertThatExceptionOfType(InvalidSettingsException.class)
+                .isThrownBy(() -> resolver(Map.of()).resolve(Map.of(setting, value), Optional.empty()))
+                .satisfies(e -> assertThat(e.faults())
+                        .singleElement()
+                        .asString()
+                        .startsWith(setting.key())
+                        .contains(message));
     }
 
     @Test

@@ -65,9 +65,11 @@ final class SettingsOptions {
         SettingsResolver resolver = new SettingsResolver(System.getenv(), Machine.current());
         resolver.unknownVariables()
                 .forEach(name -> System.err.println("warning: " + name + " is no setting and has no effect"));
+        resolver.repeatedKeys(flags(parsed), file(parsed))
+                .forEach(warning -> System.err.println("warning: " + warning));
         return running(layout(parsed))
                 .map(running -> resolver.resolve(flags(parsed), file(parsed), running))
-                .orElseGet(() -> resolver.resolve(flags(parsed), file(parsed)));
+                .orElseGet(() -> resolver.resolveStopped(flags(parsed), file(parsed)));
     }
 
     private static Optional<Settings> running(Layout layout) {

@@ -67,6 +67,10 @@ public final class HostChecks {
         if (!settings.controlPlaneOnly()) {
             checks.add(new Check("networks", () -> HostNetworks.faults(settings, HostNetworks.here(settings))));
         }
+        if (!settings.controlPlaneOnly() && settings.containerdConfigDir().isPresent()) {
+            checks.add(
+                    Check.one("containerd configuration", () -> new Containerd(layout).configurationFault(settings)));
+        }
         settings.criSocket()
                 .filter(socket -> !settings.controlPlaneOnly())
                 .ifPresent(socket -> checks.add(Check.one("container runtime", () -> RuntimeSocket.fault(socket))));

@@ -89,6 +89,16 @@ public final class Containerd {
         }
     }
 
+    /** What is wrong with the files that the settings name, if anything. */
+    public Optional<String> configurationFault(Settings settings) {
+        try {
+            files(settings);
+            return Optional.empty();
+        } catch (IOException e) {
+            return Optional.of(e.getMessage());
+        }
+    }
+
     /** Whether one that runs already has what these settings ask for. */
     public boolean isConfigured(Settings settings) throws IOException {
         Map<Path, String> files = files(settings);
@@ -102,9 +112,10 @@ public final class Containerd {
 
     private Map<Path, String> files(Settings settings) throws IOException {
         Map<Path, String> files = registries.files(settings.node().images());
-        files.put(
-                configFile(),
-                render(settings, Files.isDirectory(Path.of("/run/systemd/system")), Capabilities.mayLowerOomScore()));
+        String own =
+                render(settings, Files.isDirectory(Path.of("/run/systemd/system")), Capabilities.mayLowerOomScore());
+        Optional<Path> dropIns = settings.containerdConfigDir();
+        files.put(configFile(), dropIns.isPresent() ? new ContainerdDropIns().merge(own, dropIns.get()) : own);
         return files;
     }
 

@@ -2,6 +2,7 @@ package org.nakhoda.dist.runtime;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIOException;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -14,8 +15,11 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.nakhoda.api.settings.Setting;
 import org.nakhoda.api.settings.Settings;
+import org.nakhoda.client.host.Command;
 import org.nakhoda.client.host.Layout;
 import org.nakhoda.client.settings.SettingsFile;
 
@@ -111,6 +115,49 @@ class ContainerdTest {
         assertThatIOException()
                 .isThrownBy(() -> new Containerd(new Layout(data)).configure(settings))
                 .withMessageContainingAll("registry-ca-file", "no certificate");
+    }
+
+    @Test
+    void containerdReadsTheHandlersOfDropInsBesideItsOwnSettings(@TempDir Path data) throws Exception {
+        Path dropIns = Files.createDirectory(data.resolve("drop-ins"));
+        Files.writeString(dropIns.resolve("10-nvidia.toml"), """
+            version = 2
+            [plugins."io.containerd.grpc.v1.cri".containerd.runtimes.nvidia]
+              runtime_type = "io.containerd.runc.v2"
+              options.BinaryName = "/usr/bin/nvidia-container-runtime"
+            """);
+        Files.writeString(dropIns.resolve("20-default.toml"), """
+            plugins."io.containerd.grpc.v1.cri".containerd.default_runtime_name = "nvidia"
+            """);
+        Files.writeString(dropIns.resolve("20-default.toml.bak"), "not read");
+        Settings settings =
+                SettingsFile.with(settings(data.toString()), Map.of(Setting.CONTAINERD_CONFIG_DIR, dropIns.toString()));
+
+        new Containerd(new Layout(data)).configure(settings);
+
+        assumeTrue(Command.find("containerd").isPresent(), "containerd is not installed");
+        String dump = Command.run(
+                "containerd", "--config", data.resolve("containerd/config.toml").toString(), "config", "dump");
+        assertThat(dump.replace('\'', '"'))
+                .contains("default_runtime_name = \"nvidia\"", "BinaryName = \"/usr/bin/nvidia-container-runtime\"")
+                .contains("runtimes.runc]", "\"localhost/pause:latest\"", data + "/cni/net.d");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        [plugins                                    | is not valid TOML in line 1
+        version = 3                                 | must use version 2
+        plugins."io.containerd.cri.v1.runtime".a=1  | must use version 2
+        grpc.address = "/run/other.sock"            | sets grpc.address
+        disabled_plugins = []                       | sets disabled_plugins
+        """)
+    void aDropInThatCannotBeUsedIsNamed(String content, String message, @TempDir Path data) throws IOException {
+        Path file = Files.writeString(data.resolve("own.toml"), content);
+        Settings settings =
+                SettingsFile.with(settings(data.toString()), Map.of(Setting.CONTAINERD_CONFIG_DIR, data.toString()));
+
+        assertThat(new Containerd(new Layout(data)).configurationFault(settings).orElseThrow())
+                .contains(file + " " + message);
     }
 
     private static Settings settings(String dataDir) {

@@ -11,6 +11,10 @@
   <packaging>jar</packaging>
   <name>Nakhoda :: Cluster store</name>
 
+  <properties>
+    <test.left.out>long</test.left.out>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>org.nakhoda</groupId>
@@ -86,5 +90,14 @@
         <filtering>true</filtering>
       </resource>
     </resources>
+    <plugins>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-surefire-plugin</artifactId>
+        <configuration>
+          <excludedGroups>${test.left.out}</excludedGroups>
+        </configuration>
+      </plugin>
+    </plugins>
   </build>
 </project>

@@ -42,6 +42,7 @@ import org.nakhoda.db.store.LogFsyncs;
 import org.nakhoda.db.store.ObjectIndexer;
 import org.nakhoda.db.store.Outcome;
 import org.nakhoda.db.store.Past;
+import org.nakhoda.db.store.Rollback;
 import org.nakhoda.db.store.StoreFigures;
 import org.nakhoda.db.store.StoreUsage;
 import org.nakhoda.db.store.StoredObject;
@@ -51,6 +52,7 @@ import org.nakhoda.db.watch.Feed;
 import org.nakhoda.db.writer.Capacity;
 import org.nakhoda.db.writer.Journal;
 import org.nakhoda.db.writer.LeadershipRow;
+import org.nakhoda.db.writer.Synchronizer;
 import org.nakhoda.db.writer.Writer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -79,6 +81,7 @@ final class PostgresClusterStore implements ClusterStore, SwitchedStore {
     private final MasterKeys keys;
     private final RecentLists recentLists;
     private final PastReaders pastReaders;
+    private final RollbackReporter rollbacks = new RollbackReporter();
     private final AtomicBoolean closed = new AtomicBoolean();
 
     /** With which this store would begin to lead: a session costs more than what it is for. */
@@ -123,13 +126,23 @@ final class PostgresClusterStore implements ClusterStore, SwitchedStore {
         masters = Optional.of(access);
     }
 
+    RollbackReporter rollbacks() {
+        return rollbacks;
+    }
+
+    @Override
+    public void followerDiverged(String follower, Revision revision) {
+        Optional.ofNullable(writer).ifPresent(Writer::skipAhead);
+        rollbacks.report(Rollback.diverged("master " + follower, revision));
+    }
+
     SwitchedServer server() {
         return server;
     }
 
     /** Leads in the epoch after the one that the database knows; whoever led before is fenced, unless a key is missing here. */
     void leadAlone(String holder) throws SQLException {
-        lead(journal -> {
+        lead(holder, journal -> {
             journal.requireKeys();
             return LeadershipRow.begin(journal.session(), holder, Instant.now());
         });
@@ -141,7 +154,7 @@ final class PostgresClusterStore implements ClusterStore, SwitchedStore {
             SchemaMigration.run(server.dataSource());
             migrated = true;
         }
-        lead(journal -> {
+        lead(holder, journal -> {
             LeadershipRow.begin(journal.session(), epoch, holder, Instant.now());
             Runnable leapt = leap.get();
             if (leapt != null) {
@@ -169,7 +182,7 @@ final class PostgresClusterStore implements ClusterStore, SwitchedStore {
 
     private Journal newJournal() {
         return new Journal(
-                server.dataSource(),
+                server,
                 database,
                 reader,
                 new EventPartitions(options.partitionWidth()),
@@ -178,7 +191,7 @@ final class PostgresClusterStore implements ClusterStore, SwitchedStore {
                 keys);
     }
 
-    private void lead(Beginning beginning) throws SQLException {
+    private void lead(String holder, Beginning beginning) throws SQLException {
         long begin = System.nanoTime();
         Journal journal = Optional.ofNullable(prepared.getAndSet(null)).orElseGet(this::newJournal);
         try {
@@ -187,12 +200,16 @@ final class PostgresClusterStore implements ClusterStore, SwitchedStore {
             long epoch = beginning.in(journal);
             journal.beginRewriting(epoch);
             long begun = System.nanoTime();
-            journal.bringUpToDate(feed, new StateLoader(indexer, options.encryption()));
+            Synchronizer synchronizer = new Synchronizer(
+                    journal, feed, epoch, () -> new StateLoader(indexer, options.encryption()), rollbacks::report);
+            synchronizer.atTakeover();
             journal.prepareFor(feed.state().revision().next());
             Writer next = new Writer(
                     feed,
                     journal,
+                    synchronizer,
                     epoch,
+                    holder,
                     options.batchMax(),
                     options.queueMax(),
                     new Capacity(server::directory, options.objectBytes()),
@@ -373,7 +390,9 @@ final class PostgresClusterStore implements ClusterStore, SwitchedStore {
                 kept.bytes(),
                 kept.trims(),
                 feed.bufferedBytes(),
-                feed.evictions());
+                feed.evictions(),
+                rollbacks.replayed(),
+                rollbacks.losses());
     }
 
     @Override

@@ -38,6 +38,7 @@ import org.nakhoda.db.postgres.ReplicatedPostgres;
 import org.nakhoda.db.raft.ElectionWarmUp;
 import org.nakhoda.db.raft.RaftTls;
 import org.nakhoda.db.raft.RatisConsensus;
+import org.nakhoda.db.store.Rollback;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -107,6 +108,17 @@ final class StoreMasters implements MasterAccess {
         this.place = place;
         this.files = GroupFiles.in(place.dataDir());
         this.self = place.self();
+        store.rollbacks().listen(this::report);
+    }
+
+    private void report(Rollback rollback) {
+        Masters.Happening happening = new Masters.Happening(rollback.reason(), rollback.message(), self.name(), true);
+        MasterGroup grouped = group;
+        if (grouped == null) {
+            observers.forEach(observer -> observer.accept(happening));
+        } else {
+            grouped.happened(happening);
+        }
     }
 
     /**

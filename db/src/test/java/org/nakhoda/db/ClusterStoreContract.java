@@ -513,6 +513,22 @@ abstract class ClusterStoreContract {
     }
 
     @Test
+    void aChangeThatTheDatabaseLosesUnderAnOpenConnectionIsWrittenAgain() throws Exception {
+        committed(create(key("a"), "1"));
+        StoredObject lost = committed(create(key("b"), "1"));
+        TestServers.execute(
+                server(),
+                "delete from nakhoda.event where name = 'b'; delete from nakhoda.current_object where name = 'b'");
+
+        committed(create(key("c"), "1"));
+
+        assertThat(store.usage().replayedChanges()).isOne();
+        reopen(StoreOptions.defaults());
+        assertThat(names(store.list(CONFIG_MAPS, ""))).containsExactly("default/a", "default/b", "default/c");
+        assertThat(store.get(key("b")).map(StoredObject::revision)).contains(lost.revision());
+    }
+
+    @Test
     void aHealthyStoreHasNoTrouble() {
         assertThat(store.probe()).isEmpty();
     }

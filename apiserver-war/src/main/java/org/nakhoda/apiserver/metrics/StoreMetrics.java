@@ -117,6 +117,16 @@ public final class StoreMetrics {
                 "watch.evictions",
                 "Watchers' buffers freed to bound their memory",
                 StoreUsage::watchEvictions);
+        counter(
+                registry,
+                "replayed.changes",
+                "Changes written again because the database had lost them",
+                StoreUsage::replayedChanges);
+        counter(
+                registry,
+                "data.losses",
+                "Times that acknowledged changes were found to be lost",
+                StoreUsage::dataLosses);
     }
 
     private void gauge(MeterRegistry registry, String name, String description, ToLongFunction<StoreUsage> value) {

@@ -65,13 +65,17 @@ public final class Rewriting {
     }
 
     /**
-     * Enters the keys that this epoch writes with, before its first write.
+     * Enters the keys that this epoch writes with, before its first write. Called again after a reconnect, because the
+     * database may have lost some of the progress.
      *
      * @throws EncryptionException as {@link #requireKeys} does
      */
     public void begin(Connection connection, long epoch) throws SQLException {
         EncryptionRow found = requireKeys(connection);
         EncryptionRow goal = EncryptionRow.following(encryption.configuration());
+        columns.clear();
+        after = Row.BEFORE_ALL;
+        pending = false;
         if (found.equals(goal)) {
             return;
         }

@@ -107,15 +107,41 @@ public final class EventPartitions {
 
     /** As {@link #leapFrom}, but that the history stays before the gap. */
     public Revision goOnBeyond(Connection connection, Revision newest) throws SQLException {
-        Revision first = new Revision(((newest.value() + LEAP) / width + 1) * width);
+        Revision first = new Revision(firstBeyond(newest.value()));
         prepareFor(connection, first);
         return first;
+    }
+
+    /** As {@link #goOnBeyond(Connection, Revision)}, in one transaction that fails if the epoch is over. */
+    public void goOnBeyond(Connection connection, long epoch, Revision newest) throws SQLException {
+        long first = firstBeyond(Math.max(newest.value(), end()));
+        change(connection, epoch, Partition.of(first, first + width).create());
+    }
+
+    private long firstBeyond(long revision) {
+        return ((revision + LEAP) / width + 1) * width;
+    }
+
+    /** The qualified name of the partition for a revision; empty if the history does not reach back to it. */
+    public Optional<String> tableOf(Revision revision) {
+        if (!revision.isAfter(compactedTo())) {
+            return Optional.empty();
+        }
+        return partitions.stream()
+                .filter(partition -> partition.from() <= revision.value() && revision.value() < partition.to())
+                .map(Partition::name)
+                .findFirst();
     }
 
     public void read(Connection connection) throws SQLException {
         List<Partition> found = in(connection);
         partitions.clear();
         partitions.addAll(found);
+    }
+
+    /** Whether the database has the partitions that are known here. */
+    public boolean unchanged(Connection connection) throws SQLException {
+        return in(connection).equals(partitions);
     }
 
     /** In order. */

@@ -97,6 +97,11 @@ public final class EventReader implements EventHistory {
                 .map(Revision::new);
     }
 
+    public Optional<StoreEvent> at(StatelessSession session, Revision revision) {
+        return page(session, "", Map.of(), new Revision(revision.value() - 1), revision, 1).events().stream()
+                .findFirst();
+    }
+
     /** The next page of every resource's events: what a new or reconnected writer may have missed. Empty at the end. */
     public List<StoreEvent> after(StatelessSession session, Revision revision) {
         return page(session, "", Map.of(), revision, new Revision(Long.MAX_VALUE), PAGE_EVENTS)

@@ -157,8 +157,9 @@ final class FeedFollower {
 
     private void read(Member member) throws IOException {
         Feed feed = store.feed();
-        Question question =
-                Question.of("feed").with("after", feed.state().revision().value());
+        Revision after = feed.state().revision();
+        Question question = Question.of("feed").with("after", after.value());
+        feed.checksumAt(after).ifPresent(checksum -> question.with("checksum", checksum));
         try (ChangeInput opened = peers.feed(member, question, store.indexer(), SILENCE)) {
             synchronized (lock) {
                 if (thread != Thread.currentThread()) {

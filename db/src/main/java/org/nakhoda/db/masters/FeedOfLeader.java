@@ -35,13 +35,14 @@ final class FeedOfLeader {
     }
 
     /**
+     * @param diverged whether the follower's history is another one, so that it needs the whole state
      * @param keys told first, so that a master which lacks one does not open
      * @throws PeerException once this member does not lead any more
      * @throws IOException once the follower is gone
      */
-    void send(Revision after, KeyUse keys) throws IOException, InterruptedException {
+    void send(Revision after, boolean diverged, KeyUse keys) throws IOException, InterruptedException {
         out.mark(KeyUseJson.add(keys, mark("begin", feed.state().revision())));
-        Revision sent = after;
+        Revision sent = diverged ? sendState() : after;
         Revision compactedTo = Revision.NONE;
         while (leads.getAsBoolean()) {
             if (feed.compactedTo().isAfter(compactedTo)) {

@@ -5,6 +5,7 @@ import java.security.cert.X509Certificate;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.nakhoda.api.json.Json;
@@ -20,6 +21,7 @@ import org.nakhoda.db.peer.Question;
 import org.nakhoda.db.store.KeyUse;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -222,12 +224,27 @@ final class GroupService implements PeerService {
     @Override
     public void feed(String caller, Question question, ChangeOutput out) throws IOException, InterruptedException {
         Tenure tenure = beginning(FEED);
+        Revision after = new Revision(question.about().path("after").asLong(0));
+        boolean diverged = diverged(after, question.about().path("checksum"));
+        if (diverged) {
+            store.followerDiverged(caller, after);
+        }
         new FeedOfLeader(
                         store.feed(),
                         () -> group.tenure().filter(now -> now == tenure).isPresent() && knows(caller),
                         out)
-                .send(
-                        new Revision(question.about().path("after").asLong(0)),
-                        store.keys().use());
+                .send(after, diverged, store.keys().use());
+    }
+
+    /**
+     * Whether a follower has a change that this leader lacks. That happens if an external database lost it together with the
+     * previous leader.
+     *
+     * @param checksum of the follower's newest event; missing if it has none in memory, or is of an earlier release
+     */
+    private boolean diverged(Revision newest, JsonNode checksum) {
+        OptionalLong here = store.feed().checksumAt(newest);
+        return newest.isAfter(store.feed().state().revision())
+                || (checksum.isNumber() && here.isPresent() && here.getAsLong() != checksum.asLong());
     }
 }

@@ -225,7 +225,8 @@ public final class MasterGroup implements AutoCloseable {
         observers.add(observer);
     }
 
-    void happened(Masters.Happening happening) {
+    /** Tells the observers, on another thread. */
+    public void happened(Masters.Happening happening) {
         LOG.info("{}", happening.message());
         work.execute(() -> observers.forEach(observer -> observer.accept(happening)));
     }

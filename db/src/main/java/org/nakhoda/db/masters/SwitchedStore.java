@@ -27,6 +27,9 @@ public interface SwitchedStore {
      */
     void lead(long epoch, String holder) throws SQLException;
 
+    /** A follower has changes up to this revision that the leader lacks: reports the loss, and makes watchers list again. */
+    void followerDiverged(String follower, Revision revision);
+
     /** Whether it takes writes. */
     boolean leads();
 

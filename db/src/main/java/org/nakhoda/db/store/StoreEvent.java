@@ -1,5 +1,6 @@
 package org.nakhoda.db.store;
 
+import java.util.zip.CRC32C;
 import org.nakhoda.api.meta.Revision;
 
 /**
@@ -17,6 +18,17 @@ public record StoreEvent(Type type, StoredObject object, StoredObject previous, 
 
     public Revision revision() {
         return object.revision();
+    }
+
+    /** Stands for the checksum at a revision that has no event. */
+    public static final long NO_CHECKSUM = -1;
+
+    /** Tells apart two events that were given the same revision in different histories. Not negative. */
+    public long checksum() {
+        CRC32C crc = new CRC32C();
+        crc.update(type.name().charAt(0));
+        crc.update(object.json());
+        return crc.getValue();
     }
 
     /** Estimated heap use in bytes, including the previous state, which nothing else may hold any more. */

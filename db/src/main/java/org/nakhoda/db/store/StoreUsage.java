@@ -1,7 +1,7 @@
 package org.nakhoda.db.store;
 
 /**
- * How close the store is to its limits. All but the watchers' numbers are known only to the leader, since it began to lead.
+ * How close the store is to its limits. The numbers of objects, disk and history are known only to the leader, since it began to lead.
  *
  * @param objectBytes estimated heap use of all current objects
  * @param objectLimit beyond which growth is rejected
@@ -11,6 +11,8 @@ package org.nakhoda.db.store;
  * @param historyTrims how often the history of the largest accounts was shortened
  * @param watchBytes what the watchers' buffers hold beyond the recent events
  * @param watchEvictions how often a buffer was freed to bound that
+ * @param replayedChanges how many changes this process wrote again because the database had lost them
+ * @param dataLosses how often this process found that acknowledged changes are gone for good
  */
 public record StoreUsage(
         long objectBytes,
@@ -20,6 +22,8 @@ public record StoreUsage(
         long historyBytes,
         long historyTrims,
         long watchBytes,
-        long watchEvictions) {
-    public static final StoreUsage NONE = new StoreUsage(0, 0, false, 0, 0, 0, 0, 0);
+        long watchEvictions,
+        long replayedChanges,
+        long dataLosses) {
+    public static final StoreUsage NONE = new StoreUsage(0, 0, false, 0, 0, 0, 0, 0, 0, 0);
 }

@@ -7,6 +7,7 @@ import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
@@ -223,13 +224,39 @@ public final class Feed implements AutoCloseable {
             if (ring.floor().isAfter(after) || after.isAfter(published)) {
                 return Optional.empty();
             }
-            List<StoreEvent> changes = new ArrayList<>();
-            int index = ring.indexAfter(after);
-            for (; index < ring.size() && changes.size() < max; index++) {
-                changes.add(ring.get(index));
-            }
-            return Optional.of(changes);
+            return Optional.of(recentAfter(after, max));
         }
+    }
+
+    /** As {@link #changesAfter}, without waiting. Empty if there are none, or memory does not reach back that far. */
+    public List<StoreEvent> recentAfter(Revision after, int max) {
+        List<StoreEvent> changes = new ArrayList<>();
+        synchronized (lock) {
+            if (!ring.floor().isAfter(after)) {
+                for (int index = ring.indexAfter(after); index < ring.size() && changes.size() < max; index++) {
+                    changes.add(ring.get(index));
+                }
+            }
+        }
+        return changes;
+    }
+
+    /**
+     * The {@link StoreEvent#checksum} of the event at a revision, or {@link StoreEvent#NO_CHECKSUM} if that revision has none.
+     *
+     * @return empty if memory does not reach back that far
+     */
+    public OptionalLong checksumAt(Revision revision) {
+        StoreEvent event;
+        synchronized (lock) {
+            if (!revision.isAfter(ring.floor())) {
+                return OptionalLong.empty();
+            }
+            int index = ring.indexAfter(revision) - 1;
+            event = index < 0 ? null : ring.get(index);
+        }
+        return OptionalLong.of(
+                event != null && event.revision().equals(revision) ? event.checksum() : StoreEvent.NO_CHECKSUM);
     }
 
     /**

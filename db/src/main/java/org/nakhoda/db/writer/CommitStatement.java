@@ -9,8 +9,10 @@ import java.sql.SQLWarning;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.nakhoda.api.backup.Origin;
 import org.nakhoda.api.meta.ResourceKey;
+import org.nakhoda.api.meta.Revision;
 import org.nakhoda.db.encryption.Encryption;
 import org.nakhoda.db.history.EventKind;
 import org.nakhoda.db.history.EventPartitions;
@@ -28,7 +30,7 @@ final class CommitStatement implements AutoCloseable {
     private static final String SQL =
             """
             with led as materialized (
-                select 1 from SCHEMA.leadership where id = 1 and epoch = ? for share
+                select 1 from SCHEMA.leadership where id = 1 and epoch = ? CONTINUES for share
             ), input as materialized (
                 select revision, kind, latest, api_group, resource, namespace, name, uid, previous,
                        user_name, manager, parent, routine, convert_from(document, 'UTF8') as document
@@ -65,24 +67,52 @@ final class CommitStatement implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(CommitStatement.class);
 
     private final Connection connection;
-    private final PreparedStatement statement;
     private final Encryption encryption;
+
+    /** The partition in which {@link #statement} looks for the preceding event. */
+    private Optional<String> precedingTable = Optional.empty();
+
+    private PreparedStatement statement;
+
+    /**
+     * The event that a batch has to follow. A connection pooler or proxy can move a connection to another server without
+     * breaking it, so every commit checks that nothing is missing.
+     *
+     * @param table its partition; naming the whole table would make each commit lock and plan for all partitions
+     */
+    record Preceding(String table, Revision revision) {}
 
     CommitStatement(Connection connection, Encryption encryption) throws SQLException {
         this.connection = connection;
         this.encryption = encryption;
-        this.statement = connection.prepareStatement(SQL);
+        this.statement = prepare(precedingTable);
+    }
+
+    private PreparedStatement prepare(Optional<String> table) throws SQLException {
+        return connection.prepareStatement(SQL.replace(
+                "CONTINUES",
+                table.map(name -> "and exists (select from " + name + " where revision = ?)")
+                        .orElse("and ?::bigint = 0")));
     }
 
     /**
      * @param recentFrom a predecessor before this revision is kept beside its event, as one is that lies far back
-     * @return false if another epoch has begun; nothing is written then
+     * @return false if the database is in another epoch or lacks the preceding event; nothing is written then
      * @throws SQLWarningException if the server had something to say about the commit: it may not be replicated
      */
-    boolean execute(long epoch, long recentFrom, List<StoreEvent> events, List<Origin> origins) throws SQLException {
+    boolean execute(
+            long epoch, Optional<Preceding> preceding, long recentFrom, List<StoreEvent> events, List<Origin> origins)
+            throws SQLException {
+        Optional<String> table = preceding.map(Preceding::table);
+        if (!table.equals(precedingTable)) {
+            statement.close();
+            statement = prepare(table);
+            precedingTable = table;
+        }
+        statement.setLong(2, preceding.map(event -> event.revision().value()).orElse(0L));
         bind(epoch, events);
         bind(origins);
-        statement.setLong(16, recentFrom);
+        statement.setLong(17, recentFrom);
         statement.clearWarnings();
         boolean led;
         try (ResultSet result = statement.executeQuery()) {
@@ -99,7 +129,7 @@ final class CommitStatement implements AutoCloseable {
     /** Over a database that takes no writes, where the server plans it and then refuses; elsewhere it finds no such epoch. */
     void warmUp() {
         try {
-            execute(-1, 0, List.of(), List.of());
+            execute(-1, Optional.empty(), 0, List.of(), List.of());
         } catch (SQLException e) {
             LOG.debug("as was to be expected: {}", e.getMessage());
         }
@@ -140,16 +170,16 @@ final class CommitStatement implements AutoCloseable {
             documents[i] = encryption.encrypt(key, object.json());
         }
         statement.setLong(1, epoch);
-        setArray(2, "bigint", revisions);
-        setArray(3, "text", kinds);
-        setArray(4, "boolean", isLatest);
-        setArray(5, "text", groups);
-        setArray(6, "text", resources);
-        setArray(7, "text", namespaces);
-        setArray(8, "text", names);
-        setArray(9, "text", uids);
-        setArray(10, "bigint", previous);
-        setArray(11, "bytea", documents);
+        setArray(3, "bigint", revisions);
+        setArray(4, "text", kinds);
+        setArray(5, "boolean", isLatest);
+        setArray(6, "text", groups);
+        setArray(7, "text", resources);
+        setArray(8, "text", namespaces);
+        setArray(9, "text", names);
+        setArray(10, "text", uids);
+        setArray(11, "bigint", previous);
+        setArray(12, "bytea", documents);
     }
 
     private void bind(List<Origin> origins) throws SQLException {
@@ -165,10 +195,10 @@ final class CommitStatement implements AutoCloseable {
             parents[i] = origin.parent();
             routine[i] = origin.routine();
         }
-        setArray(12, "text", users);
-        setArray(13, "text", managers);
-        statement.setObject(14, parents);
-        statement.setObject(15, routine);
+        setArray(13, "text", users);
+        setArray(14, "text", managers);
+        statement.setObject(15, parents);
+        statement.setObject(16, routine);
     }
 
     private void setArray(int index, String type, Object[] elements) throws SQLException {

@@ -11,6 +11,7 @@ import java.util.Map;
 import java.util.Optional;
 import javax.sql.DataSource;
 import org.hibernate.StatelessSession;
+import org.nakhoda.api.backup.Origin;
 import org.nakhoda.api.meta.ResourceKey;
 import org.nakhoda.api.meta.Revision;
 import org.nakhoda.db.encryption.Encryption;
@@ -20,12 +21,13 @@ import org.nakhoda.db.history.Compactor;
 import org.nakhoda.db.history.EventPartitions;
 import org.nakhoda.db.history.EventReader;
 import org.nakhoda.db.history.Retention;
-import org.nakhoda.db.history.StateLoader;
 import org.nakhoda.db.memory.ClusterState;
+import org.nakhoda.db.postgres.DatabaseServer;
 import org.nakhoda.db.schema.Database;
 import org.nakhoda.db.store.StoreEvent;
 import org.nakhoda.db.store.StoredObject;
 import org.nakhoda.db.watch.Feed;
+import org.nakhoda.db.writer.CommitStatement.Preceding;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -36,6 +38,7 @@ public final class Journal implements AutoCloseable {
     private static final int ANSWER_SECONDS = 5;
 
     private final DataSource dataSource;
+    private final boolean external;
     private final Database database;
     private final EventReader reader;
     private final EventPartitions partitions;
@@ -48,14 +51,15 @@ public final class Journal implements AutoCloseable {
     private CommitStatement statement;
 
     public Journal(
-            DataSource dataSource,
+            DatabaseServer server,
             Database database,
             EventReader reader,
             EventPartitions partitions,
             Retention retention,
             Encryption encryption,
             MasterKeys keys) {
-        this.dataSource = dataSource;
+        this.dataSource = server.dataSource();
+        this.external = server.directory().isEmpty();
         this.database = database;
         this.reader = reader;
         this.partitions = partitions;
@@ -110,9 +114,7 @@ public final class Journal implements AutoCloseable {
 
     /** Passes over revisions that clients may have been told of and that are not here; who watches from before has to list anew. */
     public void leap() throws SQLException {
-        Revision newest = reader.newest(session)
-                .filter(event -> event.isAfter(partitions.compactedTo()))
-                .orElse(partitions.compactedTo());
+        Revision newest = newest();
         connection.setAutoCommit(false);
         try {
             Revision first = partitions.leapFrom(connection, newest);
@@ -123,12 +125,50 @@ public final class Journal implements AutoCloseable {
         }
     }
 
-    /** @return false if another epoch has begun; nothing is written then */
-    boolean commit(long epoch, Revision next, BatchPlan plan) throws SQLException {
-        partitions.prepareFor(
-                connection, new Revision(next.value() + plan.events().size()));
-        compactor.written(plan.events());
-        return statement.execute(epoch, partitions.recentFrom(next), plan.events(), plan.origins());
+    /**
+     * @param after the revision of the change that precedes these events
+     * @return false if the database is in another epoch, or is external and lacks that change; nothing is written then
+     */
+    boolean commit(long epoch, Revision after, List<StoreEvent> events, List<Origin> origins) throws SQLException {
+        for (StoreEvent event : events) {
+            partitions.prepareFor(connection, event.revision().next());
+        }
+        compactor.written(events);
+        Optional<Preceding> preceding =
+                external ? partitions.tableOf(after).map(table -> new Preceding(table, after)) : Optional.empty();
+        Revision first = events.isEmpty() ? after : events.get(0).revision();
+        return statement.execute(epoch, preceding, partitions.recentFrom(first), events, origins);
+    }
+
+    /** Whether the database is still in this epoch and has the newest change, and the partitions that it had. */
+    boolean continues(long epoch, Revision newest) throws SQLException {
+        return partitions.unchanged(connection) && commit(epoch, newest, List.of(), List.of());
+    }
+
+    /** Whether somebody else runs the database, which may then lose commits in a failover. */
+    boolean external() {
+        return external;
+    }
+
+    Revision compactedTo() {
+        return partitions.compactedTo();
+    }
+
+    /** The revision at which the database's history ends. */
+    Revision newest() {
+        return reader.newest(session)
+                .filter(event -> event.isAfter(partitions.compactedTo()))
+                .orElse(partitions.compactedTo());
+    }
+
+    /** See {@link Feed#checksumAt}. */
+    long checksumAt(Revision revision) {
+        return reader.at(session, revision).map(StoreEvent::checksum).orElse(StoreEvent.NO_CHECKSUM);
+    }
+
+    /** Lets the revisions continue far beyond this one. The history stays readable, but not for watches. */
+    void skipAhead(long epoch, Revision given) throws SQLException {
+        partitions.goOnBeyond(connection, epoch, given);
     }
 
     /** See {@link Rewriting#requireKeys}. */
@@ -162,25 +202,6 @@ public final class Journal implements AutoCloseable {
         return compactor.usage();
     }
 
-    /** Makes what readers see all that is committed: by the events that they lack, or by the whole state. */
-    public void bringUpToDate(Feed feed, StateLoader loader) {
-        Revision seen = feed.state().revision();
-        Revision kept = reader.newest(session).orElse(partitions.compactedTo());
-        if (seen.isAfter(kept) && seen.isAfter(partitions.compactedTo())) {
-            // impossible while every commit waits for its confirmations; what is on the disks is the truth all the same
-            LOG.error(
-                    "the database here ends at revision {}, though {} had been acknowledged: what was written after it is lost",
-                    kept,
-                    seen);
-            feed.reset(loader.load(session).asOf(seen), seen);
-        } else if (seen.equals(Revision.NONE) || partitions.compactedTo().isAfter(seen)) {
-            feed.reset(loader.load(session), partitions.compactedTo());
-        } else {
-            publishUnseen(feed);
-            feed.compactTo(partitions.compactedTo());
-        }
-    }
-
     /** Reads what who begins to lead reads, and changes nothing. */
     public void warmUp(ClusterState state) {
         LeadershipRow.read(session);
@@ -188,22 +209,11 @@ public final class Journal implements AutoCloseable {
         statement.warmUp();
     }
 
-    long settledEpoch() {
-        return LeadershipRow.settled(session);
-    }
-
-    /**
-     * Publishes what is committed beyond the feed's state, page by page.
-     *
-     * @return how many events that were
-     */
-    int publishUnseen(Feed feed) {
-        int count = 0;
+    /** Publishes what is committed beyond the feed's state, page by page. */
+    void publishUnseen(Feed feed) {
         for (List<StoreEvent> page = eventsAfter(feed.state()); !page.isEmpty(); page = eventsAfter(feed.state())) {
             feed.publish(page);
-            count += page.size();
         }
-        return count;
     }
 
     /** The next page of what is committed beyond this state, each event with its predecessor. */

@@ -38,10 +38,21 @@ public final class LeadershipRow {
         });
     }
 
-    /** The epoch by now, read when no transaction of any epoch is under way. */
-    static long settled(StatelessSession session) {
-        return inTransaction(session, () -> session.get(Leadership.class, Leadership.ID, LockMode.PESSIMISTIC_WRITE)
-                .epoch());
+    /**
+     * Waits until no transaction of any epoch is under way, and begins this epoch again if the database has lost its beginning.
+     *
+     * @return false if a later epoch has begun
+     */
+    static boolean resume(StatelessSession session, long epoch, String holder, Instant now) {
+        long current = inTransaction(session, () -> {
+            Leadership leadership = session.get(Leadership.class, Leadership.ID, LockMode.PESSIMISTIC_WRITE);
+            if (leadership.epoch() < epoch) {
+                leadership.passTo(epoch, holder, now);
+                session.update(leadership);
+            }
+            return leadership.epoch();
+        });
+        return current == epoch;
     }
 
     /** The epoch as it is, without waiting for anybody. */

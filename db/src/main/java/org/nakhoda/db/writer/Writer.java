@@ -3,6 +3,7 @@ package org.nakhoda.db.writer;
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import java.sql.SQLException;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -28,11 +29,11 @@ import org.slf4j.LoggerFactory;
  * The thread that writes. It gives revisions in commit order and never gives one twice that could have been committed.
  *
  * <pre>
- *               connection lost, or a commit with a warning
+ *               connection lost, a commit with a warning, or changes missing
  *   LEADING ───────────────────────────────────────────────> RECOVERING
  *    │ │  <───────────────────────────────────────────────────┘  │  │
- *    │ │    reconnected, no transaction under way, and what       │  │
- *    │ │    was committed unseen is in memory and fed             │  │
+ *    │ │    reconnected, no transaction under way, and memory     │  │
+ *    │ │    and database agree ({@link Synchronizer})             │  │
  *    │ └───────── a statement found another epoch ──> DEPOSED <───┘  │
  *    │                                                 │             │
  *    └──────────────────── close ──────────────> CLOSED <────────────┘
@@ -50,7 +51,7 @@ public final class Writer implements AutoCloseable {
     private static final Duration CLOSE_LIMIT = Duration.ofSeconds(60);
 
     /** A batch is copied several times on its way to the database. */
-    private static final long BATCH_BYTES = 4 << 20;
+    static final long BATCH_BYTES = 4 << 20;
 
     private enum Phase {
         LEADING,
@@ -61,7 +62,9 @@ public final class Writer implements AutoCloseable {
 
     private final Feed feed;
     private final Journal journal;
+    private final Synchronizer synchronizer;
     private final long epoch;
+    private final String holder;
     private final int batchMax;
     private final BlockingQueue<Pending> queue;
     private final Thread thread;
@@ -78,6 +81,8 @@ public final class Writer implements AutoCloseable {
 
     private volatile boolean closing;
 
+    private volatile boolean skipRequested;
+
     /** The next revision to give; touched by the writer's thread only. */
     private Revision next;
 
@@ -87,7 +92,9 @@ public final class Writer implements AutoCloseable {
     public Writer(
             Feed feed,
             Journal journal,
+            Synchronizer synchronizer,
             long epoch,
+            String holder,
             int batchMax,
             int queueMax,
             Capacity capacity,
@@ -96,7 +103,9 @@ public final class Writer implements AutoCloseable {
         this.observer = observer;
         this.feed = feed;
         this.journal = journal;
+        this.synchronizer = synchronizer;
         this.epoch = epoch;
+        this.holder = holder;
         this.batchMax = batchMax;
         this.queue = new LinkedBlockingQueue<>(queueMax);
         this.next = feed.state().revision().next();
@@ -212,7 +221,7 @@ public final class Writer implements AutoCloseable {
         if (first != null) {
             List<Pending> batch = batchFrom(first);
             if (connected()) {
-                commit(capacity.admit(batch, feed.state()));
+                commit(capacity.admit(batch, feed.state()), true);
             } else {
                 batch.forEach(this::refuse);
             }
@@ -254,9 +263,10 @@ public final class Writer implements AutoCloseable {
 
     /** A line that broke while nothing was written is noticed, and mended, before a write's outcome depends on it. */
     private boolean connected() {
-        if (System.nanoTime() - usedAt > IDLE.toNanos() && !journal.alive()) {
+        if (skipRequested) {
+            reconnect();
+        } else if (System.nanoTime() - usedAt > IDLE.toNanos() && !journal.alive()) {
             LOG.warn("the connection to the database broke while it was idle");
-            enter(Phase.RECOVERING);
             reconnect();
         }
         usedAt = System.nanoTime();
@@ -266,7 +276,12 @@ public final class Writer implements AutoCloseable {
     private void chores() {
         choresAt = System.nanoTime();
         try {
-            if (connected()) {
+            if (connected()
+                    && journal.external()
+                    && !journal.continues(epoch, feed.state().revision())) {
+                reconnect();
+            }
+            if (phase == Phase.LEADING) {
                 journal.compact(feed, epoch, capacity.checkDisk());
             }
         } catch (SQLException e) {
@@ -277,13 +292,14 @@ public final class Writer implements AutoCloseable {
         }
     }
 
-    private void commit(List<Pending> batch) {
+    /** @param mayRetry whether the batch is planned again if the database first has to be synchronized */
+    private void commit(List<Pending> batch, boolean mayRetry) {
         BatchPlan plan = BatchPlan.of(batch, feed.state(), next);
         try {
             if (!plan.events().isEmpty()) {
                 long begun = System.nanoTime();
-                if (!journal.commit(epoch, next, plan)) {
-                    depose(batch);
+                if (!journal.commit(epoch, feed.state().revision(), plan.events(), plan.origins())) {
+                    rejected(batch, mayRetry);
                     return;
                 }
                 observer.committed(plan.events().size(), Duration.ofNanos(System.nanoTime() - begun));
@@ -298,6 +314,25 @@ public final class Writer implements AutoCloseable {
         for (int i = 0; i < batch.size(); i++) {
             batch.get(i).outcome().complete(plan.outcomes().get(i));
         }
+    }
+
+    /** Nothing was written, because another master leads or an external database has gone back. */
+    private void rejected(List<Pending> batch, boolean mayRetry) {
+        if (!journal.external()) {
+            depose(batch);
+            return;
+        }
+        reconnect();
+        if (phase == Phase.LEADING && mayRetry) {
+            commit(batch, false);
+        } else {
+            batch.forEach(this::refuse);
+        }
+    }
+
+    /** Before the next write, makes every watcher list again: some have seen changes that this history does not have. */
+    public void skipAhead() {
+        skipRequested = true;
     }
 
     public Compactor.Usage historyUsage() {
@@ -356,7 +391,7 @@ public final class Writer implements AutoCloseable {
 
     private void commitAlone(Pending pending) {
         if (phase == Phase.LEADING) {
-            commit(List.of(pending));
+            commit(List.of(pending), true);
         } else {
             refuse(pending);
         }
@@ -387,19 +422,27 @@ public final class Writer implements AutoCloseable {
 
     /** One attempt; the phase says what came of it. */
     private void reconnect() {
+        enter(Phase.RECOVERING);
         try {
             journal.reconnect();
-            if (journal.settledEpoch() != epoch) {
+            if (!LeadershipRow.resume(journal.session(), epoch, holder, Instant.now())) {
                 depose(List.of());
                 return;
             }
-            int unseen = journal.publishUnseen(feed);
+            journal.beginRewriting(epoch);
+            synchronizer.afterReconnect();
+            if (skipRequested) {
+                synchronizer.skipAhead();
+                skipRequested = false;
+            }
             capacity.recount(feed.state());
             if (!next.isAfter(feed.state().revision())) {
                 next = feed.state().revision().next();
             }
             enter(Phase.LEADING);
-            LOG.warn("connected to the database again; {} events had been committed unseen", unseen);
+            LOG.warn(
+                    "connected to the database again, at revision {}",
+                    feed.state().revision());
         } catch (SQLException | HibernateException | EncryptionException e) {
             LOG.debug("the database cannot be reached yet", e);
         }

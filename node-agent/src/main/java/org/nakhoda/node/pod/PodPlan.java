@@ -195,7 +195,7 @@ public record PodPlan(
         }
 
         private static Optional<Duration> grace(io.fabric8.kubernetes.api.model.Probe probe) {
-            return Optional.ofNullable(probe.getTerminationGracePeriodSeconds()).map(Duration::ofSeconds);
+            return Optional.ofNullable(probe.getTerminationGracePeriodSeconds()).map(PodSpecs::grace);
         }
 
         private void startWhenAllowed(Container container, Optional<RuntimeContainer> latest) {

@@ -36,6 +36,9 @@ public final class PodSpecs {
     private static final String NEVER = "Never";
     private static final Duration DEFAULT_GRACE = Duration.ofSeconds(30);
 
+    /** The API takes any number of seconds, but a deadline must fit an {@code Instant} and the runtime's nanoseconds. */
+    private static final Duration LONGEST_GRACE = Duration.ofDays(100 * 365);
+
     private PodSpecs() {}
 
     public static boolean isMirror(Pod pod) {
@@ -145,10 +148,15 @@ public final class PodSpecs {
         Long deletion = pod.getMetadata().getDeletionGracePeriodSeconds();
         if (pod.getMetadata().getDeletionTimestamp() != null && deletion != null) {
             // at least a moment, so that the processes hear of it
-            return Duration.ofSeconds(Math.max(1, deletion));
+            return grace(Math.max(1, deletion));
         }
         Long spec = pod.getSpec().getTerminationGracePeriodSeconds();
-        return spec == null ? DEFAULT_GRACE : Duration.ofSeconds(Math.max(1, spec));
+        return spec == null ? DEFAULT_GRACE : grace(Math.max(1, spec));
+    }
+
+    /** A grace period from the API, bounded so that computing with it cannot overflow. */
+    public static Duration grace(long seconds) {
+        return Duration.ofSeconds(Math.min(seconds, LONGEST_GRACE.toSeconds()));
     }
 
     /** Of what cannot change in place: a container with another hash has to be made anew. */

@@ -57,6 +57,9 @@ public final class Bootstrap {
         List<ObjectNode> objects = new ArrayList<>();
         objects.addAll(ClusterObjects.namespaces(dnsPolicy()));
         objects.addAll(ClusterObjects.services(settings));
+        if (!dnsServiceHasSelector()) {
+            objects.add(ClusterObjects.dnsEndpoints(settings));
+        }
         objects.add(ClusterObjects.workerSettings(settings));
         objects.addAll(ClusterObjects.priorityClasses());
         objects.addAll(DefaultRoles.all());
@@ -77,6 +80,14 @@ public final class Bootstrap {
                     "the cluster's default objects could not all be made:\n  " + String.join("\n  ", faults));
         }
         LOG.info("default objects: {} of {} were missing or incomplete and are in place now", written, objects.size());
+    }
+
+    /** Then the administrator runs DNS pods, which are to be its only endpoints. */
+    private boolean dnsServiceHasSelector() {
+        return store.get(new ResourceKey(GroupResource.core("services"), "kube-system", "kube-dns"))
+                .filter(service ->
+                        !Json.parse(service.json()).at("/spec/selector").isEmpty())
+                .isPresent();
     }
 
     /** A new cluster enforces. An existing one may have policies that rely on the exemption, so only the setting changes it. */

@@ -3,6 +3,7 @@ package org.nakhoda.apiserver.bootstrap;
 import java.util.List;
 import java.util.Optional;
 import org.nakhoda.api.json.Json;
+import org.nakhoda.api.networking.DnsEndpoints;
 import org.nakhoda.api.networking.DnsPolicyMode;
 import org.nakhoda.api.settings.Settings;
 import org.nakhoda.api.settings.SharedSettings;
@@ -80,6 +81,20 @@ final class ClusterObjects {
                 .add(port("dns", "UDP", 53, 53))
                 .add(port("dns-tcp", "TCP", 53, 53));
         return List.of(api, dns);
+    }
+
+    /** See {@link DnsEndpoints}. */
+    static ObjectNode dnsEndpoints(Settings settings) {
+        ObjectNode slice = object("discovery.k8s.io/v1", "EndpointSlice", SYSTEM, DnsEndpoints.NAME)
+                .put("addressType", "IPv4");
+        labels(slice).put("kubernetes.io/service-name", "kube-dns").put(DnsEndpoints.MANAGED_BY, DnsEndpoints.MANAGER);
+        ObjectNode endpoint = slice.putArray("endpoints").addObject();
+        endpoint.putArray("addresses").add(settings.dnsServiceAddress());
+        endpoint.putObject("conditions").put("ready", true);
+        slice.putArray("ports")
+                .add(Json.object().put("name", "dns").put("protocol", "UDP").put("port", 53))
+                .add(Json.object().put("name", "dns-tcp").put("protocol", "TCP").put("port", 53));
+        return slice;
     }
 
     /** What a machine has to know of the whole cluster to be its worker, by the names of the settings. */

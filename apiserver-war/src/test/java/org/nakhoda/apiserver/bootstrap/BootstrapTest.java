@@ -56,6 +56,27 @@ class BootstrapTest {
     }
 
     @Test
+    void theDnsServiceHasItsOwnAddressAsEndpoint() {
+        bootstrap.run();
+
+        ResourceKey slice = new ResourceKey(ApiEndpoints.SLICES, "kube-system", "kube-dns-node-local");
+        assertThat(Json.parse(store.get(slice).orElseThrow().json())
+                        .at("/endpoints/0/addresses/0")
+                        .asString())
+                .isEqualTo("10.96.0.10");
+    }
+
+    @Test
+    void aDnsServiceWithASelectorGetsNoFurtherEndpoint() {
+        store.put("", "services", """
+                {"metadata": {"namespace": "kube-system", "name": "kube-dns"}, "spec": {"selector": {"k8s-app": "kube-dns"}}}""");
+
+        bootstrap.run();
+
+        assertThat(writes).noneMatch(write -> write.contains("endpointslices"));
+    }
+
+    @Test
     void aSecondStartWritesNothing() {
         bootstrap.run();
         writes.clear();

@@ -28,6 +28,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.nakhoda.api.net.IpAddress;
 import org.nakhoda.api.net.IpPrefix;
+import org.nakhoda.api.networking.DnsEndpoints;
 import org.nakhoda.api.settings.IpRange.Family;
 import org.nakhoda.node.firewall.Protocol;
 
@@ -82,7 +83,10 @@ final class ServiceTable {
     /** {@code namespace/name} of the service that a slice is of; empty if the proxy has nothing to do with it. */
     static Optional<String> serviceOf(EndpointSlice slice) {
         Map<String, String> labels = slice.getMetadata().getLabels();
-        return labels == null || !labels.containsKey(SERVICE_NAME) || labels.containsKey(HEADLESS)
+        return labels == null
+                        || !labels.containsKey(SERVICE_NAME)
+                        || labels.containsKey(HEADLESS)
+                        || DnsEndpoints.MANAGER.equals(labels.get(DnsEndpoints.MANAGED_BY))
                 ? Optional.empty()
                 : Optional.of(slice.getMetadata().getNamespace() + "/" + labels.get(SERVICE_NAME));
     }

@@ -35,6 +35,19 @@ class ServiceTableTest {
     }
 
     @Test
+    void the_slice_that_leads_other_proxies_to_the_nodes_dns_server_is_ignored() {
+        EndpointSlice slice = new EndpointSliceBuilder()
+                .withNewMetadata()
+                .withNamespace("kube-system")
+                .addToLabels("kubernetes.io/service-name", "kube-dns")
+                .addToLabels("endpointslice.kubernetes.io/managed-by", "dns.nakhoda.org")
+                .endMetadata()
+                .build();
+
+        assertThat(ServiceTable.serviceOf(slice)).isEmpty();
+    }
+
+    @Test
     void endpoints_of_all_slices_serve_in_a_stable_order() {
         List<ServicePort> ports = read(service(), List.of(slice("b", "10.244.0.9"), slice("a", "10.244.0.2")));
 

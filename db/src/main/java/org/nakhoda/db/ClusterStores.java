@@ -18,6 +18,7 @@ import org.nakhoda.db.postgres.ExternalPostgres;
 import org.nakhoda.db.postgres.PooledPostgres;
 import org.nakhoda.db.postgres.SwitchedServer;
 import org.nakhoda.db.schema.Database;
+import org.nakhoda.db.schema.DatabaseErrors;
 import org.nakhoda.db.schema.SchemaMigration;
 import org.nakhoda.db.schema.Trial;
 import org.nakhoda.db.store.ClusterStore;
@@ -183,7 +184,7 @@ public final class ClusterStores {
         }
         return new StoreException(
                 Reason.UNAVAILABLE,
-                "the cluster store cannot be opened over " + server.description() + ": " + e.getMessage()
+                "the cluster store cannot be opened over " + server.description() + ": " + DatabaseErrors.describe(e)
                         + "; check that it runs and that all is right in " + waysTo(server),
                 e);
     }

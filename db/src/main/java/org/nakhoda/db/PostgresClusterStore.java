@@ -108,7 +108,7 @@ final class PostgresClusterStore implements ClusterStore, SwitchedStore {
         this.reader = new EventReader(database, indexer, options.encryption());
         this.replayed = new ReplayedHistory(reader, server.dataSource());
         this.keys = new MasterKeys(options.encryption().configuration());
-        this.probe = new DatabaseProbe(server, probes, options.probeDeadline());
+        this.probe = new DatabaseProbe(server, probes, options.probeDeadline(), this::leads);
         this.fsyncs = new FsyncQuestion(server.dataSource(), probes);
         this.feed = new Feed(
                 ClusterState.of(Revision.NONE, List.of()),
@@ -413,10 +413,16 @@ final class PostgresClusterStore implements ClusterStore, SwitchedStore {
     public Optional<String> probe() {
         Writer current = writer;
         if (current == null || masters.isPresent() && current.epoch().isEmpty()) {
+            probe.release();
             // what a follower's readers see does not depend on its database
             return Optional.empty();
         }
         return current.trouble().or(probe::trouble);
+    }
+
+    @Override
+    public Optional<String> probeExternalDatabase() {
+        return server.directory().isEmpty() ? probe.trouble() : Optional.empty();
     }
 
     @Override
@@ -432,6 +438,7 @@ final class PostgresClusterStore implements ClusterStore, SwitchedStore {
                 this::dropPrepared,
                 history::shutdownNow,
                 probes::shutdownNow,
+                probe::release,
                 database::close,
                 server::close)) {
             try {

@@ -59,8 +59,7 @@ final class PrimaryAndStandby implements AutoCloseable {
     /** Names both servers, the standby first. */
     Settings.Database database() throws IOException {
         return new Settings.Database(
-                "jdbc:postgresql://127.0.0.1:%s,127.0.0.1:%s/postgres?targetServerType=primary"
-                        .formatted(standbyPort(), primaryPort()),
+                "jdbc:postgresql://127.0.0.1:%s,127.0.0.1:%s/postgres".formatted(standbyPort(), primaryPort()),
                 "nakhoda",
                 read(primaryHome, "password"));
     }

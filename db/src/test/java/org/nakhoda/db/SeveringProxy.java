@@ -7,11 +7,14 @@ import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
+import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicBoolean;
 import javax.sql.DataSource;
+import org.nakhoda.api.settings.Settings;
 import org.nakhoda.db.postgres.DatabaseServer;
+import org.nakhoda.db.postgres.ExternalPostgres;
 import org.postgresql.ds.PGSimpleDataSource;
 
 /**
@@ -19,7 +22,7 @@ import org.postgresql.ds.PGSimpleDataSource;
  * its answer is on the way back.
  */
 final class SeveringProxy implements DatabaseServer {
-    private final PGSimpleDataSource through;
+    private final DataSource through;
     private final PGSimpleDataSource direct;
     private final ServerSocket door = new ServerSocket(0, 50, InetAddress.getLoopbackAddress());
     private final List<Socket> sockets = new CopyOnWriteArrayList<>();
@@ -27,14 +30,10 @@ final class SeveringProxy implements DatabaseServer {
 
     SeveringProxy(DatabaseServer server) throws Exception {
         direct = server.dataSource().unwrap(PGSimpleDataSource.class);
-        through = new PGSimpleDataSource();
-        through.setServerNames(new String[] {"127.0.0.1"});
-        through.setPortNumbers(new int[] {door.getLocalPort()});
-        through.setDatabaseName(direct.getDatabaseName());
-        through.setUser(direct.getUser());
-        through.setPassword(direct.getPassword());
-        through.setApplicationName("nakhoda");
-        through.setPrepareThreshold(1);
+        String url = "jdbc:postgresql://127.0.0.1:" + door.getLocalPort() + "/" + direct.getDatabaseName();
+        through = new ExternalPostgres(
+                        new Settings.Database(url, direct.getUser(), direct.getPassword()), Duration.ofSeconds(30))
+                .dataSource();
         daemon(this::accept);
     }
 

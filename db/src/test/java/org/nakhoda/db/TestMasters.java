@@ -35,7 +35,7 @@ import tools.jackson.databind.node.ObjectNode;
 final class TestMasters implements AutoCloseable {
     private final Path base = TestServers.directory("nakhoda-masters-");
     private final MastersAuthority authority = new MastersAuthority();
-    private final Optional<Settings.Database> shared;
+    private Optional<Settings.Database> shared;
     private final Map<String, StoreMasters.Place> places = new LinkedHashMap<>();
     private final Map<String, PostgresClusterStore> open = Collections.synchronizedMap(new LinkedHashMap<>());
 
@@ -46,6 +46,11 @@ final class TestMasters implements AutoCloseable {
     /** @param shared the database that all of them have together; empty if each has its own */
     TestMasters(Optional<Settings.Database> shared) {
         this.shared = shared;
+    }
+
+    /** How masters that are added from now on reach the shared database. */
+    void connectAs(Settings.Database database) {
+        shared = Optional.of(database);
     }
 
     /** A master that is alone. */

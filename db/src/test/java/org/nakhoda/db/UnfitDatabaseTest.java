@@ -23,6 +23,7 @@ import org.nakhoda.db.postgres.EmbeddedPostgres;
 import org.nakhoda.db.postgres.NewDatabase;
 import org.nakhoda.db.postgres.PooledPostgres;
 import org.nakhoda.db.schema.Trial;
+import org.nakhoda.db.store.ClusterStore;
 import org.nakhoda.db.store.StoreException;
 import org.postgresql.ds.PGConnectionPoolDataSource;
 import org.postgresql.ds.PGSimpleDataSource;
@@ -117,6 +118,32 @@ class UnfitDatabaseTest {
     }
 
     @Test
+    void defaultsThatAreNotDurableAreOverriddenAndARefusedLoginIsNamed() throws Exception {
+        TestServers.execute(
+                postgres,
+                "grant create on database postgres to guest;"
+                        + " alter role guest set synchronous_commit = off; alter role guest set statement_timeout = '9s'");
+
+        try (ClusterStore store = openAsGuest()) {
+            assertThat(CommitSettings.of(store, postgres)).isEqualTo(CommitSettings.DURABLE);
+            assertThat(store.probe()).isEmpty();
+
+            TestServers.execute(postgres, "alter role guest password 'rotated'");
+            assertThat(store.probe()).isEmpty();
+
+            TestServers.execute(
+                    postgres, "select pg_terminate_backend(pid) from pg_stat_activity where usename = 'guest'");
+            Eventually.is(() -> {
+                assertThat(store.commit(Samples.create(Samples.key("a" + store.revision()), "1"))
+                                .handle((outcome, error) -> error)
+                                .join())
+                        .isNotNull();
+                assertThat(store.probe().orElse("")).contains("reconnecting", "password authentication failed");
+            });
+        }
+    }
+
+    @Test
     void aPoolIsRefusedForEachPromiseThatItWouldBreak() throws Exception {
         PooledPostgres pool =
                 new PooledPostgres("jdbc/state", asGuest(new PGSimpleDataSource()), Duration.ofSeconds(30));
@@ -199,10 +226,13 @@ class UnfitDatabaseTest {
     }
 
     private void open() {
+        openAsGuest().close();
+    }
+
+    private ClusterStore openAsGuest() {
         Settings.Database database =
                 new Settings.Database("jdbc:postgresql://127.0.0.1:" + port + "/postgres", "guest", "guest");
-        ClusterStores.openExternal(database, directory, Samples.INDEXER, StoreOptions.defaults())
-                .close();
+        return ClusterStores.openExternal(database, directory, Samples.INDEXER, StoreOptions.defaults());
     }
 
     private long ours() throws SQLException {

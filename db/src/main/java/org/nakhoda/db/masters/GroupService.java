@@ -71,6 +71,8 @@ final class GroupService implements PeerService {
                         about.path("written").asLong(0),
                         KeyUseJson.read(about));
             case "revision" -> revision();
+            case "database" ->
+                Json.object().put("writable", store.probeExternalDatabase().isEmpty());
             case "masters" -> masters();
             case "hash" ->
                 hash(

@@ -5,11 +5,12 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
+import org.nakhoda.db.peer.PeerException;
 import org.nakhoda.db.peer.Peers;
 import org.nakhoda.db.peer.Question;
 import tools.jackson.databind.node.ObjectNode;
 
-/** What a promotion has to tell the others. */
+/** What a change of leadership has to ask and tell the others. */
 final class OtherMasters {
     private static final Duration FENCING = Duration.ofSeconds(5);
 
@@ -56,6 +57,19 @@ final class OtherMasters {
                     }
                 },
                 executor);
+    }
+
+    /** Whether a member can write to the shared database now. One of an earlier release cannot say, and is assumed to. */
+    boolean reachesDatabase(Member member) {
+        try {
+            return peers.ask(member, Question.of("database"), FENCING)
+                    .path("writable")
+                    .asBoolean(false);
+        } catch (PeerException unknownQuestion) {
+            return true;
+        } catch (IOException e) {
+            return false;
+        }
     }
 
     /** They follow this primary from now on: the first commit waits for them. Returns at once. */

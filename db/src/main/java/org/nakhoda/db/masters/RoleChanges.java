@@ -39,6 +39,9 @@ final class RoleChanges implements Consensus.Listener, AutoCloseable {
     private static final Duration TICK = Duration.ofMillis(200);
     private static final Duration RECORDING = Duration.ofSeconds(2);
 
+    /** Longer than the writer pauses between two attempts to reconnect. */
+    private static final Duration RECONNECTING = Duration.ofSeconds(2);
+
     private final MasterGroup group;
     private final Member self;
     private final Replica replica;
@@ -287,11 +290,33 @@ final class RoleChanges implements Consensus.Listener, AutoCloseable {
     }
 
     private void handOverIfUnwell() {
-        current.latest().flatMap(Tenure::successor).ifPresent(name -> {
+        Optional<Tenure> tenure = current.latest();
+        Optional<String> successor = tenure.flatMap(Tenure::successor).filter(this::wouldDoBetter);
+        if (successor.isPresent() && current.latest().equals(tenure)) {
             loseDatabase();
-            transfer.atOnce(name);
+            transfer.atOnce(successor.get());
             lookSoon();
-        });
+        }
+    }
+
+    /**
+     * While a shared database fails for all masters the leader stays: it goes on serving reads, and has in memory whatever a failover
+     * of the database may lose. If the database has just come back, its writer needs a moment to notice.
+     */
+    private boolean wouldDoBetter(String name) {
+        if (!replica.shared()) {
+            return true;
+        }
+        if (group.roster().member(name).filter(others::reachesDatabase).isEmpty()) {
+            return false;
+        }
+        try {
+            Thread.sleep(RECONNECTING.toMillis());
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            return false;
+        }
+        return store.probe().isPresent();
     }
 
     /** See {@link LeadershipTransfer#planned}. */

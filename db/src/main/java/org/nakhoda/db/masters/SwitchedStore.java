@@ -60,4 +60,7 @@ public interface SwitchedStore {
 
     /** A write and a read through to the database; what is wrong, if it leads. */
     Optional<String> probe();
+
+    /** What keeps this master from writing to a shared database, whether it leads or not. */
+    Optional<String> probeExternalDatabase();
 }

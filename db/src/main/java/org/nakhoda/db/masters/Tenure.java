@@ -258,6 +258,7 @@ final class Tenure implements AutoCloseable {
 
     /** A leader whose database does not take writes hands over, if there is anybody to hand over to. */
     private void probe() {
+        Optional<String> logged = Optional.empty();
         while (!over) {
             try {
                 Thread.sleep(PROBING.toMillis());
@@ -266,9 +267,12 @@ final class Tenure implements AutoCloseable {
             }
             Optional<String> trouble = store.probe();
             if (trouble.isPresent() && !over) {
-                LOG.warn("the database of this leader is not well: {}", trouble.get());
+                if (!trouble.equals(logged)) {
+                    LOG.warn("the database of this leader is not well: {}", trouble.get());
+                }
                 unwell.run();
             }
+            logged = trouble;
         }
     }
 

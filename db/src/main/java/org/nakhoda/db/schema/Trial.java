@@ -141,11 +141,14 @@ public final class Trial {
         }
     }
 
-    private static void attempt(Connection connection, Feature feature, List<String> lacks) {
+    private static void attempt(Connection connection, Feature feature, List<String> lacks) throws SQLException {
         try (Statement statement = connection.createStatement()) {
             connection.setAutoCommit(false);
             use(statement, feature);
         } catch (SQLException e) {
+            if (DatabaseErrors.lostPreparedStatement(e)) {
+                throw e;
+            }
             LOG.debug("the database lacks {}", feature.name(), e);
             lacks.add(feature.name() + " (" + e.getMessage().lines().findFirst().orElse("no reason given") + ")");
         }

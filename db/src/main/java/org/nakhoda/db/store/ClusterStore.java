@@ -97,6 +97,11 @@ public interface ClusterStore extends AutoCloseable {
      */
     Optional<String> probe();
 
+    /** What keeps this master from writing to an external database, whether it leads or not. Empty with an embedded one. */
+    default Optional<String> probeExternalDatabase() {
+        return Optional.empty();
+    }
+
     /** What the store holds now; for metrics. */
     StoreFigures figures();
 

@@ -2,7 +2,6 @@ package org.nakhoda.db.writer;
 
 import java.sql.Connection;
 import java.sql.SQLException;
-import java.sql.Statement;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -23,6 +22,7 @@ import org.nakhoda.db.history.EventReader;
 import org.nakhoda.db.history.Retention;
 import org.nakhoda.db.memory.ClusterState;
 import org.nakhoda.db.postgres.DatabaseServer;
+import org.nakhoda.db.postgres.SessionSettings;
 import org.nakhoda.db.schema.Database;
 import org.nakhoda.db.store.StoreEvent;
 import org.nakhoda.db.store.StoredObject;
@@ -78,9 +78,7 @@ public final class Journal implements AutoCloseable {
         close();
         connection = dataSource.getConnection();
         // DDL must not queue behind a long reader and hold up everyone; a row lock is waited for a bounded time
-        try (Statement set = connection.createStatement()) {
-            set.execute("set lock_timeout = '5s'");
-        }
+        SessionSettings.limitLockWaits(connection);
         session = database.over(connection);
         partitions.read(connection);
         statement = new CommitStatement(connection, encryption);

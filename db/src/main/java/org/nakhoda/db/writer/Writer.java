@@ -15,6 +15,7 @@ import org.hibernate.HibernateException;
 import org.nakhoda.api.encryption.EncryptionException;
 import org.nakhoda.api.meta.Revision;
 import org.nakhoda.db.history.Compactor;
+import org.nakhoda.db.schema.DatabaseErrors;
 import org.nakhoda.db.store.CommitObserver;
 import org.nakhoda.db.store.Outcome;
 import org.nakhoda.db.store.StoreEvent;
@@ -46,6 +47,10 @@ import org.slf4j.LoggerFactory;
 public final class Writer implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(Writer.class);
     private static final Duration RECONNECT_PAUSE = Duration.ofMillis(100);
+
+    /** For an external database, which others use too. */
+    private static final Duration LONGEST_RECONNECT_PAUSE = Duration.ofSeconds(1);
+
     private static final Duration IDLE = Duration.ofSeconds(1);
     private static final Duration CHORES_INTERVAL = Duration.ofSeconds(10);
     private static final Duration CLOSE_LIMIT = Duration.ofSeconds(60);
@@ -82,6 +87,11 @@ public final class Writer implements AutoCloseable {
     private volatile boolean closing;
 
     private volatile boolean skipRequested;
+
+    /** Why the last attempt to reconnect failed; empty once one has succeeded. */
+    private volatile Optional<String> lastError = Optional.empty();
+
+    private Duration reconnectPause = RECONNECT_PAUSE;
 
     /** The next revision to give; touched by the writer's thread only. */
     private Revision next;
@@ -126,7 +136,9 @@ public final class Writer implements AutoCloseable {
     public Optional<String> trouble() {
         return switch (phase) {
             case LEADING -> Optional.empty();
-            case RECOVERING -> Optional.of("the connection to the database is lost; reconnecting");
+            case RECOVERING ->
+                Optional.of("the connection to the database is lost; reconnecting"
+                        + lastError.map(error -> ". Last error: " + error).orElse(""));
             case DEPOSED -> Optional.of("another master leads since epoch " + epoch);
             case CLOSED -> Optional.of("the store is closed");
         };
@@ -372,7 +384,11 @@ public final class Writer implements AutoCloseable {
                         e));
             }
             case REFUSED -> {
-                LOG.warn("the database refuses a batch of {}; reconnecting", batch.size(), e);
+                LOG.warn(
+                        "the database refuses a batch of {}; reconnecting: {}",
+                        batch.size(),
+                        DatabaseErrors.describe(e),
+                        e);
                 batch.forEach(p -> p.fail(Reason.UNAVAILABLE, "the database refuses: " + e.getMessage(), e));
                 enter(Phase.RECOVERING);
             }
@@ -416,7 +432,10 @@ public final class Writer implements AutoCloseable {
         reconnect();
         if (phase == Phase.RECOVERING) {
             refuseWaiting();
-            Thread.sleep(RECONNECT_PAUSE.toMillis());
+            Thread.sleep(reconnectPause.toMillis());
+            if (journal.external() && reconnectPause.compareTo(LONGEST_RECONNECT_PAUSE) < 0) {
+                reconnectPause = reconnectPause.plus(RECONNECT_PAUSE);
+            }
         }
     }
 
@@ -440,11 +459,18 @@ public final class Writer implements AutoCloseable {
                 next = feed.state().revision().next();
             }
             enter(Phase.LEADING);
+            lastError = Optional.empty();
+            reconnectPause = RECONNECT_PAUSE;
             LOG.warn(
                     "connected to the database again, at revision {}",
                     feed.state().revision());
         } catch (SQLException | HibernateException | EncryptionException e) {
+            Optional<String> error = Optional.of(DatabaseErrors.describe(e));
+            if (!error.equals(lastError)) {
+                LOG.warn("Failed to reconnect to the database, retrying: {}", error.get());
+            }
             LOG.debug("the database cannot be reached yet", e);
+            lastError = error;
         }
     }
 

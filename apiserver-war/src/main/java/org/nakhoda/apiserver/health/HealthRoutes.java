@@ -9,6 +9,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import org.nakhoda.api.status.ApiException;
 import org.nakhoda.api.status.Reason;
+import org.nakhoda.apiserver.authn.UserInfo;
 import org.nakhoda.apiserver.request.ApiRequest;
 import org.nakhoda.apiserver.request.ApiResponse;
 import org.nakhoda.apiserver.request.Route;
@@ -17,7 +18,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * {@code /livez}, {@code /readyz} and the older {@code /healthz}, each with {@code ?verbose}, {@code ?exclude=NAME} and
- * a path for every check. Callers learn which check failed; why it failed stands in the log, as anybody may ask.
+ * a path for every check. Anybody may ask, and learns which check failed. The reason is told to {@code system:masters} and, as in
+ * Kubernetes, on the path of the single check, which needs a permission of its own.
  */
 public final class HealthRoutes implements Route {
     private static final Logger LOG = LoggerFactory.getLogger(HealthRoutes.class);
@@ -65,15 +67,24 @@ public final class HealthRoutes implements Route {
     private ApiResponse all(ApiRequest request, String endpoint, List<HealthCheck> checks) {
         Set<String> excluded = new HashSet<>(request.query().getOrDefault("exclude", List.of()));
         StringBuilder report = new StringBuilder();
+        boolean seesReasons =
+                request.caller() != null && request.caller().groups().contains(UserInfo.GROUP_MASTERS);
         boolean passed = true;
         for (HealthCheck check : checks) {
             if (excluded.remove(check.name())) {
                 report.append("[+]").append(check.name()).append(" excluded: ok\n");
-            } else if (failure(check).isEmpty()) {
+                continue;
+            }
+            Optional<String> failure = failure(check);
+            if (failure.isEmpty()) {
                 report.append("[+]").append(check.name()).append(" ok\n");
             } else {
                 passed = false;
-                report.append("[-]").append(check.name()).append(" failed: reason withheld\n");
+                report.append("[-]")
+                        .append(check.name())
+                        .append(" failed: ")
+                        .append(seesReasons ? failure.get() : "reason withheld")
+                        .append('\n');
             }
         }
         if (!excluded.isEmpty()) {
@@ -91,9 +102,9 @@ public final class HealthRoutes implements Route {
     private ApiResponse one(String name, List<HealthCheck> checks) {
         for (HealthCheck check : checks) {
             if (check.name().equals(name)) {
-                return failure(check).isEmpty()
-                        ? ApiResponse.text(200, "ok")
-                        : ApiResponse.text(500, "internal server error: " + name + " failed: reason withheld\n");
+                return failure(check)
+                        .map(reason -> ApiResponse.text(500, "internal server error: " + reason + "\n"))
+                        .orElseGet(() -> ApiResponse.text(200, "ok"));
             }
         }
         throw ApiException.of(Reason.NOT_FOUND, "there is no health check \"" + name + "\"");

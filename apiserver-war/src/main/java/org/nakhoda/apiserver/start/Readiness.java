@@ -26,6 +26,9 @@ final class Readiness implements AutoCloseable {
     /** What is wrong with the database. */
     private volatile Optional<String> fault = Optional.empty();
 
+    /** What is wrong with an external database while this master has no leader: it may be why none can lead. */
+    private volatile Optional<String> leaderlessFault = Optional.empty();
+
     /** @param working whether all that a leading master has to do is done here */
     Readiness(ClusterStore store, BooleanSupplier working) {
         this.store = store;
@@ -43,6 +46,7 @@ final class Readiness implements AutoCloseable {
             do {
                 try {
                     fault = store.probe();
+                    leaderlessFault = place().isPresent() ? store.probeExternalDatabase() : Optional.empty();
                 } catch (RuntimeException e) {
                     fault = Optional.of("the store could not be tried: " + e);
                 }
@@ -54,8 +58,14 @@ final class Readiness implements AutoCloseable {
 
     List<HealthCheck> checks() {
         return List.of(
-                new HealthCheck("store", () -> place().or(() -> fault)),
+                new HealthCheck("store", this::storeFailure),
                 new HealthCheck("poststarthook/bootstrap", this::unfinished));
+    }
+
+    private Optional<String> storeFailure() {
+        return place().map(problem ->
+                        problem + leaderlessFault.map(cause -> "; " + cause).orElse(""))
+                .or(() -> fault);
     }
 
     /** Whether this master follows another one and is up to date. */

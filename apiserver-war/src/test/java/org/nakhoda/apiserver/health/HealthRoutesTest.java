@@ -6,9 +6,13 @@ import static org.nakhoda.apiserver.discovery.Requests.get;
 import static org.nakhoda.apiserver.discovery.Requests.text;
 
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.nakhoda.api.status.ApiException;
+import org.nakhoda.apiserver.authn.UserInfo;
+import org.nakhoda.apiserver.request.ApiRequest;
 
 class HealthRoutesTest {
     private String storeFault = "";
@@ -49,6 +53,21 @@ class HealthRoutesTest {
         assertThat(routes.handle(get("/livez")).status()).isEqualTo(200);
         storeFault = "";
         assertThat(routes.handle(get("/readyz")).status()).isEqualTo(200);
+    }
+
+    @Test
+    void administratorsAndCallersOfTheSingleCheckAreToldTheReason() {
+        storeFault = "password wrong for 10.0.0.7";
+
+        assertThat(text(routes.handle(readyzAs(UserInfo.GROUP_MASTERS))))
+                .contains("[-]store failed: " + storeFault + "\n");
+        assertThat(text(routes.handle(readyzAs(UserInfo.GROUP_AUTHENTICATED)))).doesNotContain("password");
+        assertThat(text(routes.handle(get("/readyz/store")))).isEqualTo("internal server error: " + storeFault + "\n");
+    }
+
+    private static ApiRequest readyzAs(String group) {
+        UserInfo caller = new UserInfo("ada", "", Set.of(group), Map.of());
+        return new ApiRequest("GET", List.of("readyz"), Map.of(), Map.of(), new byte[0], null, caller);
     }
 
     @Test

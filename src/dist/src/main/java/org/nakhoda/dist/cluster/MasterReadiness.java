@@ -2,6 +2,8 @@ package org.nakhoda.dist.cluster;
 
 import java.util.List;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.nakhoda.api.text.Printable;
 import org.nakhoda.dist.cluster.Waiting.Sight;
 
 /** How far this machine's API server is, by its own words. */
@@ -31,12 +33,26 @@ final class MasterReadiness implements Waiting.Look {
         return Sight.waiting(alone ? lacks + " (it needs a majority of the masters: are the others up?)" : lacks);
     }
 
+    /** {@code ok}, or {@code not ready} with the reasons that the server gives. */
+    static String health(ApiProbe.Answer answer) {
+        if (answer.ok()) {
+            return "ok";
+        }
+        String reasons =
+                answer.message().orElseGet(() -> failures(answer.body()).collect(Collectors.joining("; ")));
+        return reasons.isEmpty() ? "not ready" : "not ready: " + Printable.line(reasons);
+    }
+
+    private static Stream<String> failures(String report) {
+        return report.lines()
+                .filter(line -> line.startsWith(FAILED_CHECK))
+                .map(line -> line.substring(FAILED_CHECK.length()));
+    }
+
     /** @param report a line for each check, such as {@code [-]store failed: reason withheld} */
     private static String failedChecks(String report) {
-        List<String> failed = report.lines()
-                .filter(line -> line.startsWith(FAILED_CHECK))
-                .map(line -> line.substring(FAILED_CHECK.length()).split(" ")[0])
-                .toList();
+        List<String> failed =
+                failures(report).map(failure -> failure.split(" ")[0]).toList();
         return failed.isEmpty() ? "" : failed.stream().collect(Collectors.joining(", ", "not passed yet: ", ""));
     }
 }

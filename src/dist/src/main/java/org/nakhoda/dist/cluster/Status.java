@@ -97,13 +97,14 @@ public record Status(boolean started, List<Component> components, List<String> r
             String master = hosted ? PidFile.SERVER : ClusterProcesses.MASTER;
             boolean mayAnswer = settings.worker() || pid(master).isPresent();
             Optional<ApiProbe> api = mayAnswer ? probe() : Optional.empty();
-            boolean ready = api.isPresent() && api.get().ready();
+            ApiProbe.Answer readiness = api.isPresent() ? api.get().answer("/readyz") : new ApiProbe.Answer(0, "");
+            boolean ready = readiness.ok();
             List<Component> components = new ArrayList<>();
             if (!hosted) {
                 components.add(component(Supervisor.COMPONENT, "ok"));
             }
             if (!settings.worker()) {
-                components.add(component(master, ready ? "ok" : "not ready"));
+                components.add(component(master, MasterReadiness.health(readiness)));
                 if (settings.embeddedDatabase()) {
                     components.add(database());
                 }

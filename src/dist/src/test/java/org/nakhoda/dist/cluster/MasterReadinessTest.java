@@ -43,6 +43,16 @@ class MasterReadinessTest {
     }
 
     @Test
+    void statusAndDoctorShowWhyAMasterIsNotReady() {
+        String report = "[+]ping ok\n[-]store failed: FATAL: password authentication failed\nreadyz check failed\n";
+
+        assertThat(MasterReadiness.health(new ApiProbe.Answer(500, report)))
+                .isEqualTo("not ready: store failed: FATAL: password authentication failed");
+        assertThat(MasterReadiness.health(new ApiProbe.Answer(0, ""))).isEqualTo("not ready");
+        assertThat(MasterReadiness.health(new ApiProbe.Answer(200, "ok"))).isEqualTo("ok");
+    }
+
+    @Test
     void oneOfSeveralRemindsOfTheOthers() throws Exception {
         server.says(READY, 503, SpeakingServer.status("the API server is starting"));
 

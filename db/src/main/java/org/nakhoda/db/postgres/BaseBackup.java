@@ -8,6 +8,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.UUID;
 import java.util.function.Consumer;
 import javax.net.ssl.SSLContext;
 import org.nakhoda.db.postgres.ReplicationConnection.Message;
@@ -39,6 +40,7 @@ final class BaseBackup implements Closeable {
         ReplicationConnection connection = ReplicationConnection.open(
                 source, tls, Map.of("replication", "true", "application_name", "nakhoda base backup"), SILENCE);
         try {
+            reserveLog(connection);
             connection.query("BASE_BACKUP (LABEL 'nakhoda', CHECKPOINT 'fast', WAL true, MANIFEST 'no',"
                     + " COMPRESSION 'gzip', COMPRESSION_DETAIL 'level=1')");
             while (connection.next().type() != 'H') {
@@ -48,6 +50,15 @@ final class BaseBackup implements Closeable {
         } catch (IOException | RuntimeException e) {
             connection.close();
             throw e;
+        }
+    }
+
+    /** The log that is written during the copy is sent at its end. The slot keeps it until this connection closes. */
+    private static void reserveLog(ReplicationConnection connection) throws IOException {
+        String slot = "base_backup_" + UUID.randomUUID().toString().replace("-", "");
+        connection.query("CREATE_REPLICATION_SLOT " + slot + " TEMPORARY PHYSICAL (RESERVE_WAL true)");
+        while (connection.next().type() != 'Z') {
+            // the slot's description
         }
     }
 

@@ -55,7 +55,8 @@ final class ServerSettings {
 
     /**
      * Of a server that replicates. As long as nobody says which standbys confirm commits, no commit is confirmed. A
-     * standby that is away holds back no write-ahead log beyond {@code wal_keep_size}: there are no replication slots.
+     * standby that is away holds back no write-ahead log beyond {@code wal_keep_size}: only a {@link BaseBackup} has a
+     * replication slot, and one that stalls holds back {@code max_slot_wal_keep_size} at most.
      *
      * @param files where the rules of access and the certificates are
      */
@@ -77,6 +78,7 @@ final class ServerSettings {
                 wal_level = replica
                 max_wal_senders = 20
                 wal_keep_size = 256MB
+                max_slot_wal_keep_size = 2GB
                 wal_sender_timeout = 3s
                 synchronous_standby_names = 'ANY 1 ("nobody yet")'
 

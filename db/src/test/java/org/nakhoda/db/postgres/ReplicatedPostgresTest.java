@@ -1,6 +1,7 @@
 package org.nakhoda.db.postgres;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.nakhoda.db.postgres.Replicas.execute;
 import static org.nakhoda.db.postgres.Replicas.kill;
@@ -24,8 +25,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.nakhoda.db.Eventually;
@@ -45,6 +48,37 @@ class ReplicatedPostgresTest {
     @AfterEach
     void end() throws IOException {
         replicas.close();
+    }
+
+    @Test
+    @Tag("long")
+    void a_slow_copy_gets_the_log_that_checkpoints_would_have_removed_meanwhile() throws Exception {
+        ReplicatedPostgres primary = replicas.startPrimary("a");
+        Replicas.execute(primary, "alter system set wal_keep_size = 0");
+        Replicas.execute(primary, "select pg_reload_conf()");
+        // more than the sockets buffer, so that the source has to wait for the receiver
+        Replicas.execute(
+                primary,
+                "create table ballast as select gen_random_uuid() a, gen_random_uuid() b from generate_series(1, 700000)");
+        ReplicatedPostgres standby = replicas.start("b");
+        AtomicBoolean first = new AtomicBoolean(true);
+
+        standby.rebuild(replicas.at("a"), bytes -> {
+            if (first.getAndSet(false)) {
+                assertThatCode(() -> {
+                            for (int i = 1; i <= 3; i++) {
+                                write(primary, i);
+                                Replicas.execute(primary, "select pg_switch_wal()");
+                                Replicas.execute(primary, "checkpoint");
+                            }
+                        })
+                        .doesNotThrowAnyException();
+            }
+        });
+
+        Eventually.holds(() -> written(standby).equals(List.of(1, 2, 3)));
+        Eventually.holds(() -> Replicas.numbers(primary, "select count(*) from pg_replication_slots")
+                .equals(List.of(0)));
     }
 
     @Test

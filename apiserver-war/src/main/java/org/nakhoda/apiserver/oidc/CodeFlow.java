@@ -12,6 +12,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import org.nakhoda.api.settings.LoginSettings.Oidc;
@@ -19,6 +20,8 @@ import org.nakhoda.api.status.ApiException;
 import org.nakhoda.api.status.Reason;
 import org.nakhoda.apiserver.session.Proof;
 import org.nakhoda.apiserver.session.Seal;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 import tools.jackson.databind.JsonNode;
 
 /**
@@ -26,7 +29,20 @@ import tools.jackson.databind.JsonNode;
  * refresh tokens. Each method throws UNAUTHORIZED where the provider or its token says no, and SERVICE_UNAVAILABLE where it is silent.
  */
 public final class CodeFlow {
+    private static final Logger LOG = LoggerFactory.getLogger(CodeFlow.class);
     private static final String OFFLINE = "offline_access";
+
+    /**
+     * The errors after which only a new login helps. RFC 6749, section 5.2, has {@code invalid_grant} for that. Dex answers
+     * {@code invalid_request} instead, and other providers use the errors of the authorization endpoint.
+     */
+    private static final Set<String> REFRESH_REFUSED = Set.of(
+            "invalid_grant",
+            "invalid_request",
+            "access_denied",
+            "interaction_required",
+            "login_required",
+            "consent_required");
 
     private final Provider provider;
     private final Oidc settings;
@@ -62,17 +78,17 @@ public final class CodeFlow {
             scopes.remove(OFFLINE);
         }
         URI endpoint = provider.endpoint(description, "authorization_endpoint");
-        return endpoint
-                + (endpoint.getRawQuery() == null ? "?" : "&")
-                + form(Map.of(
-                        "response_type", "code",
-                        "client_id", settings.clientId(),
-                        "redirect_uri", attempt.redirectUri(),
-                        "scope", String.join(" ", scopes),
-                        "state", attempt.state(),
-                        "nonce", attempt.nonce(),
-                        "code_challenge", Seal.text(Seal.digest(attempt.verifier())),
-                        "code_challenge_method", "S256"));
+        Map<String, String> parameters = new HashMap<>(settings.authParameters());
+        parameters.putAll(Map.of(
+                "response_type", "code",
+                "client_id", settings.clientId(),
+                "redirect_uri", attempt.redirectUri(),
+                "scope", String.join(" ", scopes),
+                "state", attempt.state(),
+                "nonce", attempt.nonce(),
+                "code_challenge", Seal.text(Seal.digest(attempt.verifier())),
+                "code_challenge_method", "S256"));
+        return endpoint + (endpoint.getRawQuery() == null ? "?" : "&") + form(parameters);
     }
 
     /** Whether the provider lists what it has, and this is not among it. */
@@ -83,7 +99,7 @@ public final class CodeFlow {
 
     /** @param code with which the browser has come back */
     public Proof finish(Attempt attempt, String code) {
-        JsonNode granted = grant(Map.of(
+        JsonNode granted = granted(grant(Map.of(
                 "grant_type",
                 "authorization_code",
                 "code",
@@ -91,7 +107,7 @@ public final class CodeFlow {
                 "redirect_uri",
                 attempt.redirectUri(),
                 "code_verifier",
-                attempt.verifier()));
+                attempt.verifier())));
         IdTokens.Identity identity = identity(granted);
         if (!identity.nonce().equals(attempt.nonce())) {
             throw Claims.refused("was made for another login");
@@ -99,8 +115,18 @@ public final class CodeFlow {
         return proof(identity, granted, "");
     }
 
+    /** UNAUTHORIZED ends the session, so it is thrown only if the provider itself has refused this person's refresh token. */
     public Proof refresh(Proof expired) {
-        JsonNode granted = grant(Map.of("grant_type", "refresh_token", "refresh_token", expired.refreshToken()));
+        Provider.Answer answer = grant(Map.of("grant_type", "refresh_token", "refresh_token", expired.refreshToken()));
+        boolean succeeded = answer.status() == Provider.OK
+                && answer.json().isObject()
+                && !answer.json().has("error");
+        if (!succeeded && !REFRESH_REFUSED.contains(answer.json().path("error").stringValue(""))) {
+            ApiException failure = provider.unavailable("did not refresh a token: " + error(answer));
+            LOG.warn("Failed to refresh a console session, which is kept: {}", failure.getMessage());
+            throw failure;
+        }
+        JsonNode granted = granted(answer);
         IdTokens.Identity identity = identity(granted);
         if (!identity.subject().equals(Claims.of(expired.token()).text("sub"))) {
             throw Claims.refused("is of another person than the one before");
@@ -120,7 +146,7 @@ public final class CodeFlow {
                 identity.expires());
     }
 
-    private JsonNode grant(Map<String, String> asked) {
+    private Provider.Answer grant(Map<String, String> asked) {
         JsonNode description = tokens.published().known().description();
         Map<String, String> fields = new HashMap<>(asked);
         HttpRequest.Builder request = HttpRequest.newBuilder(provider.endpoint(description, "token_endpoint"))
@@ -139,18 +165,27 @@ public final class CodeFlow {
         if (answer.status() == Reason.TOO_MANY_REQUESTS.code() || answer.status() >= Reason.INTERNAL_ERROR.code()) {
             throw provider.unavailable("answers with the status " + answer.status());
         }
+        return answer;
+    }
+
+    private static JsonNode granted(Provider.Answer answer) {
         if (!answer.json().path("id_token").isString()) {
-            String why = answer.json().path("error").stringValue("status " + answer.status()) + " "
-                    + answer.json().path("error_description").stringValue("");
-            throw ApiException.of(Reason.UNAUTHORIZED, "the provider has given no ID token: " + why.strip());
+            throw ApiException.of(Reason.UNAUTHORIZED, "the provider has given no ID token: " + error(answer));
         }
         return answer.json();
+    }
+
+    private static String error(Provider.Answer answer) {
+        return (answer.json().path("error").stringValue("status " + answer.status()) + " "
+                        + answer.json().path("error_description").stringValue(""))
+                .replaceAll("\\p{Cntrl}+", " ")
+                .strip();
     }
 
     private static String form(Map<String, String> fields) {
         return new TreeMap<>(fields)
                 .entrySet().stream()
-                        .map(field -> field.getKey() + "=" + encoded(field.getValue()))
+                        .map(field -> encoded(field.getKey()) + "=" + encoded(field.getValue()))
                         .collect(Collectors.joining("&"));
     }
 

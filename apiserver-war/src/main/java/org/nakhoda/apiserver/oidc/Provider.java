@@ -33,7 +33,7 @@ import tools.jackson.databind.node.MissingNode;
 /** Speaks to the provider, over TLS alone. Where that fails, SERVICE_UNAVAILABLE is thrown. */
 public final class Provider {
     static final Duration PATIENCE = Duration.ofSeconds(10);
-    private static final int OK = 200;
+    static final int OK = 200;
     private static final int MAX_RESPONSE_BYTES = 1 << 20;
 
     private final Oidc settings;

@@ -43,6 +43,10 @@ final class IdentityProvider implements AutoCloseable {
     final Set<String> refreshTokens = ConcurrentHashMap.newKeySet();
     volatile RSAKey key = KEYS.get(0);
     volatile boolean down;
+
+    /** What the token endpoint, or a proxy in front of it, answers instead of granting; null if it works. */
+    volatile Reply tokenReply;
+
     volatile String padding = "";
     volatile InstantSource clock = InstantSource.system();
 
@@ -50,6 +54,8 @@ final class IdentityProvider implements AutoCloseable {
             HttpsServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
     private final Map<String, Map<String, List<String>>> codes = new ConcurrentHashMap<>();
     private final Path secretFile;
+
+    record Reply(int status, String body) {}
 
     IdentityProvider(SSLContext tls, Path folder) throws IOException {
         secretFile = Files.writeString(folder.resolve("secret"), "s3cret+/\n");
@@ -73,14 +79,24 @@ final class IdentityProvider implements AutoCloseable {
 
     Map<String, String> settings(Path authority) {
         return Map.of(
-                "oidc-issuer-url", issuer(),
-                "oidc-client-id", "nakhoda",
-                "oidc-client-secret-file", secretFile.toString(),
-                "oidc-ca-file", authority.toString(),
-                "oidc-username-claim", "email",
-                "oidc-groups-claim", "groups",
-                "oidc-groups-prefix", "sso:",
-                "oidc-required-claim", "tenant=ours");
+                "oidc-issuer-url",
+                issuer(),
+                "oidc-client-id",
+                "nakhoda",
+                "oidc-client-secret-file",
+                secretFile.toString(),
+                "oidc-ca-file",
+                authority.toString(),
+                "oidc-username-claim",
+                "email",
+                "oidc-groups-claim",
+                "groups",
+                "oidc-groups-prefix",
+                "sso:",
+                "oidc-auth-parameters",
+                "access_type=offline, prompt=consent select_account",
+                "oidc-required-claim",
+                "tenant=ours");
     }
 
     /** Of Ada, for ten minutes, with these claims in the place of the usual ones. */
@@ -117,6 +133,12 @@ final class IdentityProvider implements AutoCloseable {
     private void serve(HttpExchange exchange) throws IOException {
         try (exchange) {
             String page = exchange.getRequestURI().getPath().substring("/realm/".length());
+            Reply reply = tokenReply;
+            if (reply != null && page.equals("token")) {
+                exchange.sendResponseHeaders(reply.status(), 0);
+                exchange.getResponseBody().write(reply.body().getBytes(StandardCharsets.UTF_8));
+                return;
+            }
             ObjectNode answer = down
                     ? Json.object()
                     : switch (page) {

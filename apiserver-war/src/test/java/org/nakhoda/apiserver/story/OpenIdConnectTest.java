@@ -21,6 +21,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.nakhoda.apiserver.proxy.TestPki;
 import org.nakhoda.apiserver.session.Seal;
+import org.nakhoda.apiserver.story.IdentityProvider.Reply;
 
 /** ID tokens, and the console's login at their provider. */
 class OpenIdConnectTest {
@@ -144,6 +145,8 @@ class OpenIdConnectTest {
                 .startsWith(provider.issuer() + "/auth?")
                 .contains(
                         "code_challenge_method=S256",
+                        "access_type=offline",
+                        "prompt=consent+select_account",
                         "scope=openid+email+profile+offline_access",
                         "redirect_uri=https%3A%2F%2Fmaster.test%3A6443%2Fconsole%2Fapi%2Foidc%2Fcallback");
         assertThat(comeBack(provider.logIn(address))).isEqualTo("/console/");
@@ -169,6 +172,32 @@ class OpenIdConnectTest {
         console.pass(Duration.ofMinutes(11));
         provider.refreshTokens.clear();
         assertThat(browser.user()).isEmpty();
+    }
+
+    @Test
+    void a_failed_refresh_ends_a_session_only_if_the_provider_has_refused_its_token() {
+        comeBack(provider.logIn(leave()));
+        console.pass(Duration.ofMinutes(11));
+
+        for (Reply failure : List.of(
+                new Reply(401, "{\"error\": \"invalid_client\"}"),
+                new Reply(403, "{\"error\": \"Forbidden\"}"),
+                new Reply(404, "no such route"),
+                new Reply(200, "<html>maintenance</html>"))) {
+            provider.tokenReply = failure;
+            browser.get("/apis").refused(503, "ServiceUnavailable", provider.issuer());
+        }
+        provider.tokenReply = null;
+        assertThat(browser.user()).isEqualTo(ADA);
+
+        for (Reply refusal : List.of(
+                new Reply(400, "{\"error\": \"invalid_request\"}"), new Reply(200, "{\"access_token\": \"a\"}"))) {
+            provider.tokenReply = null;
+            assertThat(comeBack(provider.logIn(leave()))).isEqualTo("/console/");
+            console.pass(Duration.ofMinutes(11));
+            provider.tokenReply = refusal;
+            assertThat(browser.user()).isEmpty();
+        }
     }
 
     @Test

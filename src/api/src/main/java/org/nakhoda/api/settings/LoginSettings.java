@@ -9,6 +9,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 
 /**
@@ -20,6 +21,18 @@ import java.util.TreeMap;
 public record LoginSettings(Duration sessionIdle, Duration sessionLifetime, Oidc oidc) {
     private static final List<String> ALGORITHMS =
             List.of("RS256", "RS384", "RS512", "ES256", "ES384", "ES512", "PS256", "PS384", "PS512");
+
+    /** The parameters of the authorization request on which the code flow depends. */
+    private static final Set<String> OWN_PARAMETERS = Set.of(
+            "response_type",
+            "response_mode",
+            "client_id",
+            "redirect_uri",
+            "scope",
+            "state",
+            "nonce",
+            "code_challenge",
+            "code_challenge_method");
 
     /**
      * OpenID Connect, under the names of kube-apiserver's flags. Texts are empty where nothing is set.
@@ -37,7 +50,8 @@ public record LoginSettings(Duration sessionIdle, Duration sessionLifetime, Oidc
             String groupsPrefix,
             Map<String, String> requiredClaims,
             List<String> algorithms,
-            List<String> scopes) {
+            List<String> scopes,
+            Map<String, String> authParameters) {
 
         public boolean on() {
             return !issuer.isEmpty();
@@ -62,9 +76,10 @@ public record LoginSettings(Duration sessionIdle, Duration sessionLifetime, Oidc
                 reader.text(Setting.OIDC_USERNAME_PREFIX),
                 reader.text(Setting.OIDC_GROUPS_CLAIM),
                 reader.text(Setting.OIDC_GROUPS_PREFIX),
-                pairs(words(reader, Setting.OIDC_REQUIRED_CLAIM), faults),
+                pairs(reader, Setting.OIDC_REQUIRED_CLAIM, faults),
                 words(reader, Setting.OIDC_SIGNING_ALGS),
-                words(reader, Setting.OIDC_SCOPES));
+                words(reader, Setting.OIDC_SCOPES),
+                pairs(reader, Setting.OIDC_AUTH_PARAMETERS, faults));
         if (oidc.on() && !isIssuer(oidc.issuer())) {
             faults.add("oidc-issuer-url: \"" + oidc.issuer()
                     + "\" is not an https URL without query, such as https://login.example.com/realms/main");
@@ -79,6 +94,11 @@ public record LoginSettings(Duration sessionIdle, Duration sessionLifetime, Oidc
         }
         if (!oidc.scopes().contains("openid")) {
             faults.add("oidc-scopes: without openid among them the provider gives no ID token");
+        }
+        for (String name : oidc.authParameters().keySet()) {
+            if (OWN_PARAMETERS.contains(name)) {
+                faults.add("oidc-auth-parameters: " + name + " is set by the console and cannot be changed here");
+            }
         }
         return new LoginSettings(
                 reader.duration(Setting.SESSION_IDLE), reader.duration(Setting.SESSION_LIFETIME), oidc);
@@ -104,16 +124,16 @@ public record LoginSettings(Duration sessionIdle, Duration sessionLifetime, Oidc
                 .toList();
     }
 
-    private static Map<String, String> pairs(List<String> words, List<String> faults) {
+    private static Map<String, String> pairs(SettingsReader reader, Setting setting, List<String> faults) {
         Map<String, String> pairs = new TreeMap<>();
-        for (String word : words) {
+        for (String word : words(reader, setting)) {
             int equals = word.indexOf('=');
             if (equals > 0) {
                 pairs.put(
                         word.substring(0, equals).strip(),
                         word.substring(equals + 1).strip());
             } else {
-                faults.add("oidc-required-claim: \"" + word + "\" is not NAME=VALUE");
+                faults.add(setting.key() + ": \"" + word + "\" is not NAME=VALUE");
             }
         }
         return Collections.unmodifiableMap(pairs);

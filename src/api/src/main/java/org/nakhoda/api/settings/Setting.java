@@ -211,6 +211,10 @@ public enum Setting {
     OIDC_REQUIRED_CLAIM("oidc-required-claim", "", "claims that a token must have, as NAME=VALUE, separated by commas"),
     OIDC_SIGNING_ALGS("oidc-signing-algs", "RS256", "the signatures that are taken, separated by commas"),
     OIDC_SCOPES("oidc-scopes", "openid,email,profile,offline_access", "what the console asks for, separated by commas"),
+    OIDC_AUTH_PARAMETERS(
+            "oidc-auth-parameters",
+            "",
+            "more parameters of the console's authorization request, as NAME=VALUE, separated by commas"),
     LOG_LEVEL("log-level", "INFO", "DEBUG, INFO, WARN or ERROR"),
     DATA_SOURCE("data-source", "", "JNDI name of the application server's data source that holds the state"),
     JOIN("join", "", "the line that `nakhoda token` has printed on a master of the cluster that this one joins"),

@@ -128,6 +128,8 @@ class SettingsTest {
                 "oidc-client-id | console | oidc-issuer-url: is missing",
                 "oidc-required-claim | hd | \"hd\" is not NAME=VALUE",
                 "oidc-signing-algs | RS256,HS256 | oidc-signing-algs: \"RS256,HS256\" are not some of",
+                "oidc-auth-parameters | prompt | oidc-auth-parameters: \"prompt\" is not NAME=VALUE",
+                "oidc-auth-parameters | state=1 | state is set by the console",
                 "oidc-scopes | email | without openid",
                 "node-address | 10.0.0.1,10.0.0.2 | node-address: beside an IPv4 address",
                 "node-address | fd00::1,10.0.0.1 | node-address: beside an IPv4 address"

@@ -220,12 +220,10 @@ public final class SettingsFile {
             case OIDC_USERNAME_PREFIX -> oidc.usernamePrefix();
             case OIDC_GROUPS_CLAIM -> oidc.groupsClaim();
             case OIDC_GROUPS_PREFIX -> oidc.groupsPrefix();
-            case OIDC_REQUIRED_CLAIM ->
-                oidc.requiredClaims().entrySet().stream()
-                        .map(claim -> claim.getKey() + "=" + claim.getValue())
-                        .collect(Collectors.joining(","));
+            case OIDC_REQUIRED_CLAIM -> pairs(oidc.requiredClaims());
             case OIDC_SIGNING_ALGS -> String.join(",", oidc.algorithms());
             case OIDC_SCOPES -> String.join(",", oidc.scopes());
+            case OIDC_AUTH_PARAMETERS -> pairs(oidc.authParameters());
             case LOG_LEVEL -> s.logLevel();
             case DATA_SOURCE -> s.hosted().dataSource().orElse("");
             case JOIN -> s.hosted().join().orElse("");
@@ -247,6 +245,12 @@ public final class SettingsFile {
     }
 
     /** Where they are whole. */
+    private static String pairs(Map<String, String> pairs) {
+        return pairs.entrySet().stream()
+                .map(pair -> pair.getKey() + "=" + pair.getValue())
+                .collect(Collectors.joining(","));
+    }
+
     private static String inHours(Duration duration) {
         return duration.equals(Duration.ofHours(duration.toHours())) ? duration.toHours() + "h" : text(duration);
     }

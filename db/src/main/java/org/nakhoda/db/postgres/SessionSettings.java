@@ -12,9 +12,7 @@ import org.postgresql.PGConnection;
  * {@code statement_timeout} would cancel loading, migrations and the wait for synchronous standbys.
  */
 public final class SessionSettings {
-    /** The comment keeps Pgpool-II from asking another server than the one whose process id it has passed on. */
-    private static final String SESSION =
-            "/*NO LOAD BALANCE*/ select pg_backend_pid(), current_setting('synchronous_commit')";
+    private static final String SESSION = "select pg_backend_pid(), current_setting('synchronous_commit')";
 
     private static final String LOCK_TIMEOUT = "5s";
 

@@ -44,6 +44,10 @@ public final class LeadershipRow {
      * @return false if a later epoch has begun
      */
     static boolean resume(StatelessSession session, long epoch, String holder, Instant now) {
+        if (read(session) > epoch) {
+            // a deposed leader takes no lock that its successor would have to wait for
+            return false;
+        }
         long current = inTransaction(session, () -> {
             Leadership leadership = session.get(Leadership.class, Leadership.ID, LockMode.PESSIMISTIC_WRITE);
             if (leadership.epoch() < epoch) {

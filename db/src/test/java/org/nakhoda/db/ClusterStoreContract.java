@@ -437,7 +437,7 @@ abstract class ClusterStoreContract {
         Revision end = store.revision();
         // a store that opens compacts what is due
         reopen(small);
-        Eventually.holds(() -> compacted(new Revision(20)));
+        Eventually.holds(() -> compacted(new Revision(200)));
 
         assertThatThrownBy(() -> store.watch(CONFIG_MAPS, "", new Revision(20)))
                 .isInstanceOf(CompactedException.class)

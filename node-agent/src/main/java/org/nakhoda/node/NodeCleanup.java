@@ -28,6 +28,7 @@ import org.nakhoda.node.grpc.SocketFile;
 import org.nakhoda.node.network.NodeNetwork;
 import org.nakhoda.node.podresources.PodResourcesService;
 import org.nakhoda.node.runtime.RuntimeLabels;
+import org.nakhoda.node.volume.KubeletLayout;
 import org.nakhoda.node.volume.Mounts;
 import org.nakhoda.node.volume.PodFiles;
 import org.nakhoda.node.volume.Trees;
@@ -83,6 +84,7 @@ final class NodeCleanup {
         PodCgroups cgroups = new PodCgroups(Path.of("/sys/fs/cgroup"), settings.cgroupRoot(), systemd);
         for (String uid : uids) {
             attempt("control group of pod " + uid, () -> cgroups.remove(uid));
+            attempt("volume mounts of pod " + uid, () -> new KubeletLayout(files.kubelet()).remove(uid));
         }
         attempt("limits of all pods", cgroups::forgetTiers);
         attempt("volumes of CSI drivers", csi::unmountTheRest);

@@ -28,6 +28,7 @@ final class StorageParts {
                 around.timer(),
                 around.clock()));
         around.opened().accept(drivers);
+        drivers.shareKubeletDirectory();
         around.plugins().handle(CsiVolumes.PLUGIN_TYPE, drivers.registrar());
         volumes = new Volumes(around.files(), around.objects(), around.node(), drivers, around.events());
     }

@@ -98,6 +98,11 @@ public final class CsiVolumes implements Equipment, DriverVolumes, AutoCloseable
                 means, publications, attachments, drivers, new Publisher(means, folder, publications, attachments));
     }
 
+    /** Lets mounts pass between the host and pods that have the kubelet's directory. To be called before anything is mounted there. */
+    public void shareKubeletDirectory() throws IOException {
+        folder.share();
+    }
+
     public PluginHandler registrar() {
         return drivers;
     }
@@ -109,9 +114,6 @@ public final class CsiVolumes implements Equipment, DriverVolumes, AutoCloseable
     @Override
     public boolean prepare(Pod pod) {
         try {
-            if (folder.isWatchedBy(pod)) {
-                folder.share();
-            }
             boolean ready = true;
             for (Volume volume : pod.getSpec().getVolumes()) {
                 Optional<Publication> publication = publication(pod, volume);

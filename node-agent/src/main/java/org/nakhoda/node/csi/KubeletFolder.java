@@ -2,17 +2,12 @@ package org.nakhoda.node.csi;
 
 import static org.nakhoda.node.volume.PodFiles.segment;
 
-import io.fabric8.kubernetes.api.model.Pod;
-import io.fabric8.kubernetes.api.model.VolumeMount;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Set;
-import java.util.stream.Collectors;
 import org.nakhoda.client.host.Command;
 import org.nakhoda.client.host.Mount;
-import org.nakhoda.node.spec.PodSpecs;
 
 /** The folder in which drivers mount, laid out as the kubelet's is: they know its paths, and some read them. */
 final class KubeletFolder {
@@ -46,18 +41,6 @@ final class KubeletFolder {
                 ? root.resolve(CSI + "/volumeDevices/staging/" + segment(subject.name()))
                 : root.resolve(CSI + "/" + segment(subject.id().driver()) + "/"
                         + subject.id().handleDigest() + "/globalmount");
-    }
-
-    /** Whether the pod is a driver's, or another that wants to pass on or to see what is mounted here. */
-    boolean isWatchedBy(Pod pod) {
-        Set<String> propagating = PodSpecs.allContainers(pod).stream()
-                .flatMap(container -> container.getVolumeMounts().stream())
-                .filter(mount -> mount.getMountPropagation() != null && !"None".equals(mount.getMountPropagation()))
-                .map(VolumeMount::getName)
-                .collect(Collectors.toSet());
-        return pod.getSpec().getVolumes().stream()
-                .filter(volume -> volume.getHostPath() != null && propagating.contains(volume.getName()))
-                .anyMatch(volume -> Path.of(volume.getHostPath().getPath()).startsWith(root));
     }
 
     /** Lets mounts pass between the host and drivers' containers. With systemd they do so everywhere, and nothing is done. */

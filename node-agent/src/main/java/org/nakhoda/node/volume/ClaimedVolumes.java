@@ -45,6 +45,14 @@ final class ClaimedVolumes {
             applyGroup(pod, path, group.get());
         }
         remember(pod, volume.getName(), path);
+        if (persistent.getSpec().getLocal() != null) {
+            new KubeletLayout(files.kubelet())
+                    .show(
+                            pod.getMetadata().getUid(),
+                            KubeletLayout.Plugin.LOCAL_VOLUME,
+                            persistent.getMetadata().getName(),
+                            path);
+        }
         return path;
     }
 

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.nakhoda.api.settings.NodeSettings;
 import org.nakhoda.api.settings.Settings;
 import org.nakhoda.client.host.DataPermissions;
 
@@ -17,20 +18,31 @@ import org.nakhoda.client.host.DataPermissions;
  * @param memory a memory file system, for what must not be written to a disk
  * @param logs where the containers' logs of all pods are
  * @param persistent what outlives pods: directories that are persistent volumes
+ * @param kubelet see {@link KubeletLayout}
  */
-public record PodFiles(Path node, Path memory, Path logs, Path persistent) {
+public record PodFiles(Path node, Path memory, Path logs, Path persistent, Path kubelet) {
     public static PodFiles under(Path dataDirectory) {
         Path node = dataDirectory.resolve("node");
         return new PodFiles(
-                node, node.resolve("memory"), dataDirectory.resolve("logs/pods"), dataDirectory.resolve("volumes"));
+                node,
+                node.resolve("memory"),
+                dataDirectory.resolve("logs/pods"),
+                dataDirectory.resolve("volumes"),
+                NodeSettings.defaultKubeletDir(dataDirectory));
     }
 
     public static PodFiles of(Settings settings) {
         PodFiles usual = under(settings.dataDir());
-        return settings.node()
+        Path logs = settings.node()
                 .podLogDir()
-                .map(folder -> new PodFiles(usual.node, usual.memory, folder.resolve("pods"), usual.persistent))
-                .orElse(usual);
+                .map(folder -> folder.resolve("pods"))
+                .orElse(usual.logs);
+        return new PodFiles(
+                usual.node,
+                usual.memory,
+                logs,
+                usual.persistent,
+                settings.node().kubeletDir());
     }
 
     /**

@@ -28,6 +28,7 @@ public final class Volumes {
     private final HeapBudget budget = new HeapBudget(48 << 20);
     private final ClaimedVolumes claimed;
     private final DriverVolumes drivers;
+    private final KubeletLayout layout;
 
     /** @param node this one; empty while it is not known */
     public Volumes(
@@ -38,6 +39,7 @@ public final class Volumes {
             PodEvents events) {
         this.drivers = drivers;
         this.files = files;
+        this.layout = new KubeletLayout(files.kubelet());
         this.objects = objects;
 
         this.claimed = new ClaimedVolumes(files, objects, node, events);
@@ -54,7 +56,12 @@ public final class Volumes {
                 continue; // the runtime mounts it
             }
             try (HeapBudget.Lease lease = budget.lease()) {
-                paths.put(volume.getName(), prepare(pod, placement, volume, new ClusterContent(objects, lease)));
+                Path path = prepare(pod, placement, volume, new ClusterContent(objects, lease));
+                Optional<KubeletLayout.Plugin> plugin = KubeletLayout.Plugin.of(volume);
+                if (plugin.isPresent()) {
+                    layout.show(pod.getMetadata().getUid(), plugin.get(), volume.getName(), path);
+                }
+                paths.put(volume.getName(), path);
             } catch (KubernetesClientException e) {
                 // what was written before serves on while the API server cannot be asked
                 paths.put(volume.getName(), existing(pod, volume.getName(), e));
@@ -64,9 +71,10 @@ public final class Volumes {
             }
         }
         try {
+            layout.create(pod.getMetadata().getUid());
             VolumeGroups.save(pod, files, objects);
         } catch (IOException e) {
-            throw new VolumeException("Failed to look up the groups of the pod's volumes: " + e.getMessage(), e);
+            throw new VolumeException("Failed to set up the pod's volumes: " + e.getMessage(), e);
         }
         return paths;
     }
@@ -153,6 +161,7 @@ public final class Volumes {
 
     /** Unmounts and deletes everything of a pod that is gone. */
     public void remove(String uid) throws IOException {
+        layout.remove(uid);
         Mounts.removeAll(files.pod(uid));
         Trees.delete(files.memoryOf(uid));
         Trees.delete(files.pod(uid));

@@ -20,16 +20,20 @@ import io.fabric8.kubernetes.api.model.Secret;
 import io.fabric8.kubernetes.api.model.Service;
 import io.fabric8.kubernetes.api.model.Volume;
 import io.fabric8.kubernetes.api.model.VolumeBuilder;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.nakhoda.client.host.Mount;
 import org.nakhoda.client.volume.NodeDirectory;
 import org.nakhoda.client.volume.VolumeMarks;
 import org.nakhoda.node.event.PodEvents;
@@ -53,6 +57,16 @@ class ClaimedVolumesTest {
             .endVolume()
             .endSpec()
             .build();
+
+    @BeforeEach
+    void requireRoot() {
+        assumeTrue("root".equals(System.getProperty("user.name")), "mounts and groups need root");
+    }
+
+    @AfterEach
+    void unmount() throws IOException {
+        Mounts.removeAll(data.resolve("node"));
+    }
 
     private Path prepare(String node, PersistentVolume volume) throws Exception {
         return new ClaimedVolumes(
@@ -113,6 +127,7 @@ class ClaimedVolumesTest {
     @Test
     void aDirectoryThatHasExistedIsNeverCreatedAgain() throws Exception {
         Path directory = prepare("n1", local(NodeDirectory.path("c1")));
+        unmount();
         Trees.delete(data.resolve("volumes"));
 
         assertThatThrownBy(() -> prepare("n1", local(NodeDirectory.path("c1"))))
@@ -131,7 +146,6 @@ class ClaimedVolumesTest {
     @ParameterizedTest
     @CsvSource({"Always, 2000", "OnRootMismatch, 0"})
     void aLocalVolumeGetsFsGroupAsThePolicySays(String policy, int groupOfALaterFile) throws Exception {
-        assumeTrue("root".equals(System.getProperty("user.name")), "changing the group needs root");
         Path disk = Files.createDirectory(data.resolve("disk"));
         PodFiles files = PodFiles.under(data);
         ClaimedVolumes volumes = new ClaimedVolumes(
@@ -168,6 +182,40 @@ class ClaimedVolumesTest {
                 .prepare(pod, null);
 
         assertThat(VolumeGroups.of(pod, files)).hasToString(groups);
+    }
+
+    @Test
+    void volumesAreShownInTheKubeletsLayoutUntilThePodIsRemovedAndNoDataGoWithIt() throws Exception {
+        pod.getSpec()
+                .getVolumes()
+                .add(new VolumeBuilder()
+                        .withName("scratch")
+                        .withNewEmptyDir()
+                        .endEmptyDir()
+                        .build());
+        Volumes volumes = new Volumes(
+                PodFiles.under(data),
+                new OneClaim(local(NodeDirectory.path("c1"))),
+                () -> Optional.of(node("n1", Map.of())),
+                DriverVolumes.NONE,
+                PodEvents.NONE);
+        Path shown = data.resolve("node/kubelet/pods/p1/volumes");
+        Path ofDriver = Files.createDirectories(shown.resolve("kubernetes.io~csi/disk/mount"));
+
+        volumes.prepare(pod, null);
+        Map<String, Path> paths = volumes.prepare(pod, null);
+        Files.writeString(paths.get("scratch").resolve("file"), "scratch");
+        Files.writeString(paths.get("data").resolve("file"), "kept");
+
+        assertThat(shown.resolve("kubernetes.io~empty-dir/scratch/file")).hasContent("scratch");
+        assertThat(shown.resolve("kubernetes.io~local-volume/v/file")).hasContent("kept");
+        assertThat(Mount.pointsUnder(shown)).hasSize(2);
+
+        volumes.remove("p1");
+
+        assertThat(shown.toFile().list()).containsExactly("kubernetes.io~csi");
+        assertThat(ofDriver).exists();
+        assertThat(paths.get("data").resolve("file")).hasContent("kept");
     }
 
     @Test
@@ -298,7 +346,6 @@ class ClaimedVolumesTest {
 
     @Test
     void fsGroupIsAppliedOnceAndNotToAReadOnlyClaim() throws Exception {
-        assumeTrue("root".equals(System.getProperty("user.name")), "changing the group needs root");
         PodFiles files = PodFiles.under(data);
         ClaimedVolumes volumes = new ClaimedVolumes(
                 files,

@@ -11,9 +11,13 @@ import io.netty.handler.ssl.SslHandshakeCompletionEvent;
 import java.nio.charset.StandardCharsets;
 import java.security.cert.X509Certificate;
 import javax.net.ssl.SSLPeerUnverifiedException;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** Waits for the end of the TLS handshake, which tells who the client is and which HTTP it speaks. */
 final class Negotiation extends ApplicationProtocolNegotiationHandler {
+    private static final Logger LOG = LoggerFactory.getLogger(Negotiation.class);
+
     private static final String NO_TLS =
             "HTTP/1.0 400 Bad Request\r\nContent-Type: text/plain\r\n\r\nThis port speaks HTTPS: use an address that begins with https://\n";
 
@@ -48,6 +52,13 @@ final class Negotiation extends ApplicationProtocolNegotiationHandler {
             context.pipeline().firstContext().writeAndFlush(Unpooled.copiedBuffer(NO_TLS, StandardCharsets.US_ASCII));
         }
         super.userEventTriggered(context, event);
+    }
+
+    /** Netty would log a warning with a stack trace, with which anybody could push older lines out of the log. */
+    @Override
+    protected void handshakeFailure(ChannelHandlerContext context, Throwable cause) {
+        LOG.debug("The TLS handshake with {} failed: {}", context.channel().remoteAddress(), cause.toString());
+        context.close();
     }
 
     @Override

@@ -2,7 +2,6 @@ package org.nakhoda.controllers.cronjob;
 
 import io.fabric8.kubernetes.api.model.batch.v1.CronJob;
 import java.time.DateTimeException;
-import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
@@ -66,7 +65,7 @@ record Due(Optional<ZonedDateTime> last, int missed, Optional<ZonedDateTime> nex
                 .or(() -> Timestamps.parse(cronJob.getMetadata().getCreationTimestamp()))
                 .orElse(now);
         Long deadline = cronJob.getSpec().getStartingDeadlineSeconds();
-        Instant earliest = deadline == null ? Instant.MIN : now.minus(Duration.ofSeconds(deadline));
+        Instant earliest = deadline == null ? Instant.MIN : now.minus(Timestamps.bounded(deadline));
         return earliest.isAfter(since) ? earliest : since;
     }
 

@@ -3,7 +3,6 @@ package org.nakhoda.controllers.job;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.batch.v1.Job;
 import io.fabric8.kubernetes.api.model.batch.v1.JobCondition;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -112,6 +111,6 @@ record JobEnd(boolean complete, String reason, String message) {
         return seconds == null || JobFacts.isSuspended(job)
                 ? Optional.empty()
                 : Timestamps.parse(JobFacts.status(job).getStartTime())
-                        .map(start -> start.plus(Duration.ofSeconds(seconds)));
+                        .map(start -> start.plus(Timestamps.bounded(seconds)));
     }
 }

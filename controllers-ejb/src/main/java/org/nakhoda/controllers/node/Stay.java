@@ -5,6 +5,7 @@ import io.fabric8.kubernetes.api.model.Toleration;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import org.nakhoda.client.meta.Timestamps;
 import org.nakhoda.client.pod.Tolerations;
 
 /** How long a pod may stay on a node with NoExecute taints. */
@@ -28,7 +29,7 @@ final class Stay {
                 return Optional.of(Duration.ZERO);
             }
             Optional<Duration> limit = fitting.map(Toleration::getTolerationSeconds)
-                    .map(seconds -> Duration.ofSeconds(Math.max(0, seconds)));
+                    .map(seconds -> Timestamps.bounded(Math.max(0, seconds)));
             if (limit.isPresent() && (shortest.isEmpty() || limit.get().compareTo(shortest.get()) < 0)) {
                 shortest = limit;
             }

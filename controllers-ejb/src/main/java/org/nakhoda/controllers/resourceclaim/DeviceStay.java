@@ -37,7 +37,7 @@ final class DeviceStay {
                 .mapToLong(toleration -> Math.max(0, toleration.getTolerationSeconds()))
                 .min()
                 .orElse(0);
-        return Optional.of(Timestamps.parse(taint.getTimeAdded()).orElse(seen).plusSeconds(seconds));
+        return Optional.of(Timestamps.parse(taint.getTimeAdded()).orElse(seen).plus(Timestamps.bounded(seconds)));
     }
 
     private static boolean tolerates(DeviceToleration toleration, DeviceTaint taint) {

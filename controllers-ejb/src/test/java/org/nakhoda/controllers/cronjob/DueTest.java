@@ -47,6 +47,13 @@ class DueTest {
     }
 
     @Test
+    void aHugeDeadlineIsNeverMissed() throws Due.Unfit {
+        assertThat(Due.of(cronJob("0 * * * *", null, Long.MAX_VALUE, null), NOON)
+                        .last())
+                .isPresent();
+    }
+
+    @Test
     void schedulesFollowTheirZone() throws Due.Unfit {
         assertThat(Due.of(cronJob("0 13 * * *", "Europe/Berlin", null, null), NOON)
                         .last())

@@ -159,6 +159,18 @@ class JobStoriesTest {
     }
 
     @Test
+    void aHugeDeadlineIsNeverExceeded() {
+        Job job = new JobBuilder(job(1, 1))
+                .editSpec()
+                .withActiveDeadlineSeconds(Long.MAX_VALUE)
+                .endSpec()
+                .build();
+        Tally tally = Tally.of(job, List.of(), Set.of(), Tally.Unended.KEPT);
+
+        assertThat(JobEnd.of(job, List.of(), tally, NOON.plusSeconds(60))).isEmpty();
+    }
+
+    @Test
     void aSettledOutcomeIsNotReconsidered() {
         Job job = new JobBuilder(job(1, 1))
                 .editStatus()

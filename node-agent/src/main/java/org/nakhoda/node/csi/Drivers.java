@@ -12,6 +12,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutorService;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
+import org.nakhoda.client.meta.Timestamps;
 import org.nakhoda.node.csi.grpc.NodeGetInfoResponse;
 import org.nakhoda.node.objects.ApiObjects;
 import org.nakhoda.node.plugin.Plugin;
@@ -106,7 +107,7 @@ final class Drivers implements PluginHandler, AutoCloseable {
         Instant now = clock.instant();
         registered.forEach((name, one) -> {
             if (limitPeriod(name)
-                    .filter(seconds -> !now.isBefore(one.asked.plusSeconds(seconds)))
+                    .filter(seconds -> !now.isBefore(one.asked.plus(Timestamps.bounded(seconds))))
                     .isPresent()) {
                 refreshLimit(name);
             }

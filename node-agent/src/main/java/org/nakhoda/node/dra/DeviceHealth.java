@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
+import org.nakhoda.client.meta.Timestamps;
 import org.nakhoda.node.dra.v1alpha1.HealthReport;
 
 /** What drivers have said of their devices, for as long as they say that it holds. Each change answers whether a status may differ now. */
@@ -40,7 +41,7 @@ final class DeviceHealth {
                             driver,
                             one.getDevice().getPoolName(),
                             one.getDevice().getDeviceName()),
-                    new Said(health, message, now.plusSeconds(seconds > 0 ? seconds : USUAL_SECONDS)));
+                    new Said(health, message, now.plus(Timestamps.bounded(seconds > 0 ? seconds : USUAL_SECONDS))));
             changed |= before == null || !before.health.equals(health) || !before.message.equals(message);
         }
         return changed;

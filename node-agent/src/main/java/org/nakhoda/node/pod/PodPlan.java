@@ -9,6 +9,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.nakhoda.client.meta.Timestamps;
 import org.nakhoda.node.probe.ProbeVerdicts;
 import org.nakhoda.node.runtime.PodRuntime;
 import org.nakhoda.node.runtime.Round;
@@ -195,7 +196,7 @@ public record PodPlan(
         }
 
         private static Optional<Duration> grace(io.fabric8.kubernetes.api.model.Probe probe) {
-            return Optional.ofNullable(probe.getTerminationGracePeriodSeconds()).map(PodSpecs::grace);
+            return Optional.ofNullable(probe.getTerminationGracePeriodSeconds()).map(Timestamps::bounded);
         }
 
         private void startWhenAllowed(Container container, Optional<RuntimeContainer> latest) {

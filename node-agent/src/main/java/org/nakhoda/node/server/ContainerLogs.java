@@ -82,7 +82,7 @@ public final class ContainerLogs {
 
     private LogOptions options(Query query) throws HttpProblem {
         Optional<Instant> since = query.number("sinceSeconds")
-                .map(seconds -> clock.instant().minusSeconds(seconds))
+                .map(seconds -> clock.instant().minus(Timestamps.bounded(seconds)))
                 .or(() -> Timestamps.parse(query.text("sinceTime").orElse("")));
         String stream = query.text("stream").orElse("All");
         return new LogOptions(

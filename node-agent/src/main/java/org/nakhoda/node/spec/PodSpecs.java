@@ -18,6 +18,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import java.util.zip.CRC32;
 import org.nakhoda.api.pod.Requirements;
+import org.nakhoda.client.meta.Timestamps;
 import org.nakhoda.client.pod.Containers;
 import org.nakhoda.client.pod.PodNeeds;
 
@@ -35,9 +36,6 @@ public final class PodSpecs {
     private static final int CRITICAL = 2_000_000_000;
     private static final String NEVER = "Never";
     private static final Duration DEFAULT_GRACE = Duration.ofSeconds(30);
-
-    /** The API takes any number of seconds, but a deadline must fit an {@code Instant} and the runtime's nanoseconds. */
-    private static final Duration LONGEST_GRACE = Duration.ofDays(100 * 365);
 
     private PodSpecs() {}
 
@@ -148,15 +146,10 @@ public final class PodSpecs {
         Long deletion = pod.getMetadata().getDeletionGracePeriodSeconds();
         if (pod.getMetadata().getDeletionTimestamp() != null && deletion != null) {
             // at least a moment, so that the processes hear of it
-            return grace(Math.max(1, deletion));
+            return Timestamps.bounded(Math.max(1, deletion));
         }
         Long spec = pod.getSpec().getTerminationGracePeriodSeconds();
-        return spec == null ? DEFAULT_GRACE : grace(Math.max(1, spec));
-    }
-
-    /** A grace period from the API, bounded so that computing with it cannot overflow. */
-    public static Duration grace(long seconds) {
-        return Duration.ofSeconds(Math.min(seconds, LONGEST_GRACE.toSeconds()));
+        return spec == null ? DEFAULT_GRACE : Timestamps.bounded(Math.max(1, spec));
     }
 
     /** Of what cannot change in place: a container with another hash has to be made anew. */

@@ -1,6 +1,7 @@
 package org.nakhoda.client.meta;
 
 import io.fabric8.kubernetes.api.model.MicroTime;
+import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
@@ -34,5 +35,14 @@ public final class Timestamps {
         } catch (DateTimeParseException e) {
             return Optional.empty();
         }
+    }
+
+    /**
+     * A number of seconds from the API, which takes any 64-bit value. It is cut to a century either way, so that a deadline computed
+     * from it fits an {@code Instant}, and a delay its nanoseconds.
+     */
+    public static Duration bounded(long seconds) {
+        long century = Duration.ofDays(100 * 365).toSeconds();
+        return Duration.ofSeconds(Math.max(-century, Math.min(seconds, century)));
     }
 }

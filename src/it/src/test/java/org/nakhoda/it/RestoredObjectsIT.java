@@ -20,7 +20,8 @@ import tools.jackson.databind.node.ObjectNode;
 /** Objects come back as a backup tool creates them: without uids and owners, with the status of the backup, in either order. */
 @Tag("long")
 class RestoredObjectsIT {
-    private static final Duration PATIENCE = Duration.ofMinutes(3);
+    /** As in Kubernetes, a quota status that somebody has overwritten is corrected by the recount every five minutes. */
+    private static final Duration PATIENCE = Duration.ofMinutes(7);
 
     /** Dependents first, as Velero does it. */
     private static final String KINDS = "pods,controllerrevisions,replicasets,endpoints,endpointslices,services,"

@@ -156,7 +156,7 @@ public final class SettingsResolver {
         try {
             return PropertiesFile.read(file.get()).values();
         } catch (NoSuchFileException e) {
-            faults.add("config: " + file.get() + " does not exist");
+            faults.add("config: " + file.get() + " cannot be read: no such file");
         } catch (AccessDeniedException e) {
             faults.add("config: " + file.get() + " cannot be read: permission denied");
         } catch (IOException | IllegalArgumentException e) {

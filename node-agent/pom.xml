@@ -11,6 +11,10 @@
   <packaging>jar</packaging>
   <name>Nakhoda :: Node agent</name>
 
+  <properties>
+    <test.left.out>long</test.left.out>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>org.nakhoda</groupId>
@@ -72,6 +76,13 @@
       </extension>
     </extensions>
     <plugins>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-surefire-plugin</artifactId>
+        <configuration>
+          <excludedGroups>${test.left.out}</excludedGroups>
+        </configuration>
+      </plugin>
       <plugin>
         <groupId>org.xolstice.maven.plugins</groupId>
         <artifactId>protobuf-maven-plugin</artifactId>

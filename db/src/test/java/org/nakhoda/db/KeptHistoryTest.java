@@ -200,9 +200,7 @@ class KeptHistoryTest extends BackupScene {
         committed(create(key("after more chores"), ""));
 
         // A run of the compactor ends after 100 ms, and on a busy machine the next run has to finish the work.
-        while (number(size) > limit) {
-            Thread.sleep(100);
-        }
+        Eventually.holds(() -> number(size) <= limit);
         assertThat(number(size)).isBetween(limit / 2, limit);
         try (Past past = store.past()) {
             assertThat(past.listAt(PODS, "", "", first)).isEmpty();

@@ -35,6 +35,15 @@ class EndpointSliceControllerTest {
                 .build();
     }
 
+    private static ServiceBuilder web() {
+        return new ServiceBuilder()
+                .withNewMetadata()
+                .withNamespace("shop")
+                .withName("web")
+                .withUid("uid-web")
+                .endMetadata();
+    }
+
     private static EndpointSlice restored(String name, String manager) {
         return new EndpointSliceBuilder()
                 .withNewMetadata()
@@ -53,16 +62,8 @@ class EndpointSliceControllerTest {
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
     void restoredSlicesAreDeletedInEitherOrderAndThoseOfOtherManagersStay(boolean serviceFirst) {
-        Service service = new ServiceBuilder()
-                .withNewMetadata()
-                .withNamespace("shop")
-                .withName("web")
-                .withUid("uid-web")
-                .endMetadata()
-                .withNewSpec()
-                .addToSelector("app", "web")
-                .endSpec()
-                .build();
+        Service service =
+                web().withNewSpec().addToSelector("app", "web").endSpec().build();
         EndpointSlice formerOwner = restored("former-owner", EndpointSliceController.MANAGER);
         formerOwner
                 .getMetadata()
@@ -85,13 +86,7 @@ class EndpointSliceControllerTest {
 
     @Test
     void aServiceOfBothFamiliesHasASliceOfEachWithThePodsThatHaveSuchAnAddress() {
-        api.put(new ServiceBuilder()
-                .withNewMetadata()
-                .withNamespace("shop")
-                .withName("web")
-                .withUid("uid-web")
-                .endMetadata()
-                .withNewSpec()
+        api.put(web().withNewSpec()
                 .withClusterIP("None")
                 .withIpFamilies("IPv4", "IPv6")
                 .addToSelector("app", "web")

@@ -6,7 +6,7 @@ import org.nakhoda.api.meta.Revision;
  * The database lacked changes that had been acknowledged, as after a failover to an asynchronous standby.
  *
  * @param replayed how many changes were written again from memory
- * @param lost whether acknowledged changes are gone for good
+ * @param lost whether acknowledged changes are permanently lost
  * @param message for the log and an Event
  */
 public record Rollback(int replayed, boolean lost, String message) {

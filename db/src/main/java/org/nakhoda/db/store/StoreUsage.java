@@ -12,7 +12,7 @@ package org.nakhoda.db.store;
  * @param watchBytes what the watchers' buffers hold beyond the recent events
  * @param watchEvictions how often a buffer was freed to bound that
  * @param replayedChanges how many changes this process wrote again because the database had lost them
- * @param dataLosses how often this process found that acknowledged changes are gone for good
+ * @param dataLosses how often this process found that acknowledged changes are permanently lost
  */
 public record StoreUsage(
         long objectBytes,

@@ -21,7 +21,7 @@ import tools.jackson.databind.node.ObjectNode;
 @Tag("long")
 class RestoredObjectsIT {
     /** As in Kubernetes, a quota status that somebody has overwritten is corrected by the recount every five minutes. */
-    private static final Duration PATIENCE = Duration.ofMinutes(7);
+    private static final Duration TIMEOUT = Duration.ofMinutes(7);
 
     /** Dependents first, as Velero does it. */
     private static final String KINDS = "pods,controllerrevisions,replicasets,endpoints,endpointslices,services,"
@@ -61,7 +61,7 @@ class RestoredObjectsIT {
         String original = cluster.newNamespace("original");
         kubectl.withInput("---\n" + WORKLOADS, "apply", "-n", original, "-f", "-")
                 .orFail();
-        within(PATIENCE, () -> isSettled(original));
+        within(TIMEOUT, () -> isSettled(original));
         List<JsonNode> backup = new ArrayList<>(list(original, KINDS));
         if (ownersFirst) {
             Collections.reverse(backup);
@@ -70,7 +70,7 @@ class RestoredObjectsIT {
         String restored = cluster.newNamespace("restored");
         backup.forEach(object -> restore((ObjectNode) object, restored));
 
-        within(PATIENCE, () -> isSettled(restored));
+        within(TIMEOUT, () -> isSettled(restored));
         // The Job's former pod has no owner, so its finalizer has to be removed for it.
         kubectl.ok("delete namespace %s %s --timeout=50s", original, restored);
     }

@@ -29,7 +29,7 @@ import tools.jackson.databind.JsonNode;
  * start in a moment.
  */
 public final class ApiProbe {
-    private static final Duration PATIENCE = Duration.ofSeconds(5);
+    private static final Duration TIMEOUT = Duration.ofSeconds(5);
     private static final String ADMINISTRATOR = "admin";
     private static final String NODE = "kubelet-client";
 
@@ -64,7 +64,7 @@ public final class ApiProbe {
         this.client = HttpClient.newBuilder()
                 .sslContext(tls)
                 .version(HttpClient.Version.HTTP_1_1)
-                .connectTimeout(PATIENCE)
+                .connectTimeout(TIMEOUT)
                 .build();
     }
 
@@ -140,7 +140,7 @@ public final class ApiProbe {
         try {
             HttpResponse<String> answer = client.send(
                     HttpRequest.newBuilder(server.resolve(path))
-                            .timeout(PATIENCE)
+                            .timeout(TIMEOUT)
                             .build(),
                     HttpResponse.BodyHandlers.ofString());
             distrust = null;
@@ -156,7 +156,7 @@ public final class ApiProbe {
     /** To learn it from the client costs a hundred times as much, of processors that the starting server needs. */
     private static boolean listens(URI server) {
         try (Socket socket = new Socket()) {
-            socket.connect(new InetSocketAddress(server.getHost(), server.getPort()), (int) PATIENCE.toMillis());
+            socket.connect(new InetSocketAddress(server.getHost(), server.getPort()), (int) TIMEOUT.toMillis());
             return true;
         } catch (IOException e) {
             return false;
@@ -167,7 +167,7 @@ public final class ApiProbe {
     Answer patch(String path, JsonNode patch) throws IOException, InterruptedException {
         HttpResponse<String> response = client.send(
                 HttpRequest.newBuilder(servers.get(0).resolve(path))
-                        .timeout(PATIENCE)
+                        .timeout(TIMEOUT)
                         .header("Content-Type", "application/merge-patch+json")
                         .method("PATCH", HttpRequest.BodyPublishers.ofString(patch.toString()))
                         .build(),

@@ -50,9 +50,9 @@ import org.nakhoda.db.store.WatchStream;
 import org.nakhoda.db.store.Write;
 import org.nakhoda.db.watch.Feed;
 import org.nakhoda.db.writer.Capacity;
+import org.nakhoda.db.writer.DatabaseReconciler;
 import org.nakhoda.db.writer.Journal;
 import org.nakhoda.db.writer.LeadershipRow;
-import org.nakhoda.db.writer.Synchronizer;
 import org.nakhoda.db.writer.Writer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -200,14 +200,14 @@ final class PostgresClusterStore implements ClusterStore, SwitchedStore {
             long epoch = beginning.in(journal);
             journal.beginRewriting(epoch);
             long begun = System.nanoTime();
-            Synchronizer synchronizer = new Synchronizer(
+            DatabaseReconciler reconciler = new DatabaseReconciler(
                     journal, feed, epoch, () -> new StateLoader(indexer, options.encryption()), rollbacks::report);
-            synchronizer.atTakeover();
+            reconciler.atTakeover();
             journal.prepareFor(feed.state().revision().next());
             Writer next = new Writer(
                     feed,
                     journal,
-                    synchronizer,
+                    reconciler,
                     epoch,
                     holder,
                     options.batchMax(),

@@ -34,7 +34,7 @@ import org.slf4j.LoggerFactory;
  *   LEADING ───────────────────────────────────────────────> RECOVERING
  *    │ │  <───────────────────────────────────────────────────┘  │  │
  *    │ │    reconnected, no transaction under way, and memory     │  │
- *    │ │    and database agree ({@link Synchronizer})             │  │
+ *    │ │    and database agree ({@link DatabaseReconciler})       │  │
  *    │ └───────── a statement found another epoch ──> DEPOSED <───┘  │
  *    │                                                 │             │
  *    └──────────────────── close ──────────────> CLOSED <────────────┘
@@ -67,7 +67,7 @@ public final class Writer implements AutoCloseable {
 
     private final Feed feed;
     private final Journal journal;
-    private final Synchronizer synchronizer;
+    private final DatabaseReconciler reconciler;
     private final long epoch;
     private final String holder;
     private final int batchMax;
@@ -102,7 +102,7 @@ public final class Writer implements AutoCloseable {
     public Writer(
             Feed feed,
             Journal journal,
-            Synchronizer synchronizer,
+            DatabaseReconciler reconciler,
             long epoch,
             String holder,
             int batchMax,
@@ -113,7 +113,7 @@ public final class Writer implements AutoCloseable {
         this.observer = observer;
         this.feed = feed;
         this.journal = journal;
-        this.synchronizer = synchronizer;
+        this.reconciler = reconciler;
         this.epoch = epoch;
         this.holder = holder;
         this.batchMax = batchMax;
@@ -304,7 +304,7 @@ public final class Writer implements AutoCloseable {
         }
     }
 
-    /** @param mayRetry whether the batch is planned again if the database first has to be synchronized */
+    /** @param mayRetry whether the batch is planned again if memory and the database first have to be reconciled */
     private void commit(List<Pending> batch, boolean mayRetry) {
         BatchPlan plan = BatchPlan.of(batch, feed.state(), next);
         try {
@@ -449,9 +449,9 @@ public final class Writer implements AutoCloseable {
                 return;
             }
             journal.beginRewriting(epoch);
-            synchronizer.afterReconnect();
+            reconciler.afterReconnect();
             if (skipRequested) {
-                synchronizer.skipAhead();
+                reconciler.skipAhead();
                 skipRequested = false;
             }
             capacity.recount(feed.state());

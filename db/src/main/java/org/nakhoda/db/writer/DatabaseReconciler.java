@@ -27,7 +27,7 @@ import org.nakhoda.db.watch.Feed;
  * <p>Skipping ahead makes every watcher list again, and keeps a revision that a client has seen from standing for two states.
  * The caller holds the epoch, and nothing else writes to the feed meanwhile.
  */
-public final class Synchronizer {
+public final class DatabaseReconciler {
     private static final int REPLAY_EVENTS = 256;
 
     private final Journal journal;
@@ -36,7 +36,7 @@ public final class Synchronizer {
     private final Supplier<StateLoader> loaders;
     private final Consumer<Rollback> reporter;
 
-    public Synchronizer(
+    public DatabaseReconciler(
             Journal journal, Feed feed, long epoch, Supplier<StateLoader> loaders, Consumer<Rollback> reporter) {
         this.journal = journal;
         this.feed = feed;
@@ -50,15 +50,15 @@ public final class Synchronizer {
         if (feed.state().revision().equals(Revision.NONE)) {
             reload();
         } else {
-            synchronize(true);
+            reconcile(true);
         }
     }
 
     void afterReconnect() throws SQLException {
-        synchronize(false);
+        reconcile(false);
     }
 
-    private void synchronize(boolean takeover) throws SQLException {
+    private void reconcile(boolean takeover) throws SQLException {
         Revision seen = feed.state().revision();
         if (journal.compactedTo().isAfter(seen)) {
             reload();

@@ -3,13 +3,15 @@ package org.nakhoda.node;
 import java.util.concurrent.CountDownLatch;
 import org.nakhoda.api.settings.Settings;
 import org.nakhoda.client.settings.ProcessSettings;
+import org.nakhoda.node.dns.DnsProcess;
 import org.nakhoda.node.shutdown.LastingLog;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
  * The process. {@code run} (the default) works until it is told to end, and leaves the pods running when it ends;
- * {@code cleanup} removes everything that it has made on this machine. {@code warm-up} is the build's.
+ * {@code cleanup} removes everything that it has made on this machine; {@code dns} serves cluster DNS.
+ * {@code migrate-dns} is part of an upgrade, and {@code warm-up} is the build's.
  */
 public final class Agent {
     static {
@@ -29,9 +31,15 @@ public final class Agent {
         switch (action) {
             case "run" -> run(settings);
             case "cleanup" -> new NodeCleanup(settings).run();
+            case "dns" -> DnsProcess.run(settings);
+            case "migrate-dns" -> {
+                DnsMigration.run(settings);
+                System.exit(0);
+            }
             case "warm-up" -> AgentWarmUp.run(settings);
             default ->
-                throw new IllegalArgumentException("no such action: \"" + action + "\"; there are run and cleanup");
+                throw new IllegalArgumentException(
+                        "no such action: \"" + action + "\"; there are run, dns and cleanup");
         }
     }
 

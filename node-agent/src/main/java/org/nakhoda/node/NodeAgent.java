@@ -115,12 +115,7 @@ final class NodeAgent implements AutoCloseable {
         // before anybody reads them: a renewal may have been cut off
         known.current();
         serving.current();
-        KnownMasters masters = opened(new KnownMasters(
-                settings.dataDir().resolve("node/masters"),
-                settings.apiServer(),
-                settings.nodeName(),
-                settings.nodeAddress(),
-                clock));
+        KnownMasters masters = opened(KnownMasters.of(settings, clock));
         ClientIdentity identity = new ClientIdentity();
         KubernetesClient client = opened(
                 Connection.byCertificate(settings.apiServer(), pki.resolve("ca.crt"), known.certificate(), known.key())

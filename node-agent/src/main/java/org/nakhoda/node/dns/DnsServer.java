@@ -12,6 +12,7 @@ import io.netty.channel.EventLoopGroup;
 import io.netty.channel.FixedRecvByteBufAllocator;
 import io.netty.channel.MultiThreadIoEventLoopGroup;
 import io.netty.channel.SimpleChannelInboundHandler;
+import io.netty.channel.epoll.EpollChannelOption;
 import io.netty.channel.epoll.EpollDatagramChannel;
 import io.netty.channel.epoll.EpollIoHandler;
 import io.netty.channel.epoll.EpollServerSocketChannel;
@@ -24,6 +25,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 import org.nakhoda.api.net.IpAddress;
 import org.nakhoda.api.settings.DnsSettings;
 import org.slf4j.Logger;
@@ -33,7 +35,7 @@ import org.slf4j.LoggerFactory;
  * The cluster DNS server of this node, on UDP and TCP. One thread serves all addresses, clients and upstream servers, and never waits for
  * any of them. Thread-safe; closing is idempotent.
  */
-public final class DnsServer implements AutoCloseable {
+final class DnsServer implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(DnsServer.class);
     private static final int DATAGRAMS_PER_READ = 64;
 
@@ -50,9 +52,9 @@ public final class DnsServer implements AutoCloseable {
     private final Map<InetSocketAddress, List<Channel>> listeners = new ConcurrentHashMap<>();
 
     /** It listens nowhere until {@link #listenAt} is called. */
-    public DnsServer(ZoneCache zone, DnsSettings settings) {
+    DnsServer(Supplier<Zone> zone, DnsSettings settings) {
         EventLoop loop = group.next();
-        Timers timers = new Timers() {
+        EventLoopClock clock = new EventLoopClock() {
             @Override
             public long nanoTime() {
                 return System.nanoTime();
@@ -63,7 +65,7 @@ public final class DnsServer implements AutoCloseable {
                 loop.schedule(task, delay.toNanos(), TimeUnit.NANOSECONDS);
             }
         };
-        resolver = new Resolver(zone::get, settings, listeners::containsKey, new SocketExchange(loop), timers);
+        resolver = new Resolver(zone, settings, listeners::containsKey, new SocketTransport(loop), clock);
         tcpClients = new TcpClients(resolver);
     }
 
@@ -72,7 +74,7 @@ public final class DnsServer implements AutoCloseable {
      *
      * @throws IOException if an address cannot be bound; the message names it
      */
-    public void listenAt(List<InetSocketAddress> addresses) throws IOException {
+    void listenAt(List<InetSocketAddress> addresses) throws IOException {
         synchronized (lock) {
             if (group.isShuttingDown()) {
                 return;
@@ -90,16 +92,18 @@ public final class DnsServer implements AutoCloseable {
         }
     }
 
+    /** The port is shared with processes of the same user, so that a successor can listen before this one stops. */
     private List<Channel> bind(InetSocketAddress address) throws IOException {
         Channel udp = bound(
                 address,
                 new Bootstrap()
                         .group(group)
                         .channel(EpollDatagramChannel.class)
+                        .option(EpollChannelOption.SO_REUSEPORT, true)
                         .option(ChannelOption.SO_RCVBUF, RECEIVE_BUFFER_BYTES)
                         .option(
                                 ChannelOption.RECVBUF_ALLOCATOR,
-                                new FixedRecvByteBufAllocator(Client.MAX_UDP_BYTES)
+                                new FixedRecvByteBufAllocator(DnsClient.MAX_UDP_BYTES)
                                         .maxMessagesPerRead(DATAGRAMS_PER_READ))
                         .handler(new UdpClients())
                         .bind(address));
@@ -111,6 +115,7 @@ public final class DnsServer implements AutoCloseable {
                             new ServerBootstrap()
                                     .group(group)
                                     .channel(EpollServerSocketChannel.class)
+                                    .option(EpollChannelOption.SO_REUSEPORT, true)
                                     .option(ChannelOption.SO_REUSEADDR, true)
                                     .childHandler(tcpClients)
                                     .bind(address)));
@@ -125,7 +130,8 @@ public final class DnsServer implements AutoCloseable {
             throw new IOException(
                     "cluster DNS cannot listen on "
                             + IpAddress.of(address.getAddress()).toUrlHost() + ":" + address.getPort() + ": "
-                            + binding.cause().getMessage(),
+                            + binding.cause().getMessage()
+                            + "; if `ss -lntup` shows another program on that port, make it listen on its own addresses only (dnsmasq: bind-interfaces)",
                     binding.cause());
         }
         return binding.channel();

@@ -36,19 +36,23 @@ final class Forwarder {
 
     private final Name domain;
     private final Supplier<List<InetSocketAddress>> configured;
-    private final Exchange exchange;
-    private final Timers timers;
+    private final UpstreamTransport transport;
+    private final EventLoopClock clock;
     private final FairQueue<InetAddress> queue = new FairQueue<>(MAX_RUNNING, MAX_RUNNING_PER_CLIENT, MAX_WAITING);
     private List<UpstreamServer> servers = List.of();
     private long refreshedAt;
 
     /** @param configured is asked again every second while there are queries, because a host may change its network */
-    Forwarder(Name domain, Supplier<List<InetSocketAddress>> configured, Exchange exchange, Timers timers) {
+    Forwarder(
+            Name domain,
+            Supplier<List<InetSocketAddress>> configured,
+            UpstreamTransport transport,
+            EventLoopClock clock) {
         this.domain = domain;
         this.configured = configured;
-        this.exchange = exchange;
-        this.timers = timers;
-        this.refreshedAt = timers.nanoTime() - REFRESH_INTERVAL.toNanos();
+        this.transport = transport;
+        this.clock = clock;
+        this.refreshedAt = clock.nanoTime() - REFRESH_INTERVAL.toNanos();
     }
 
     Name domain() {
@@ -59,12 +63,12 @@ final class Forwarder {
      * @param responded gets a server's response
      * @param failed gets the response code for the client if there is none
      */
-    void ask(Question question, Client client, Consumer<Message> responded, IntConsumer failed) {
+    void ask(Question question, DnsClient client, Consumer<Message> responded, IntConsumer failed) {
         if (servers.stream().anyMatch(server -> server.recognizeProbe(question))) {
             failed.accept(Rcode.REFUSED);
             return;
         }
-        long deadline = timers.nanoTime() + QUERY_TIMEOUT.toNanos();
+        long deadline = clock.nanoTime() + QUERY_TIMEOUT.toNanos();
         queue.add(
                 client.address(),
                 new FairQueue.Task(
@@ -77,14 +81,14 @@ final class Forwarder {
     }
 
     private List<UpstreamServer> usable() {
-        if (timers.nanoTime() - refreshedAt >= REFRESH_INTERVAL.toNanos()) {
-            refreshedAt = timers.nanoTime();
+        if (clock.nanoTime() - refreshedAt >= REFRESH_INTERVAL.toNanos()) {
+            refreshedAt = clock.nanoTime();
             Map<InetSocketAddress, UpstreamServer> former = new HashMap<>();
             servers.forEach(server -> former.put(server.address(), server));
             servers = configured.get().stream()
                     .distinct()
                     .map(address -> Objects.requireNonNullElseGet(
-                            former.remove(address), () -> new UpstreamServer(address, domain, exchange, timers)))
+                            former.remove(address), () -> new UpstreamServer(address, domain, transport, clock)))
                     .toList();
             former.values().forEach(UpstreamServer::retire);
         }
@@ -104,12 +108,12 @@ final class Forwarder {
     /** One query's way through the servers. A server that was silent gets another turn while there is time. */
     private final class Attempts {
         private final Question question;
-        private final Client client;
+        private final DnsClient client;
         private final long deadline;
         private final Consumer<Optional<Message>> done;
         private final Deque<UpstreamServer> turns = new ArrayDeque<>(usable());
 
-        Attempts(Question question, Client client, long deadline, Consumer<Optional<Message>> done) {
+        Attempts(Question question, DnsClient client, long deadline, Consumer<Optional<Message>> done) {
             this.question = question;
             this.client = client;
             this.deadline = deadline;
@@ -117,8 +121,8 @@ final class Forwarder {
         }
 
         void next() {
-            if (turns.isEmpty() || deadline - timers.nanoTime() <= 0) {
-                timers.after(Duration.ZERO, () -> done.accept(Optional.empty()));
+            if (turns.isEmpty() || deadline - clock.nanoTime() <= 0) {
+                clock.after(Duration.ZERO, () -> done.accept(Optional.empty()));
                 return;
             }
             UpstreamServer server = turns.remove();
@@ -127,10 +131,10 @@ final class Forwarder {
         }
 
         private void send(UpstreamServer server, boolean tcp) {
-            exchange.send(server.address(), question, client.udpSize(), tcp, ATTEMPT_TIMEOUT, outcome -> {
-                if (!(outcome instanceof Exchange.Response response)) {
+            transport.send(server.address(), question, client.udpSize(), tcp, ATTEMPT_TIMEOUT, outcome -> {
+                if (!(outcome instanceof UpstreamTransport.Response response)) {
                     server.queryFailed();
-                    if (outcome instanceof Exchange.Timeout) {
+                    if (outcome instanceof UpstreamTransport.Timeout) {
                         turns.add(server);
                     }
                     next();

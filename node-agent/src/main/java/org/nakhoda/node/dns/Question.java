@@ -41,7 +41,7 @@ record Question(Name name, int type, int dclass, boolean recursive, boolean chec
         }
         query.getHeader().setFlag(Flags.AD);
         query.addRecord(Record.newRecord(name, type, dclass), Section.QUESTION);
-        if (dnssec || udpSize > Client.MIN_UDP_BYTES) {
+        if (dnssec || udpSize > DnsClient.MIN_UDP_BYTES) {
             query.addRecord(new OPTRecord(udpSize, 0, 0, dnssec ? ExtendedFlags.DO : 0), Section.ADDITIONAL);
         }
         return query;

@@ -43,16 +43,16 @@ final class Resolver {
             Supplier<Zone> zones,
             DnsSettings settings,
             Predicate<InetSocketAddress> own,
-            Exchange exchange,
-            Timers timers) {
+            UpstreamTransport transport,
+            EventLoopClock clock) {
         this.zones = zones;
         this.hosts = new HostEntries(settings.hosts());
-        this.cache = new ReplyCache(CACHE_BYTES, timers::nanoTime);
+        this.cache = new ReplyCache(CACHE_BYTES, clock::nanoTime);
         settings.stubDomains().stream()
                 .collect(Collectors.groupingBy(
                         stub -> DnsNames.absolute(stub.domain()),
                         Collectors.mapping(stub -> stub.server().toSocketAddress(), Collectors.toList())))
-                .forEach((domain, servers) -> forwarders.add(new Forwarder(domain, () -> servers, exchange, timers)));
+                .forEach((domain, servers) -> forwarders.add(new Forwarder(domain, () -> servers, transport, clock)));
         List<InetSocketAddress> named = settings.upstreams().stream()
                 .map(DnsSettings.Server::toSocketAddress)
                 .toList();
@@ -62,8 +62,8 @@ final class Resolver {
                 () -> named.isEmpty()
                         ? file.servers().stream().filter(own.negate()).toList()
                         : named,
-                exchange,
-                timers));
+                transport,
+                clock));
         forwarders.sort(Comparator.comparingInt(forwarder -> -forwarder.domain().labels()));
     }
 
@@ -74,7 +74,7 @@ final class Resolver {
             respond.accept(query.refusal());
             return;
         }
-        Client client = Client.of(from, tcp, message);
+        DnsClient client = DnsClient.of(from, tcp, message);
         Consumer<Reply> send = reply -> respond.accept(ReplyEncoder.encode(message, reply.shuffled(), client.limit()));
         int rcode = check(message);
         if (rcode != Rcode.NOERROR) {
@@ -107,7 +107,7 @@ final class Resolver {
     }
 
     /** @param inZone false for the target of an alias that has left the zone */
-    private void resolve(Question question, Client client, boolean inZone, Consumer<Reply> done) {
+    private void resolve(Question question, DnsClient client, boolean inZone, Consumer<Reply> done) {
         Name name = question.name();
         Zone zone = zones.get();
         Forwarder forwarder = forwarders.stream()
@@ -128,7 +128,7 @@ final class Resolver {
             // the client cannot repeat this query over TCP, so it is done here if the response is truncated
             resolve(
                     Question.of(alias.getTarget(), question.type()),
-                    new Client(client.address(), true, client.udpSize()),
+                    new DnsClient(client.address(), true, client.udpSize()),
                     false,
                     target -> done.accept(local.followedBy(target)));
         } else {
@@ -136,7 +136,7 @@ final class Resolver {
         }
     }
 
-    private void forward(Forwarder forwarder, Question question, Client client, Consumer<Reply> done) {
+    private void forward(Forwarder forwarder, Question question, DnsClient client, Consumer<Reply> done) {
         cache.get(question)
                 .ifPresentOrElse(
                         done,

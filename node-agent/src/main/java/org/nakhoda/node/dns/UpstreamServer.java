@@ -31,8 +31,8 @@ final class UpstreamServer {
 
     private final InetSocketAddress address;
     private final Name domain;
-    private final Exchange exchange;
-    private final Timers timers;
+    private final UpstreamTransport transport;
+    private final EventLoopClock clock;
     private boolean checking;
     private int fails;
     private boolean retired;
@@ -42,11 +42,11 @@ final class UpstreamServer {
     private boolean looping;
 
     /** @param domain whose names it is asked for */
-    UpstreamServer(InetSocketAddress address, Name domain, Exchange exchange, Timers timers) {
+    UpstreamServer(InetSocketAddress address, Name domain, UpstreamTransport transport, EventLoopClock clock) {
         this.address = address;
         this.domain = domain;
-        this.exchange = exchange;
-        this.timers = timers;
+        this.transport = transport;
+        this.clock = clock;
     }
 
     InetSocketAddress address() {
@@ -77,32 +77,35 @@ final class UpstreamServer {
         if (retired) {
             return;
         }
-        exchange.send(address, Question.of(Name.root, Type.NS), Client.MIN_UDP_BYTES, false, CHECK_TIMEOUT, outcome -> {
-            if (outcome instanceof Exchange.Response) {
-                if (down()) {
-                    LOG.info("Upstream DNS server {} responds again", this);
-                }
-                fails = 0;
-                checking = false;
-                return;
-            }
-            if (!down() && ++fails > MAX_FAILS) {
-                LOG.warn("Upstream DNS server {} does not respond; other servers are preferred until it does", this);
-            }
-            timers.after(CHECK_INTERVAL, this::check);
-        });
+        transport.send(
+                address, Question.of(Name.root, Type.NS), DnsClient.MIN_UDP_BYTES, false, CHECK_TIMEOUT, outcome -> {
+                    if (outcome instanceof UpstreamTransport.Response) {
+                        if (down()) {
+                            LOG.info("Upstream DNS server {} responds again", this);
+                        }
+                        fails = 0;
+                        checking = false;
+                        return;
+                    }
+                    if (!down() && ++fails > MAX_FAILS) {
+                        LOG.warn(
+                                "Upstream DNS server {} does not respond; other servers are preferred until it does",
+                                this);
+                    }
+                    clock.after(CHECK_INTERVAL, this::check);
+                });
     }
 
     void probeForLoopIfDue() {
-        if (loopProbe.isPresent() && timers.nanoTime() - loopProbedAt < LOOP_INTERVAL.toNanos()) {
+        if (loopProbe.isPresent() && clock.nanoTime() - loopProbedAt < LOOP_INTERVAL.toNanos()) {
             return;
         }
-        loopProbedAt = timers.nanoTime();
+        loopProbedAt = clock.nanoTime();
         probeReturned = false;
         loopProbe = DnsNames.below(
                 domain, Long.toUnsignedString(RANDOM.nextLong()) + "." + Long.toUnsignedString(RANDOM.nextLong()));
-        loopProbe.ifPresent(name -> exchange.send(
-                address, Question.of(name, Type.HINFO), Client.MIN_UDP_BYTES, false, CHECK_TIMEOUT, outcome -> {
+        loopProbe.ifPresent(name -> transport.send(
+                address, Question.of(name, Type.HINFO), DnsClient.MIN_UDP_BYTES, false, CHECK_TIMEOUT, outcome -> {
                     if (looping && !probeReturned) {
                         looping = false;
                         LOG.info("Upstream DNS server {} no longer forwards to cluster DNS", this);

@@ -18,6 +18,7 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
+import org.nakhoda.api.settings.Settings;
 import org.nakhoda.client.connect.ApiServers;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -52,6 +53,15 @@ public final class KnownMasters implements AutoCloseable {
         this.servers = new ApiServers(configured, clock);
         this.written = this.file.read();
         servers.know(written);
+    }
+
+    public static KnownMasters of(Settings settings, InstantSource clock) {
+        return new KnownMasters(
+                settings.dataDir().resolve("node/masters"),
+                settings.apiServer(),
+                settings.nodeName(),
+                settings.nodeAddress(),
+                clock);
     }
 
     public ApiServers servers() {

@@ -5,10 +5,8 @@ import io.fabric8.kubernetes.api.model.Node;
 import io.fabric8.kubernetes.api.model.Service;
 import io.fabric8.kubernetes.api.model.discovery.v1.EndpointSlice;
 import java.io.IOException;
-import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -18,11 +16,12 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.nakhoda.api.net.IpAddress;
 import org.nakhoda.api.net.IpPrefix;
-import org.nakhoda.api.settings.DnsSettings;
 import org.nakhoda.api.settings.IpRange;
 import org.nakhoda.api.settings.IpRange.Family;
 import org.nakhoda.api.settings.Settings;
 import org.nakhoda.client.event.EventRecorder;
+import org.nakhoda.client.host.DnsFiles;
+import org.nakhoda.client.host.Layout;
 import org.nakhoda.client.informer.Informers;
 import org.nakhoda.client.queue.Backoff;
 import org.nakhoda.client.queue.ObjectName;
@@ -31,8 +30,8 @@ import org.nakhoda.client.reconcile.ControllerRunner;
 import org.nakhoda.client.reconcile.Result;
 import org.nakhoda.node.balancer.PoolAnnouncer;
 import org.nakhoda.node.dns.DnsAddresses;
-import org.nakhoda.node.dns.DnsServer;
-import org.nakhoda.node.dns.ZoneCache;
+import org.nakhoda.node.dns.ZonePublisher;
+import org.nakhoda.node.dns.ZoneSource;
 import org.nakhoda.node.event.ObjectWarnings;
 import org.nakhoda.node.firewall.ForwardRules;
 import org.nakhoda.node.firewall.TableStamp;
@@ -64,11 +63,10 @@ public final class NodeNetwork implements AutoCloseable {
     private final Informers informers;
     private final ServiceProxy proxy;
     private final PoolAnnouncer announcer;
-    private final ZoneCache zone;
     private final ObjectWarnings nodeWarnings;
     private final NetworkRepair repair = new NetworkRepair();
     private final ControllerRunner<String> runner;
-    private final DnsServer dns;
+    private final ZonePublisher dns;
 
     /** What the kernel's network is to be; null until the node has a pod network. */
     private Plan plan;
@@ -99,34 +97,20 @@ public final class NodeNetwork implements AutoCloseable {
                 .queue(() -> new WorkQueue<>(RETRY))
                 .build();
         this.proxy = new ServiceProxy(settings, informers, events, executor);
-        this.zone = new ZoneCache(
-                new ZoneCache.Source(
-                        settings.clusterDomain(),
-                        this::services,
-                        this::slices,
-                        () -> informers.of(Namespace.class).all().stream()
-                                .map(namespace -> namespace.getMetadata().getName())
-                                .toList()),
+        this.dns = new ZonePublisher(
+                ZoneSource.of(settings.clusterDomain(), informers),
+                DnsFiles.of(new Layout(settings.dataDir())).zone(),
                 new ObjectWarnings(events, "InvalidDNSRecords")::setAll);
-        this.dns = new DnsServer(zone, settings.dns());
         this.announcer = new PoolAnnouncer(settings, informers);
         informers.of(Node.class).onChange(change -> nodesChanged());
         informers.of(Service.class).onChange(change -> {
-            namesChanged();
+            dns.changed();
             if (DnsAddresses.dependOn(change.latest())) {
                 nodesChanged();
             }
         });
-        informers.of(EndpointSlice.class).onChange(change -> namesChanged());
-        informers.of(Namespace.class).onChange(change -> namesChanged());
-    }
-
-    private Collection<Service> services() {
-        return informers.of(Service.class).all();
-    }
-
-    private Collection<EndpointSlice> slices() {
-        return informers.of(EndpointSlice.class).all();
+        informers.of(EndpointSlice.class).onChange(change -> dns.changed());
+        informers.of(Namespace.class).onChange(change -> dns.changed());
     }
 
     /** See {@link ServiceProxy#keepSavedRules}. */
@@ -140,10 +124,6 @@ public final class NodeNetwork implements AutoCloseable {
         nodesChanged();
         proxy.start();
         announcer.start();
-    }
-
-    private void namesChanged() {
-        zone.changed();
     }
 
     private void nodesChanged() {
@@ -222,12 +202,12 @@ public final class NodeNetwork implements AutoCloseable {
         if (!settings.ownNetwork()) {
             Set<String> options =
                     new ServiceLink(settings.serviceCidrs(), plan.dnsAddresses()).ensure(settings.nodeAddresses());
-            answerAt(plan.dnsAddresses());
+            dns.serveAt(plan.dnsAddresses());
             return options;
         }
         Set<String> options = new Bridge(settings.clusterCidrs(), settings.serviceCidrs(), plan.dnsAddresses())
                 .ensure(plan.podCidrs());
-        answerAt(plan.dnsAddresses());
+        dns.serveAt(plan.dnsAddresses());
         boolean wrapped = plan.peers().values().stream().anyMatch(peer -> !peer.sameLink());
         CniConfiguration.write(
                 settings.dataDir().resolve("cni/net.d"),
@@ -237,12 +217,6 @@ public final class NodeNetwork implements AutoCloseable {
         ForwardRules.HOST.ensure(settings.clusterCidrs());
         NodeRoutes.update(plan.peers(), plan.uplink(), plan.podCidrs());
         return options;
-    }
-
-    private void answerAt(List<IpAddress> answering) throws IOException {
-        dns.listenAt(answering.stream()
-                .map(address -> new InetSocketAddress(address.toInetAddress(), DnsSettings.PORT))
-                .toList());
     }
 
     @Override

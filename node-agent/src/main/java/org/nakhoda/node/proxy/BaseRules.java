@@ -98,6 +98,7 @@ final class BaseRules {
                 "ct state new " + nodePort + UNSERVED_NODE_PORTS);
         rules.chain("forward", "type filter hook forward priority 0; policy accept;", "ct state new jump unanswered");
         rules.chain("local-out", "type filter hook output priority 0; policy accept;", "ct state new jump unanswered");
+        site.dnsAddress().ifPresent(dns -> rules.chain(DnsRefusals.CHAIN, DnsRefusals.rules(dns)));
         rules.chain("unanswered", unanswered(site, address));
         rules.chain("refuse", "meta l4proto tcp reject with tcp reset", "reject");
         if (site.family() == Family.IPV4) {

@@ -18,52 +18,36 @@ import org.xbill.DNS.Type;
 /** The expected answers are those of CoreDNS 1.14 with kubeadm's Corefile. */
 class ClusterRecordsTest {
     private static final KubernetesSerialization YAML = new KubernetesSerialization();
-    static final Zone ZONE = new Zone(
-            DnsNames.absolute("cluster.local"),
-            1,
-            List.of("shop", "empty", "kube-system"),
-            new ZoneContent(
-                            List.of(
-                                    service("kube-system", "kube-dns", "clusterIP: 10.96.0.10"),
-                                    service(
-                                            "shop",
-                                            "web",
-                                            "clusterIP: 10.96.0.50, ports: [{name: http, port: 80}, {name: quic, port: 443, protocol: UDP}]"),
-                                    service("shop", "plain", "clusterIP: 10.96.0.51, ports: [{port: 81}]"),
-                                    service("shop", "db", "clusterIP: None"),
-                                    service("shop", "portless", "clusterIP: None"),
-                                    service("shop", "idle", "clusterIP: None"),
-                                    service("shop", "out", "type: ExternalName, externalName: example.org"),
-                                    service(
-                                            "shop",
-                                            "in",
-                                            "type: ExternalName, externalName: web.shop.svc.cluster.local"),
-                                    service(
-                                            "shop",
-                                            "lost",
-                                            "type: ExternalName, externalName: nobody.shop.svc.cluster.local"),
-                                    service(
-                                            "shop",
-                                            "ping",
-                                            "type: ExternalName, externalName: pong.shop.svc.cluster.local"),
-                                    service(
-                                            "shop",
-                                            "pong",
-                                            "type: ExternalName, externalName: ping.shop.svc.cluster.local"),
-                                    service("shop", "numeric", "type: ExternalName, externalName: 192.0.2.1")),
-                            List.of(
-                                    slice(
-                                            "web",
-                                            "ports: [{name: http, port: 8080}], endpoints: [{addresses: [10.244.0.5], hostname: web-0}, {addresses: [10.244.0.6]}]"),
-                                    slice(
-                                            "db",
-                                            "ports: [{name: sql, port: 5432}], endpoints: [{addresses: [10.244.0.7], hostname: db-0}, {addresses: [10.244.0.8]},"
-                                                    + " {addresses: [10.244.0.9], conditions: {ready: false}}]"),
-                                    slice(
-                                            "portless",
-                                            "endpoints: [{addresses: [10.244.0.7]}, {addresses: ['fd00:1::']}]")),
-                            ZoneContent.BUDGET_BYTES)
-                    .entries());
+    static final List<ServiceEntry> ENTRIES = new ZoneContent(
+                    List.of(
+                            service("kube-system", "kube-dns", "clusterIP: 10.96.0.10"),
+                            service(
+                                    "shop",
+                                    "web",
+                                    "clusterIP: 10.96.0.50, ports: [{name: http, port: 80}, {name: quic, port: 443, protocol: UDP}]"),
+                            service("shop", "plain", "clusterIP: 10.96.0.51, ports: [{port: 81}]"),
+                            service("shop", "db", "clusterIP: None"),
+                            service("shop", "portless", "clusterIP: None"),
+                            service("shop", "idle", "clusterIP: None"),
+                            service("shop", "out", "type: ExternalName, externalName: example.org"),
+                            service("shop", "in", "type: ExternalName, externalName: web.shop.svc.cluster.local"),
+                            service("shop", "lost", "type: ExternalName, externalName: nobody.shop.svc.cluster.local"),
+                            service("shop", "ping", "type: ExternalName, externalName: pong.shop.svc.cluster.local"),
+                            service("shop", "pong", "type: ExternalName, externalName: ping.shop.svc.cluster.local"),
+                            service("shop", "numeric", "type: ExternalName, externalName: 192.0.2.1")),
+                    List.of(
+                            slice(
+                                    "web",
+                                    "ports: [{name: http, port: 8080}], endpoints: [{addresses: [10.244.0.5], hostname: web-0}, {addresses: [10.244.0.6]}]"),
+                            slice(
+                                    "db",
+                                    "ports: [{name: sql, port: 5432}], endpoints: [{addresses: [10.244.0.7], hostname: db-0}, {addresses: [10.244.0.8]},"
+                                            + " {addresses: [10.244.0.9], conditions: {ready: false}}]"),
+                            slice("portless", "endpoints: [{addresses: [10.244.0.7]}, {addresses: ['fd00:1::']}]")),
+                    ZoneContent.BUDGET_BYTES)
+            .entries();
+    static final Zone ZONE =
+            new Zone(DnsNames.absolute("cluster.local"), 1, List.of("shop", "empty", "kube-system"), ENTRIES);
 
     /** Names are relative to the domain unless they end with a dot. A + separates the additional records. */
     @ParameterizedTest

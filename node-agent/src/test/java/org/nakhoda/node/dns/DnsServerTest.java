@@ -24,6 +24,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Random;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -47,7 +48,7 @@ class DnsServerTest {
     private final List<Service> services = new ArrayList<>();
     private final List<EndpointSlice> slices = new ArrayList<>();
     private final int port = FreePorts.on("127.0.0.1");
-    private final ZoneCache zone = new ZoneCache(source(), warnings -> {});
+    private final AtomicReference<Zone> zone = new AtomicReference<>();
     private DnsServer server;
     private DnsServer outside;
 
@@ -81,6 +82,7 @@ class DnsServerTest {
                 .endConditions()
                 .endEndpoint()
                 .build());
+        publish();
         server = listenAt(port);
     }
 
@@ -95,30 +97,32 @@ class DnsServerTest {
         slice.editMetadata().addToLabels("kubernetes.io/service-name", "many").endMetadata();
         outside = listenAt(
                 outsidePort,
-                new ZoneCache(
-                        new ZoneCache.Source(
-                                "example.org",
-                                () -> List.of(many, service("one", "192.0.2.77")),
-                                () -> List.of(slice.build()),
-                                () -> Set.of("shop")),
-                        warnings -> {}));
+                new AtomicReference<>(zoneOf(new ZoneSource(
+                        "example.org",
+                        () -> List.of(many, service("one", "192.0.2.77")),
+                        () -> List.of(slice.build()),
+                        () -> Set.of("shop")))));
         return listenAt(clusterPort, zone, outsidePort);
     }
 
-    private ZoneCache.Source source() {
-        return new ZoneCache.Source("cluster.local", () -> services, () -> slices, () -> Set.of("shop"));
+    private void publish() {
+        zone.set(zoneOf(new ZoneSource("cluster.local", () -> services, () -> slices, () -> Set.of("shop"))));
+    }
+
+    static Zone zoneOf(ZoneSource source) {
+        return source.snapshot(List.of(), 1, source.content()).zone();
     }
 
     private DnsServer listenAt(int port) throws IOException {
         return listenAt(port, zone);
     }
 
-    private static DnsServer listenAt(int port, ZoneCache zone, int... upstreamPorts) throws IOException {
+    private static DnsServer listenAt(int port, AtomicReference<Zone> zone, int... upstreamPorts) throws IOException {
         List<DnsSettings.Server> upstreams = Arrays.stream(upstreamPorts)
                 .mapToObj(one -> new DnsSettings.Server(IpAddress.parse("127.0.0.1"), one))
                 .toList();
         DnsServer started =
-                new DnsServer(zone, new DnsSettings(upstreams, Path.of("/nonexistent"), List.of(), List.of()));
+                new DnsServer(zone::get, new DnsSettings(upstreams, Path.of("/nonexistent"), List.of(), List.of()));
         try {
             started.listenAt(List.of(new InetSocketAddress(InetAddress.getLoopbackAddress(), port)));
         } catch (IOException e) {
@@ -186,7 +190,7 @@ class DnsServerTest {
                 .withHostname("db-0")
                 .endEndpoint()
                 .build());
-        zone.changed();
+        publish();
 
         assertThat(ask("web.shop.svc.cluster.local.", Type.AAAA, false)).containsExactly("fd00:96:0:0:0:0:0:50");
         assertThat(ask("db.shop.svc.cluster.local.", Type.AAAA, false)).containsExactly("fd00:10:244:0:0:0:0:7");
@@ -220,7 +224,7 @@ class DnsServerTest {
                 .isEqualTo(Rcode.NXDOMAIN);
 
         services.add(service("late", "10.96.0.60"));
-        zone.changed();
+        publish();
 
         assertThat(ask("late.shop.svc.cluster.local.", Type.A, false)).containsExactly("10.96.0.60");
     }
@@ -243,6 +247,7 @@ class DnsServerTest {
         lost.getSpec().setType("ExternalName");
         lost.getSpec().setExternalName("nobody.example.org");
         services.addAll(List.of(alias, twice, lost));
+        publish();
         server.close();
         server = withOutside(port);
 
@@ -316,7 +321,7 @@ class DnsServerTest {
         external.getSpec().setType("ExternalName");
         external.getSpec().setExternalName("x".repeat(64) + ".example.org");
         services.addAll(List.of(ported, external, service("broken", "10.96.0"), service("after", "10.96.0.62")));
-        zone.changed();
+        publish();
 
         assertThat(ask("ported.shop.svc.cluster.local.", Type.A, false)).containsExactly("10.96.0.61");
         assertThat(ask("after.shop.svc.cluster.local.", Type.A, false)).containsExactly("10.96.0.62");

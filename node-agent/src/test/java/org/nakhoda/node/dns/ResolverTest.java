@@ -53,7 +53,7 @@ class ResolverTest {
     private Path file;
     private Resolver resolver;
 
-    private final Timers timers = new Timers() {
+    private final EventLoopClock clock = new EventLoopClock() {
         @Override
         public long nanoTime() {
             return now;
@@ -82,7 +82,7 @@ class ResolverTest {
                         List.of(new DnsSettings.Host("git.corp.example", IpAddress.parse("198.51.100.7")))),
                 address -> address.getAddress().getHostAddress().equals("10.96.0.10"),
                 this::exchange,
-                timers);
+                clock);
     }
 
     @Test
@@ -219,21 +219,21 @@ class ResolverTest {
             int udpSize,
             boolean tcp,
             Duration timeout,
-            Consumer<Exchange.Outcome> done) {
+            Consumer<UpstreamTransport.Outcome> done) {
         String address = server.getAddress().getHostAddress();
         if (question.type() != Type.NS && question.type() != Type.HINFO) {
             asked.add(address);
         }
         if (silent.contains(address)) {
-            timers.after(timeout, () -> done.accept(new Exchange.Timeout()));
+            clock.after(timeout, () -> done.accept(new UpstreamTransport.Timeout()));
         } else if (looping.contains(address)) {
-            timers.after(
+            clock.after(
                     Duration.ZERO,
                     () -> send(
                             question,
                             address,
-                            bytes -> done.accept(
-                                    new Exchange.Response(Query.parse(bytes).orElseThrow()))));
+                            bytes -> done.accept(new UpstreamTransport.Response(
+                                    Query.parse(bytes).orElseThrow()))));
         } else {
             Message response = question.toQuery(1, udpSize);
             response.getHeader().setRcode(upstreamRcode);
@@ -245,7 +245,7 @@ class ResolverTest {
                         new SOARecord(Name.root, DClass.IN, upstreamTtl, Name.root, Name.root, 1, 1, 1, 1, 60),
                         Section.AUTHORITY);
             }
-            timers.after(Duration.ZERO, () -> done.accept(new Exchange.Response(response)));
+            clock.after(Duration.ZERO, () -> done.accept(new UpstreamTransport.Response(response)));
         }
     }
 

@@ -9,9 +9,9 @@ import io.fabric8.kubernetes.api.model.discovery.v1.EndpointPort;
 import io.fabric8.kubernetes.api.model.discovery.v1.EndpointSlice;
 import io.fabric8.kubernetes.api.model.discovery.v1.EndpointSliceBuilder;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -64,22 +64,14 @@ class ZoneSizeTest {
     }
 
     @Test
-    void a_large_zone_is_rebuilt_at_most_once_a_second() {
-        AtomicLong nanos = new AtomicLong();
-        ZoneCache cache = new ZoneCache(
-                new ZoneCache.Source(
-                        "cluster.local",
-                        () -> List.of(headless("shop", "db")),
-                        () -> List.of(slice("shop", "db", 1, 10_000)),
-                        List::of),
-                warnings -> {},
-                nanos::get);
-        Zone first = cache.get();
+    void the_larger_a_zone_the_less_often_it_is_published() {
+        assertThat(pauseWithEndpoints(10)).isEqualTo(Duration.ofMillis(50));
+        assertThat(pauseWithEndpoints(10_000)).isBetween(Duration.ofSeconds(1), Duration.ofSeconds(2));
+    }
 
-        cache.changed();
-        assertThat(cache.get()).isSameAs(first);
-        nanos.set(1_000_000_000);
-        assertThat(cache.get()).isNotSameAs(first);
+    private static Duration pauseWithEndpoints(int endpoints) {
+        return ZonePublisher.pauseAfter(new ZoneContent(
+                List.of(headless("shop", "db")), List.of(slice("shop", "db", 1, endpoints)), ZoneContent.BUDGET_BYTES));
     }
 
     @Test
@@ -97,14 +89,11 @@ class ZoneSizeTest {
                 services.add(headless("greedy" + i, "db"));
                 slices.add(slice("greedy" + i, "db", 10_000, 1_000));
             }
-            AtomicLong seconds = new AtomicLong();
-            ZoneCache cache = new ZoneCache(
-                    new ZoneCache.Source("cluster.local", () -> services, () -> slices, List::of),
-                    warnings -> {},
-                    () -> seconds.incrementAndGet() * 1_000_000_000);
-            for (int i = 0; i < 2; i++) {
-                assertThat(records(cache.get(), "db.large", Type.A)).hasSize(4096);
-                cache.changed();
+            ZoneSource source = new ZoneSource("cluster.local", () -> services, () -> slices, List::of);
+            Zone served = DnsServerTest.zoneOf(source);
+            Zone next = DnsServerTest.zoneOf(source);
+            for (Zone zone : List.of(served, next)) {
+                assertThat(records(zone, "db.large", Type.A)).hasSize(4096);
             }
         }
     }

@@ -18,6 +18,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.nakhoda.api.net.IpAddress;
 import org.nakhoda.api.net.IpPrefix;
@@ -180,11 +181,20 @@ class TrafficTest {
             assertThat(network.ask(SmallNetwork.CLIENT, "tcp", "192.0.2.10", 30080))
                     .startsWith("one sees ");
             assertThat(network.ask(SmallNetwork.CLIENT, "tcp", OUTSIDE, 80)).startsWith("one sees ");
-            assertThat(network.ask(SmallNetwork.ONE, "tcp", "10.96.0.10", 53)).isEqualTo("refused");
+            assertThat(network.ask(SmallNetwork.ONE, "tcp", "10.96.0.10", 53)).isEqualTo("nothing");
             assertThat(network.ask(SmallNetwork.ONE, "tcp", "192.0.2.1", 53)).isEqualTo("refused");
         } finally {
             change(Map.of("pod thief", Rules.NONE));
         }
+    }
+
+    @Test
+    @Tag("long")
+    void a_dns_query_is_not_refused_while_no_server_listens() throws IOException {
+        network.in(SmallNetwork.NODE, "ip", "address", "replace", "10.96.0.10/32", "dev", "lo");
+
+        assertThat(network.ask(SmallNetwork.ONE, "udp", "10.96.0.10", 53)).isEqualTo("nothing");
+        assertThat(network.ask(SmallNetwork.ONE, "udp", "10.96.0.10", 54)).isEqualTo("refused");
     }
 
     @Test

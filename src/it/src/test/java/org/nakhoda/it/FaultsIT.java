@@ -51,11 +51,15 @@ class FaultsIT {
     }
 
     @Test
-    void a_killed_agent_comes_back_and_restarts_no_container() {
+    void a_killed_agent_comes_back_restarts_no_container_and_interrupts_no_dns() {
         String containers = containers();
 
         kill("run/node.pid");
 
+        assertThat(cluster.onNode()
+                        .run("busybox", "nslookup", "-type=a", "kubernetes.default.svc.cluster.local", "10.96.0.10")
+                        .orFail())
+                .contains("Address: 10.96.0.1\n");
         worksOn();
         assertThat(containers()).isEqualTo(containers);
     }

@@ -64,7 +64,7 @@ class LifecycleIT {
     void status_names_every_part() {
         TestCluster cluster = TestCluster.shared();
 
-        assertThat(cluster.nakhoda("status").orFail()).contains("master", "containerd", "node");
+        assertThat(cluster.nakhoda("status").orFail()).contains("master", "containerd", "node", "dns");
     }
 
     @Test

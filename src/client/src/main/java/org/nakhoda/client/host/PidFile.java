@@ -43,6 +43,11 @@ public final class PidFile {
         }
     }
 
+    /** Whether there is certainly no such file, as opposed to one that cannot be read at the moment. */
+    public boolean isAbsent() {
+        return Files.notExists(file);
+    }
+
     public void delete() throws IOException {
         Files.deleteIfExists(file);
     }

@@ -8,6 +8,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import org.nakhoda.api.settings.Settings;
+import org.nakhoda.client.host.DnsFiles;
 import org.nakhoda.client.host.Layout;
 import org.nakhoda.client.host.PrivateFiles;
 import org.nakhoda.dist.host.HostName;
@@ -21,6 +22,7 @@ public final class ClusterProcesses {
     public static final String MASTER = "master";
     public static final String CONTAINERD = "containerd";
     public static final String NODE = "node";
+    public static final String DNS = DnsFiles.COMPONENT;
     /** Java's option to read more options from a file: nobody else can read a password there. */
     private static final String ARGUMENT_FILE = "@";
 
@@ -57,10 +59,13 @@ public final class ClusterProcesses {
             if (settings.criSocket().isEmpty()) {
                 all.add(spec(CONTAINERD, new Containerd(layout).command()));
             }
-            // Java encodes file names by the locale, and pods may use any name in their volumes.
-            List<String> agent = new ArrayList<>(List.of("env", "LC_ALL=C.UTF-8"));
-            agent.addAll(agentCommand(settings, distribution, "run"));
-            all.add(spec(NODE, agent));
+            all.add(spec(NODE, inUtf8(agentCommand(settings, distribution, "run"))));
+            all.add(new ChildSpec(
+                    DNS,
+                    dnsCommand(settings, distribution),
+                    layout.log(DNS),
+                    ChildSpec.BeforeStart.NOTHING,
+                    ChildSpec.IfRunning.START_SUCCESSOR));
         }
         return List.copyOf(all);
     }
@@ -69,7 +74,18 @@ public final class ClusterProcesses {
         return new ChildSpec(name, command, layout.log(name), ChildSpec.BeforeStart.NOTHING);
     }
 
-    /** @param action {@code run}, {@code cleanup} or {@code warm-up} */
+    /** Java encodes file names by the locale, and pods may use any name in their volumes. */
+    private static List<String> inUtf8(List<String> command) {
+        List<String> all = new ArrayList<>(List.of("env", "LC_ALL=C.UTF-8"));
+        all.addAll(command);
+        return all;
+    }
+
+    static List<String> dnsCommand(Settings settings, Distribution distribution) throws IOException {
+        return inUtf8(agentCommand(settings, distribution, "dns"));
+    }
+
+    /** @param action one that {@code org.nakhoda.node.Agent} knows */
     public static List<String> agentCommand(Settings settings, Distribution distribution, String action)
             throws IOException {
         Layout layout = new Layout(settings.dataDir());

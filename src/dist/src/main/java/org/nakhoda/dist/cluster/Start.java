@@ -251,6 +251,7 @@ public final class Start {
         ApiProbe asNode = settings.worker() ? api : ApiProbe.asNode(settings, layout);
         waiting.await(
                 "node " + settings.nodeName(), ClusterProcesses.NODE, new NodeReadiness(settings, api, asNode, alive));
+        waiting.await("cluster DNS", ClusterProcesses.DNS, new DnsReadiness(layout));
         if (!settings.worker()) {
             ControlPlaneLabel.ensure(api, settings.nodeName()).ifPresent(progress::say);
         }

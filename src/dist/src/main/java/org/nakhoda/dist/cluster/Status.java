@@ -116,6 +116,7 @@ public record Status(boolean started, List<Component> components, List<String> r
                 }
                 boolean nodeReady = ready && api.get().nodeReady(settings.nodeName());
                 components.add(component(ClusterProcesses.NODE, nodeReady ? "ok" : "node is not ready"));
+                components.add(component(ClusterProcesses.DNS, new DnsReadiness(layout).health()));
             }
             remarks.add("");
             if (ready) {

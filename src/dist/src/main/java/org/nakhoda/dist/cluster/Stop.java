@@ -10,6 +10,7 @@ import java.util.Optional;
 import org.nakhoda.api.settings.Settings;
 import org.nakhoda.client.host.Command;
 import org.nakhoda.client.host.CommandLock;
+import org.nakhoda.client.host.DnsFiles;
 import org.nakhoda.client.host.FileTree;
 import org.nakhoda.client.host.Layout;
 import org.nakhoda.client.host.PidFile;
@@ -60,6 +61,7 @@ public final class Stop {
             boolean node = settings.isPresent() && !settings.get().controlPlaneOnly();
             if (node) {
                 attempt("node and its pods", () -> stopNode(settings.get()));
+                attempt("cluster DNS", this::stopDns);
                 attempt("containerd", () -> stop(ClusterProcesses.CONTAINERD));
             }
             boolean worker = settings.isPresent() && settings.get().worker();
@@ -90,7 +92,7 @@ public final class Stop {
     }
 
     /**
-     * Ends what is of this build and leaves the pods with their runtime, which whoever starts the cluster next takes over.
+     * Ends what is of this build and leaves the pods with their runtime and DNS, which whoever starts the cluster next takes over.
      *
      * @return what could not be stopped; empty if all is well
      */
@@ -111,7 +113,14 @@ public final class Stop {
         Duration grace = settings.map(known -> known.node().shutdownGrace()).orElse(Duration.ZERO);
         handLeadershipOver(settings);
         attempt("supervisor", () -> stop(Supervisor.COMPONENT));
-        attempt("node agent", () -> stop(ClusterProcesses.NODE, PATIENCE.plus(grace)));
+        if (settings.isPresent()) {
+            try {
+                DnsHandover.ensure(settings.get(), distribution);
+            } catch (IOException e) {
+                progress.say("Pods on this node have no DNS until it is started again: " + e.getMessage());
+            }
+        }
+        attempt("node agent", () -> stop(new PidFile(layout.run(), ClusterProcesses.NODE), PATIENCE.plus(grace)));
         attempt("master and database", this::stopMaster);
         return List.copyOf(troubles);
     }
@@ -122,6 +131,13 @@ public final class Stop {
                 && new PidFile(layout.run(), ClusterProcesses.MASTER).running().isPresent()) {
             new Departure(layout, progress).run(settings.get().nodeName());
         }
+    }
+
+    private void stopDns() throws IOException, InterruptedException {
+        DnsFiles files = DnsFiles.of(layout);
+        stop(files.started(), PATIENCE);
+        stop(files.listening(), PATIENCE);
+        Files.deleteIfExists(files.zone());
     }
 
     private void stopMaster() throws IOException, InterruptedException {
@@ -144,14 +160,13 @@ public final class Stop {
     }
 
     private void stop(String component) throws IOException, InterruptedException {
-        stop(component, PATIENCE);
+        stop(new PidFile(layout.run(), component), PATIENCE);
     }
 
-    private void stop(String component, Duration patience) throws IOException, InterruptedException {
-        PidFile file = new PidFile(layout.run(), component);
+    private static void stop(PidFile file, Duration timeout) throws IOException, InterruptedException {
         Optional<ProcessRef> running = file.running();
         if (running.isPresent()) {
-            running.get().stop(patience);
+            running.get().stop(timeout);
             if (running.get().alive()) {
                 throw new IOException("process " + running.get().pid() + " cannot be stopped");
             }

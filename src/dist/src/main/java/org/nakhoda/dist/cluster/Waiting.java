@@ -26,7 +26,7 @@ final class Waiting {
     private static final Duration POLL = Duration.ofMillis(200);
     private static final int HOPELESS = 2;
     private static final List<String> COMPONENTS =
-            List.of(ClusterProcesses.MASTER, ClusterProcesses.CONTAINERD, ClusterProcesses.NODE);
+            List.of(ClusterProcesses.MASTER, ClusterProcesses.CONTAINERD, ClusterProcesses.NODE, ClusterProcesses.DNS);
 
     private final Layout layout;
     private final Progress progress;

@@ -21,7 +21,7 @@ final class LogsCommand extends ClusterCommand {
     @Parameters(
             arity = "0..1",
             paramLabel = "COMPONENT",
-            description = "master, postgres, containerd, node, supervisor")
+            description = "master, postgres, containerd, node, dns, supervisor")
     private String component;
 
     @Option(

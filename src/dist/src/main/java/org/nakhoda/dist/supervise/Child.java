@@ -66,7 +66,7 @@ final class Child implements Runnable {
     /** Returns when the process has ended, whoever started it. */
     private void attend() throws InterruptedException {
         Optional<ProcessRef> present = pidFile.running();
-        if (present.isPresent()) {
+        if (present.isPresent() && spec.ifRunning() == ChildSpec.IfRunning.ADOPT) {
             LOG.info(
                     "{} runs already as process {}; taking it over",
                     spec.name(),

@@ -10,9 +10,20 @@ import java.util.List;
  * @param name the component: {@code master}, {@code containerd}, {@code node}
  * @param beforeStart what each start needs, the first and those after a fault alike
  */
-public record ChildSpec(String name, List<String> command, Path log, BeforeStart beforeStart) {
+public record ChildSpec(String name, List<String> command, Path log, BeforeStart beforeStart, IfRunning ifRunning) {
     public ChildSpec {
         command = List.copyOf(command);
+    }
+
+    public ChildSpec(String name, List<String> command, Path log, BeforeStart beforeStart) {
+        this(name, command, log, beforeStart, IfRunning.ADOPT);
+    }
+
+    /** What a new supervisor does about a process that its predecessor has left running. */
+    public enum IfRunning {
+        ADOPT,
+        /** The old process exits by itself once the new one is ready. */
+        START_SUCCESSOR
     }
 
     /** Prepares a start. */

@@ -120,8 +120,13 @@ public final class TestCluster implements AutoCloseable {
 
     /** Runs the launcher against this cluster. */
     public Result nakhoda(String... arguments) {
+        return nakhodaOf(HOME, arguments);
+    }
+
+    /** Runs the launcher of another checkout against this cluster. */
+    public Result nakhodaOf(Path home, String... arguments) {
         List<String> command = new ArrayList<>();
-        command.add(HOME.resolve("nakhoda").toString());
+        command.add(home.resolve("nakhoda").toString());
         command.addAll(List.of(arguments));
         command.addAll(List.of("--data-dir", data.toString(), "--node-name", "node-a", "--node-address", address));
         return inside.run(Duration.ofMinutes(5), "", command);

@@ -81,9 +81,9 @@ public final class Machine {
                 .toList());
     }
 
-    /** Supervisor, agent and container runtime; the supervisor first, that it starts nothing again. */
+    /** Supervisor, agent, DNS and container runtime; the supervisor first, that it starts nothing again. */
     public List<ProcessHandle> programs() {
-        return Stream.of("supervisor", "node", "containerd")
+        return Stream.of("supervisor", "node", "dns", "containerd")
                 .flatMap(program -> process(program).stream())
                 .toList();
     }

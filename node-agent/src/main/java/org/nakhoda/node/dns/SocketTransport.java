@@ -29,14 +29,14 @@ import org.xbill.DNS.Message;
 import org.xbill.DNS.Rcode;
 
 /** Gives each query a socket of its own and a random ID, so that a forged response has to guess both (RFC 5452). */
-final class SocketExchange implements Exchange {
+final class SocketTransport implements UpstreamTransport {
     /** Some servers send more than they were asked to. */
-    private static final int DATAGRAM_BYTES = 2 * Client.MAX_UDP_BYTES;
+    private static final int DATAGRAM_BYTES = 2 * DnsClient.MAX_UDP_BYTES;
 
     private final EventLoop loop;
     private final SecureRandom random = new SecureRandom();
 
-    SocketExchange(EventLoop loop) {
+    SocketTransport(EventLoop loop) {
         this.loop = loop;
     }
 
@@ -58,7 +58,7 @@ final class SocketExchange implements Exchange {
                 protected void initChannel(SocketChannel channel) {
                     channel.pipeline()
                             .addLast(
-                                    new LengthFieldBasedFrameDecoder(Client.MAX_TCP_BYTES + 2, 0, 2, 0, 2),
+                                    new LengthFieldBasedFrameDecoder(DnsClient.MAX_TCP_BYTES + 2, 0, 2, 0, 2),
                                     new LengthFieldPrepender(2),
                                     receiver);
                 }

@@ -3,7 +3,7 @@ package org.nakhoda.node.dns;
 import java.time.Duration;
 
 /** The event loop's clock. */
-interface Timers {
+interface EventLoopClock {
     long nanoTime();
 
     /** Runs the task on the event loop, and never before this method has returned. */

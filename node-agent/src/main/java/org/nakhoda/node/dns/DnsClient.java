@@ -9,14 +9,14 @@ import org.xbill.DNS.OPTRecord;
  *
  * @param udpSize what its query allows over UDP, in bytes
  */
-record Client(InetAddress address, boolean tcp, int udpSize) {
+record DnsClient(InetAddress address, boolean tcp, int udpSize) {
     static final int MIN_UDP_BYTES = 512;
     static final int MAX_UDP_BYTES = 4096;
     static final int MAX_TCP_BYTES = 65535;
 
-    static Client of(InetAddress address, boolean tcp, Message query) {
+    static DnsClient of(InetAddress address, boolean tcp, Message query) {
         OPTRecord options = query.getOPT();
-        return new Client(
+        return new DnsClient(
                 address,
                 tcp,
                 options == null

@@ -6,7 +6,7 @@ import java.util.function.Consumer;
 import org.xbill.DNS.Message;
 
 /** One query to one server, and its response. */
-interface Exchange {
+interface UpstreamTransport {
     /** How an exchange has ended. */
     sealed interface Outcome {}
 

@@ -1,0 +1,54 @@
+package org.nakhoda.dist.cluster;
+
+import java.io.File;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import org.nakhoda.api.settings.Settings;
+import org.nakhoda.client.host.Command;
+import org.nakhoda.client.host.DnsFiles;
+import org.nakhoda.client.host.Layout;
+import org.nakhoda.client.host.PidFile;
+import org.nakhoda.client.host.ProcessRef;
+
+/** Makes sure that a DNS process stays with the pods when the supervisor and the agent stop. */
+final class DnsHandover {
+    private static final Duration MIGRATION_TIMEOUT = Duration.ofMinutes(1);
+
+    private DnsHandover() {}
+
+    /**
+     * Normally one runs already. It does not when it has just crashed, or when the agent is of a release that served DNS itself.
+     *
+     * @throws IOException if pods will have no DNS
+     */
+    static void ensure(Settings settings, Distribution distribution) throws IOException, InterruptedException {
+        Layout layout = new Layout(settings.dataDir());
+        DnsFiles files = DnsFiles.of(layout);
+        if (new PidFile(layout.run(), ClusterProcesses.NODE).running().isEmpty()
+                || files.started().running().isPresent()) {
+            return;
+        }
+        boolean migrating = files.started().isAbsent();
+        // in a session of its own, so that it outlives the terminal
+        List<String> command = new ArrayList<>(List.of("setsid"));
+        command.addAll(ClusterProcesses.dnsCommand(settings, distribution));
+        Process process = new ProcessBuilder(command)
+                .redirectErrorStream(true)
+                .redirectInput(new File("/dev/null"))
+                .redirectOutput(ProcessBuilder.Redirect.appendTo(
+                        layout.log(ClusterProcesses.DNS).toFile()))
+                .start();
+        files.started()
+                .write(ProcessRef.of(process.pid())
+                        .orElseThrow(() -> new IOException("the DNS process ended at once")));
+        if (migrating) {
+            Command.attempt(MIGRATION_TIMEOUT, ClusterProcesses.agentCommand(settings, distribution, "migrate-dns"));
+            if (!Files.exists(files.zone())) {
+                throw new IOException("the Services cannot be read from the API");
+            }
+        }
+    }
+}

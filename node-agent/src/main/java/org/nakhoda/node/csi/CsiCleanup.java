@@ -7,9 +7,8 @@ import java.util.HashSet;
 import java.util.Set;
 import java.util.concurrent.ExecutorService;
 import java.util.stream.Collectors;
-import org.nakhoda.client.host.Command;
-import org.nakhoda.client.host.Mount;
 import org.nakhoda.node.csi.Publication.Phase;
+import org.nakhoda.node.volume.Mounts;
 import org.nakhoda.node.volume.PodFiles;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -62,18 +61,12 @@ public final class CsiCleanup {
         for (Publication publication : publications.all()) {
             if (publication.phase() != Phase.WANTED) {
                 publications.put(publication.in(Phase.UNCERTAIN));
-                unmount(publication.target());
+                Mounts.removeAll(publication.target());
                 if (!publication.staging().isEmpty()) {
-                    unmount(Path.of(publication.staging()));
+                    Mounts.removeAll(Path.of(publication.staging()));
                 }
             }
         }
         folder.unshare();
-    }
-
-    private static void unmount(Path path) throws IOException {
-        while (Mount.isAt(path)) {
-            Command.run("umount", "--lazy", path.toString());
-        }
     }
 }

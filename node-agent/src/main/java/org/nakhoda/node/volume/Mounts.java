@@ -37,10 +37,9 @@ public final class Mounts {
 
     /** Unmounts the folder and whatever is mounted below it, the last mounted first. */
     public static void removeAll(Path folder) throws IOException {
-        if (!Files.exists(folder)) {
-            return;
-        }
-        List<Path> mounts = Mount.pointsUnder(folder.toRealPath());
+        // Only a link is resolved: the folder may be the mount of a server that does not respond.
+        List<Path> mounts =
+                Mount.pointsUnder(!Mount.isAt(folder) && Files.exists(folder) ? folder.toRealPath() : folder);
         for (int i = mounts.size() - 1; i >= 0; i--) {
             Command.run("umount", "--lazy", mounts.get(i).toString());
         }

@@ -14,6 +14,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.nakhoda.client.host.Command;
 import org.nakhoda.client.host.Mount;
 import org.nakhoda.client.volume.CsiVolumeId;
@@ -63,24 +65,22 @@ class CsiCleanupTest {
         }
     }
 
-    @Test
-    void what_a_driver_leaves_mounted_is_unmounted_whole_and_stays_written_down() throws IOException {
+    @ParameterizedTest
+    @ValueSource(strings = {"", "below"})
+    void what_a_driver_leaves_mounted_is_unmounted_whole_and_stays_written_down(String where) throws IOException {
         assumeTrue("root".equals(System.getProperty("user.name")), "mounting needs root");
         Path file =
                 Files.writeString(Files.createDirectory(data.resolve("disk")).resolve("file"), "precious");
-        Command.run(
-                "mount",
-                "--bind",
-                file.getParent().toString(),
-                publication.target().toString());
+        Path mountPoint = Files.createDirectories(publication.target().resolve(where));
+        Command.run("mount", "--bind", file.getParent().toString(), mountPoint.toString());
         try {
-            assertThat(publication.usable()).isTrue();
+            assertThat(publication.usable()).isEqualTo(where.isEmpty());
             askADriverThatKnowsNoVolume();
         } finally {
             new CsiCleanup(kubelet, files).unmountTheRest();
         }
 
-        assertThat(Mount.isAt(publication.target())).isFalse();
+        assertThat(Mount.isAt(mountPoint)).isFalse();
         assertThat(publication.usable()).isFalse();
         assertThat(file).hasContent("precious");
         assertThat(new Publications(files.csi()).all()).containsExactly(publication.in(Publication.Phase.UNCERTAIN));

@@ -61,6 +61,12 @@ class LifecycleIT {
     }
 
     @Test
+    void a_masters_node_has_the_control_plane_role() {
+        assertThat(TestCluster.shared().kubectl().ok("get nodes -l node-role.kubernetes.io/control-plane -o name"))
+                .contains("node/node-a");
+    }
+
+    @Test
     void status_names_every_part() {
         TestCluster cluster = TestCluster.shared();
 

@@ -14,6 +14,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.nakhoda.it.cluster.Kubectl;
+import org.nakhoda.it.cluster.Shell;
 import org.nakhoda.it.cluster.Shell.Result;
 import org.nakhoda.it.cluster.TestCluster;
 
@@ -28,6 +29,20 @@ class NodeIT {
         TestCluster cluster = TestCluster.shared();
         kubectl = cluster.kubectl();
         namespace = cluster.newNamespace("node");
+    }
+
+    @Test
+    void a_pod_that_is_deleted_by_force_does_not_get_its_grace_period() {
+        String marker = "86399";
+        kubectl.apply(Manifests.pod(namespace, "stubborn", "Always", "trap '' TERM; sleep " + marker, "")
+                .replace("terminationGracePeriodSeconds: 1", "terminationGracePeriodSeconds: 86400"));
+        ready("stubborn");
+        Shell node = TestCluster.shared().onNode();
+        eventually(() -> assertThat(node.run("ps", "-eo", "args").orFail()).contains("sleep " + marker));
+
+        kubectl.ok("-n %s delete pod stubborn --force --grace-period=0", namespace);
+
+        eventually(() -> assertThat(node.run("ps", "-eo", "args").orFail()).doesNotContain("sleep " + marker));
     }
 
     @Test

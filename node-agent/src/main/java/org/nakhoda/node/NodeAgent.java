@@ -107,7 +107,7 @@ final class NodeAgent implements AutoCloseable {
 
     void start() throws IOException, InterruptedException, GeneralSecurityException {
         DataPermissions.restrict(settings);
-        PodFiles.of(settings).restrict(settings.node().kubeletDir());
+        PodFiles.of(settings).restrict();
         Mounts.ensureMemory(PodFiles.of(settings).memory(), 0);
         Path pki = settings.dataDir().resolve("pki");
         CertificateFiles known = new CertificateFiles(pki, "kubelet-client");

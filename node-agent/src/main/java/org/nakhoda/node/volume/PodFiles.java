@@ -48,14 +48,12 @@ public record PodFiles(Path node, Path memory, Path logs, Path persistent, Path 
     /**
      * Closes the pods' files to other local users, also where they lie outside the data directory. The runtime mounts volumes as root, so
      * containers never traverse these directories.
-     *
-     * @param kubeletDir where CSI drivers mount volumes and plugins have their sockets
      */
-    public void restrict(Path kubeletDir) throws IOException {
+    public void restrict() throws IOException {
         for (Path directory : List.of(pods(), memory)) {
             DataPermissions.closeToAllButOwner(Files.createDirectories(directory));
         }
-        for (Path directory : List.of(kubeletDir, logs)) {
+        for (Path directory : List.of(kubelet, logs)) {
             DataPermissions.closeToOthers(Files.createDirectories(directory));
         }
     }

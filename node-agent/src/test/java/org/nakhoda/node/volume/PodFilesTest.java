@@ -23,7 +23,7 @@ class PodFilesTest {
     void aTmpfsThatAnEarlierReleaseMountedIsClosedAndItsVolumesKeepTheirModes() throws IOException {
         assumeTrue("root".equals(System.getProperty("user.name")), "mounting needs root");
         PodFiles files = PodFiles.under(data);
-        Path kubeletDir = Files.createDirectory(data.resolve("kubelet"));
+        Path kubeletDir = Files.createDirectories(files.kubelet());
         Command.run(
                 "mount",
                 "-t",
@@ -36,7 +36,7 @@ class PodFilesTest {
             Path secret = Files.createDirectories(files.memoryVolume("uid-1", "secret"));
             Modes.set(secret, 0777);
 
-            files.restrict(kubeletDir);
+            files.restrict();
 
             assertThat(Modes.get(files.memory()) & 0777).isEqualTo(0700);
             assertThat(Modes.get(files.pods())).isEqualTo(0700);

@@ -3,6 +3,8 @@ package org.nakhoda.node;
 import java.time.Duration;
 import java.util.Optional;
 import org.nakhoda.api.json.Json;
+import org.nakhoda.client.queue.Backoff;
+import org.nakhoda.client.queue.RetryDelays;
 import org.nakhoda.node.cri.Cri;
 import org.nakhoda.node.cri.CriException;
 import org.nakhoda.node.cri.v1.CgroupDriver;
@@ -17,7 +19,10 @@ import org.slf4j.LoggerFactory;
  */
 record RuntimeFacts(String name, String release, boolean systemdCgroups) {
     private static final Logger LOG = LoggerFactory.getLogger(RuntimeFacts.class);
-    private static final Duration RETRY = Duration.ofMillis(200);
+    private static final Backoff RETRY = new Backoff(Duration.ofMillis(200), Duration.ofSeconds(5));
+
+    /** The runtime starts together with the agent. */
+    private static final int EXPECTED_FAILURES = 50;
 
     /** {@code NAME://RELEASE}, as nodes show it. */
     String version() {
@@ -26,6 +31,7 @@ record RuntimeFacts(String name, String release, boolean systemdCgroups) {
 
     /** Waits for the runtime for as long as it takes. */
     static RuntimeFacts await(Cri cri) throws InterruptedException {
+        RetryDelays retries = new RetryDelays(RETRY, EXPECTED_FAILURES);
         boolean said = false;
         while (true) {
             try {
@@ -38,7 +44,7 @@ record RuntimeFacts(String name, String release, boolean systemdCgroups) {
                     LOG.info("waiting for the container runtime: {}", e.getMessage());
                     said = true;
                 }
-                Thread.sleep(RETRY.toMillis());
+                Thread.sleep(retries.next().toMillis());
             }
         }
     }

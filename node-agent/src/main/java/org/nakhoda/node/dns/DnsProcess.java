@@ -15,6 +15,7 @@ import org.nakhoda.client.host.Layout;
 import org.nakhoda.client.host.PrivateFiles;
 import org.nakhoda.client.host.ProcessRef;
 import org.nakhoda.client.queue.Backoff;
+import org.nakhoda.client.queue.RetryDelays;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -64,10 +65,14 @@ public final class DnsProcess implements AutoCloseable {
 
     private void serve() throws IOException, InterruptedException {
         Files.deleteIfExists(files.errorFile());
-        int failures = 0;
+        RetryDelays retries = new RetryDelays(RETRY);
         while (isNeeded()) {
-            failures = tryRefresh() ? 0 : Math.min(failures + 1, Integer.SIZE);
-            Thread.sleep(RETRY.delay(failures).toMillis());
+            if (tryRefresh()) {
+                retries.reset();
+                Thread.sleep(POLL.toMillis());
+            } else {
+                Thread.sleep(retries.next().toMillis());
+            }
         }
         LOG.info("Process {} exits: another one has taken over, or the node is shut down", self.pid());
     }

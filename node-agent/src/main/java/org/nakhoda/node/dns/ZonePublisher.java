@@ -14,6 +14,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import org.nakhoda.api.net.IpAddress;
 import org.nakhoda.client.queue.Backoff;
+import org.nakhoda.client.queue.RetryDelays;
 import org.nakhoda.node.event.ObjectWarnings;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -47,7 +48,7 @@ public final class ZonePublisher implements AutoCloseable {
     private long serial;
 
     @GuardedBy("lock")
-    private int failures;
+    private final RetryDelays retries = new RetryDelays(RETRY);
 
     /** @param warnings is told after each write which Services lack records; does not block */
     public ZonePublisher(ZoneSource source, Path file, Consumer<List<ObjectWarnings.Warning>> warnings) {
@@ -93,9 +94,9 @@ public final class ZonePublisher implements AutoCloseable {
             }
             try {
                 found = write(addresses);
-                failures = 0;
+                retries.reset();
             } catch (IOException | RuntimeException e) {
-                Duration delay = RETRY.delay(failures++);
+                Duration delay = retries.next();
                 LOG.warn(
                         "Failed to write {}, so DNS is outdated; retrying in {} ms: {}",
                         file,

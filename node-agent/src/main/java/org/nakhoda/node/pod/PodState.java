@@ -8,6 +8,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
+import org.nakhoda.client.queue.Backoff;
+import org.nakhoda.client.queue.RetryDelays;
 import org.nakhoda.node.container.TerminationMessages;
 import org.nakhoda.node.resize.Resize;
 import org.nakhoda.node.runtime.PodIdentity;
@@ -45,7 +47,10 @@ final class PodState {
     /** By {@link System#nanoTime}; empty once it has run, and for one that ran before this agent. */
     OptionalLong pendingSince;
 
-    int sandboxFailures;
+    final RetryDelays syncRetries = retries(Duration.ofSeconds(2), Duration.ofSeconds(30));
+    final RetryDelays teardownRetries = retries(Duration.ofSeconds(1), Duration.ofSeconds(20));
+    final RetryDelays networkRetries = retries(Duration.ofMillis(500), Duration.ofSeconds(10));
+    final RetryDelays sandboxRetries = retries(Duration.ofSeconds(1), Duration.ofSeconds(30));
     Instant sandboxRetryAt = Instant.MIN;
     final StartBackoff starts = new StartBackoff();
 
@@ -72,6 +77,10 @@ final class PodState {
         boolean running =
                 pod.getStatus() != null && "Running".equals(pod.getStatus().getPhase());
         this.pendingSince = running ? OptionalLong.empty() : OptionalLong.of(System.nanoTime());
+    }
+
+    private static RetryDelays retries(Duration first, Duration longest) {
+        return new RetryDelays(new Backoff(first, longest));
     }
 
     /** The newest that a source has said. */

@@ -8,11 +8,12 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Collections;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.nakhoda.client.meta.Timestamps;
 import org.nakhoda.client.pod.PodNeeds;
-import org.nakhoda.client.queue.Backoff;
 import org.nakhoda.node.container.ContainerConfigs;
 import org.nakhoda.node.container.ContainerStarter;
 import org.nakhoda.node.container.StartException;
@@ -39,10 +40,7 @@ import org.slf4j.LoggerFactory;
 final class PodSync {
     private static final Logger LOG = LoggerFactory.getLogger(PodSync.class);
     private static final Duration REFRESH = Duration.ofMinutes(1);
-    private static final Duration RETRY = Duration.ofSeconds(5);
     private static final Duration LOOK_FOR_IMAGES = Duration.ofSeconds(10);
-    private static final Duration NETWORK_RETRY = Duration.ofSeconds(1);
-    private static final Backoff SANDBOX_BACKOFF = new Backoff(Duration.ofSeconds(1), Duration.ofSeconds(30));
 
     private final PodServices services;
     private final PodTeardown teardown;
@@ -134,7 +132,7 @@ final class PodSync {
             boolean sized = state.resize.apply(pod, runtime);
             if (!services.equipment().prepare(pod)) {
                 reports.publish(state, pod, runtime);
-                return new Outcome.Again(RETRY);
+                return new Outcome.Again(state.syncRetries.next());
             }
             volumes = services.volumes().prepare(pod, placement(pod, runtime));
             if (plan.newSandbox()) {
@@ -150,10 +148,14 @@ final class PodSync {
                 plan = plan(state, pod, runtime, now);
             }
             again = carryOut(state, pod, runtime, plan, volumes);
-            again = sized || again.compareTo(RETRY) < 0 ? again : RETRY;
+            if (sized) {
+                state.syncRetries.reset();
+            } else {
+                again = Collections.min(List.of(again, state.syncRetries.next()));
+            }
         } catch (VolumeException e) {
             services.events().warning(pod, "", "FailedMount", e.getMessage());
-            again = RETRY;
+            again = state.syncRetries.next();
         } catch (IllegalArgumentException e) {
             // A value of the pod cannot be used in a file, a path or the runtime's configuration.
             services.events().warning(pod, "", "FailedSync", "Invalid pod: " + e.getMessage());
@@ -161,7 +163,7 @@ final class PodSync {
         } catch (IOException e) {
             services.events().warning(pod, "", "FailedSync", e.toString());
             LOG.warn("{}: {}", state.identity, e.toString());
-            again = RETRY;
+            again = state.syncRetries.next();
         }
         runtime = services.reader().read(state.identity.uid());
         services.probes().track(pod, runtime, reports.addresses(pod, runtime));
@@ -198,9 +200,11 @@ final class PodSync {
             Optional<String> fault = services.sandboxes().networkFault(pod);
             if (fault.isPresent()) {
                 services.events().warning(pod, "", "NetworkNotReady", "network is not ready: " + fault.get());
-                state.sandboxRetryAt = now.plus(NETWORK_RETRY);
-                return Optional.of(NETWORK_RETRY);
+                Duration delay = state.networkRetries.next();
+                state.sandboxRetryAt = now.plus(delay);
+                return Optional.of(delay);
             }
+            state.networkRetries.reset();
             if (attempt > 0) {
                 services.events()
                         .normal(pod, "", "SandboxChanged", "Pod sandbox changed, it will be killed and re-created.");
@@ -212,14 +216,14 @@ final class PodSync {
                     .parent(state.identity.uid(), PodNeeds.of(pod.getSpec()).qosClass());
             services.cgroups().limitHugePages(pod, Machine.hugePages());
             services.sandboxes().run(pod, attempt, parent);
-            state.sandboxFailures = 0;
+            state.sandboxRetries.reset();
             return Optional.empty();
         } catch (CriException | Sandboxes.NoHandlerException e) {
             if (!(e instanceof CriException ofRuntime && ofRuntime.kind() == CriException.Kind.UNAVAILABLE)) {
                 String message = "Failed to create pod sandbox: " + e.getMessage();
                 services.events().warning(pod, "", "FailedCreatePodSandBox", message);
             }
-            Duration delay = SANDBOX_BACKOFF.delay(Math.min(10, state.sandboxFailures++));
+            Duration delay = state.sandboxRetries.next();
             state.sandboxRetryAt = now.plus(delay);
             return Optional.of(delay);
         }

@@ -35,7 +35,6 @@ import org.slf4j.LoggerFactory;
 final class PodTeardown {
     private static final Logger LOG = LoggerFactory.getLogger(PodTeardown.class);
     private static final Duration LOOK_AGAIN = Duration.ofSeconds(10);
-    private static final Duration RETRY = Duration.ofSeconds(2);
     private static final Duration LEAST = Duration.ofSeconds(2);
 
     private final PodServices services;
@@ -60,7 +59,7 @@ final class PodTeardown {
             clear(state, runtime, leave);
         } catch (CriException | IOException e) {
             LOG.warn("{} is not cleared away yet: {}", state.identity, e.getMessage());
-            return new PodSync.Outcome.Again(RETRY);
+            return new PodSync.Outcome.Again(state.teardownRetries.next());
         }
         if (!state.removed() && (leave || !statusStands)) {
             services.statuses().publish(pod, statusStands ? pod.getStatus() : last, state.deleting());

@@ -14,6 +14,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import org.nakhoda.client.queue.Backoff;
+import org.nakhoda.client.queue.RetryDelays;
 import org.nakhoda.client.queue.WorkQueue;
 import org.nakhoda.client.reconcile.ControllerRunner;
 import org.nakhoda.client.reconcile.Result;
@@ -37,6 +38,7 @@ import org.slf4j.LoggerFactory;
 public final class PodWorkers implements Evictions.Pods, MachineShutdown.Pods, AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(PodWorkers.class);
     private static final Backoff BACKOFF = new Backoff(Duration.ofMillis(200), Duration.ofSeconds(20));
+    private static final Backoff ORPHAN_BACKOFF = new Backoff(Duration.ofSeconds(1), Duration.ofSeconds(20));
     /** In addition to one for each pod, for pods that are being rejected or removed. */
     private static final int SPARE_WORKERS = 16;
 
@@ -160,21 +162,28 @@ public final class PodWorkers implements Evictions.Pods, MachineShutdown.Pods, A
         }
         for (PodIdentity identity : found.values()) {
             if (!pods.containsKey(identity.uid()) && orphans.add(identity.uid())) {
-                executor.execute(() -> removeOrphan(identity));
+                executor.execute(() -> removeOrphan(identity, new RetryDelays(ORPHAN_BACKOFF)));
             }
         }
     }
 
-    private void removeOrphan(PodIdentity identity) {
+    private void removeOrphan(PodIdentity identity, RetryDelays retries) {
+        boolean retrying = false;
         try {
             if (!pods.containsKey(identity.uid())) {
                 LOG.info("{} is nobody's pod any more, removing it", identity);
                 teardown.removeOrphan(identity);
             }
         } catch (CriException | IOException e) {
-            LOG.warn("{} not removed yet: {}", identity, e.getMessage());
+            Duration delay = retries.next();
+            LOG.warn("Failed to remove {}, retrying in {} s: {}", identity, delay.toSeconds(), e.getMessage());
+            CompletableFuture.delayedExecutor(delay.toMillis(), TimeUnit.MILLISECONDS, executor)
+                    .execute(() -> removeOrphan(identity, retries));
+            retrying = true;
         } finally {
-            orphans.remove(identity.uid());
+            if (!retrying) {
+                orphans.remove(identity.uid());
+            }
         }
     }
 

@@ -10,6 +10,8 @@ import java.time.Duration;
 import java.time.InstantSource;
 import java.time.ZoneOffset;
 import java.time.temporal.ChronoUnit;
+import org.nakhoda.client.queue.Backoff;
+import org.nakhoda.client.queue.RetryDelays;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -18,7 +20,7 @@ public final class NodeLease implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(NodeLease.class);
     private static final String NAMESPACE = "kube-node-lease";
     private static final Duration RENEW = Duration.ofSeconds(10);
-    private static final Duration RETRY = Duration.ofSeconds(1);
+    private static final Backoff RETRY = new Backoff(Duration.ofMillis(500), Duration.ofSeconds(7));
     private static final Duration LIFETIME = Duration.ofSeconds(40);
 
     private final KubernetesClient client;
@@ -39,16 +41,18 @@ public final class NodeLease implements AutoCloseable {
     }
 
     private void run() {
+        RetryDelays retries = new RetryDelays(RETRY);
         Lease lease = null;
         boolean failing = false;
         while (!closed) {
             Duration pause = RENEW;
             try {
                 lease = renew(lease);
+                retries.reset();
                 failing = false;
             } catch (KubernetesClientException e) {
                 lease = null;
-                pause = RETRY;
+                pause = retries.next();
                 if (!failing && !closed) {
                     LOG.warn(
                             "lease of node {} not renewed, trying on: {}",

@@ -23,6 +23,8 @@ import org.nakhoda.api.json.Json;
 import org.nakhoda.api.settings.NodeSettings;
 import org.nakhoda.api.settings.RegistrationSettings;
 import org.nakhoda.client.event.EventRecorder;
+import org.nakhoda.client.queue.Backoff;
+import org.nakhoda.client.queue.RetryDelays;
 import org.nakhoda.node.cri.Cri;
 import org.nakhoda.node.cri.CriException;
 import org.nakhoda.node.cri.v1.Image;
@@ -41,7 +43,10 @@ public final class NodeRegistration implements AutoCloseable {
     private static final Duration LOOK = Duration.ofSeconds(10);
     private static final Duration LOOK_UNTIL_READY = Duration.ofMillis(300);
     private static final Duration WRITE = Duration.ofMinutes(5);
-    private static final Duration RETRY = Duration.ofMillis(500);
+    private static final Backoff RETRY = new Backoff(Duration.ofMillis(500), Duration.ofSeconds(7));
+
+    /** A master on the same machine starts together with the agent, and takes longer. */
+    private static final int EXPECTED_FAILURES = 120;
 
     private final KubernetesClient client;
     private final Cri cri;
@@ -98,6 +103,7 @@ public final class NodeRegistration implements AutoCloseable {
 
     /** Registers the node, however long the API server may not be there; then keeps its status in the background. */
     public Node register() throws InterruptedException {
+        RetryDelays retries = new RetryDelays(RETRY, EXPECTED_FAILURES);
         String complaint = "";
         while (true) {
             try {
@@ -116,7 +122,7 @@ public final class NodeRegistration implements AutoCloseable {
                     complaint = e.getMessage();
                     LOG.warn("node {} cannot be registered yet, trying on: {}", name, complaint);
                 }
-                Thread.sleep(RETRY.toMillis());
+                Thread.sleep(retries.next().toMillis());
             }
         }
     }
@@ -148,6 +154,7 @@ public final class NodeRegistration implements AutoCloseable {
     }
 
     private void run() {
+        RetryDelays retries = new RetryDelays(RETRY);
         boolean failing = false;
         while (!closed) {
             Duration pause = LOOK;
@@ -156,13 +163,14 @@ public final class NodeRegistration implements AutoCloseable {
                 if (failing && written != null) {
                     LOG.info("status of node {} is written again", name);
                 }
+                retries.reset();
                 failing = false;
             } catch (KubernetesClientException | CriException e) {
                 if (!failing && !closed) {
                     LOG.warn("status of node {} not written, trying on: {}", name, e.getMessage());
                 }
                 failing = true;
-                pause = RETRY;
+                pause = retries.next();
             } catch (RuntimeException e) {
                 LOG.error("status of node {} not written", name, e);
             }

@@ -14,7 +14,9 @@ import org.nakhoda.api.revocation.IssuedCertificateKind;
 import org.nakhoda.api.revocation.Revocation;
 import org.nakhoda.api.revocation.RevocationKind;
 import org.nakhoda.client.informer.ExtractInformer;
+import org.nakhoda.client.queue.Backoff;
 import org.nakhoda.client.queue.ObjectName;
+import org.nakhoda.client.queue.RetryDelays;
 import org.nakhoda.client.write.RawObjects;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -25,11 +27,12 @@ import org.slf4j.LoggerFactory;
  */
 public final class ClusterRevocations implements Revocation.Lookup, AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(ClusterRevocations.class);
-    private static final Duration RETRY = Duration.ofSeconds(1);
+    private static final Backoff RETRY = new Backoff(Duration.ofMillis(500), Duration.ofSeconds(7));
     private static final Duration RETRY_UNSUPPORTED = Duration.ofSeconds(15);
 
     private final KubernetesClient client;
     private final Executor executor;
+    private final RetryDelays retries = new RetryDelays(RETRY);
     private final CertificateAccess access = new CertificateAccess(this);
     private final ExtractInformer<Revocation> revocations;
     private final ExtractInformer<IssuedCertificate> inUse;
@@ -77,7 +80,7 @@ public final class ClusterRevocations implements Revocation.Lookup, AutoCloseabl
             if (e.getCode() == HttpURLConnection.HTTP_FORBIDDEN) {
                 access.update();
             } else {
-                retry = RETRY;
+                retry = retries.next();
             }
             LOG.debug("Failed to list certificate revocations, retrying in {}: {}", retry, e.getMessage());
         }

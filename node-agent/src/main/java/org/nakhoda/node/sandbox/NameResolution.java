@@ -4,6 +4,7 @@ import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodDNSConfig;
 import io.fabric8.kubernetes.api.model.PodDNSConfigOption;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -108,25 +109,27 @@ public final class NameResolution {
      * them, and else the cluster's, which asks that resolver.
      */
     private List<String> reachable(List<String> hostServers) {
-        List<String> servers = withoutLoopback(hostServers);
+        List<String> servers = routable(hostServers);
         if (servers.isEmpty()) {
             List<String> behind = new ArrayList<>();
             readFile(behindStub, behind, new ArrayList<>(), new ArrayList<>());
-            servers = withoutLoopback(behind);
+            servers = routable(behind);
         }
         return servers.isEmpty() ? List.of(clusterDns) : servers;
     }
 
-    private static List<String> withoutLoopback(List<String> servers) {
+    /** Without loopback addresses, and without IPv6 link-local ones, which belong to an interface of the host. */
+    private static List<String> routable(List<String> servers) {
         return servers.stream()
                 .filter(server -> !server.startsWith("127.") && !server.equals("::1"))
+                .filter(server -> !server.contains("%") && !server.regionMatches(true, 0, "fe80:", 0, 5))
                 .toList();
     }
 
     private static void readFile(Path file, List<String> servers, List<String> searches, List<String> options) {
         List<String> lines;
         try {
-            lines = Files.readAllLines(file);
+            lines = Files.readAllLines(file, StandardCharsets.ISO_8859_1);
         } catch (IOException e) {
             return;
         }
@@ -134,10 +137,13 @@ public final class NameResolution {
             String[] words = line.strip().split("\\s+");
             List<String> values = List.of(words).subList(1, words.length);
             switch (words[0]) {
-                case "nameserver" -> servers.addAll(values);
+                case "nameserver" -> values.stream().limit(1).forEach(servers::add);
                 case "search" -> {
                     searches.clear();
-                    values.stream().filter(search -> !search.equals(".")).forEach(searches::add);
+                    values.stream()
+                            .map(search -> search.replaceFirst("\\.$", ""))
+                            .filter(search -> !search.isEmpty())
+                            .forEach(searches::add);
                 }
                 case "options" -> options.addAll(values);
                 default -> {

@@ -7,6 +7,7 @@ import io.fabric8.kubernetes.api.model.HostAlias;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodBuilder;
 import java.io.RandomAccessFile;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -75,6 +76,24 @@ class HostNamesTest {
         Files.writeString(behind, "nameserver 192.0.2.1\nnameserver 192.0.2.2\n");
         assertThat(resolution.of(pod).getServersList()).containsExactly("192.0.2.1", "192.0.2.2");
         assertThat(resolution.of(pod).getSearchesList()).containsExactly("corp.example");
+    }
+
+    @Test
+    void theHostsFileMayHaveCommentsInAnyEncodingAndLinkLocalServers() throws Exception {
+        Path host = Files.writeString(
+                folder.resolve("odd.conf"),
+                "# g\u00e9n\u00e9r\u00e9\nnameserver fe80::1%3\nnameserver 192.0.2.1 # first\nnameserver 192.0.2.2\nsearch lan. .\n",
+                StandardCharsets.ISO_8859_1);
+        Pod pod = new PodBuilder(pod())
+                .editSpec()
+                .withDnsPolicy("Default")
+                .endSpec()
+                .build();
+
+        DNSConfig config = new NameResolution("10.96.0.10", "cluster.local", host).of(pod);
+
+        assertThat(config.getServersList()).containsExactly("192.0.2.1", "192.0.2.2");
+        assertThat(config.getSearchesList()).containsExactly("lan");
     }
 
     @Test

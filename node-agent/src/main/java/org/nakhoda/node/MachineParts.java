@@ -1,8 +1,14 @@
 package org.nakhoda.node;
 
 import io.fabric8.kubernetes.api.model.Node;
+import java.util.Map;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.ThreadFactory;
+import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
+import java.util.stream.Collectors;
 import org.nakhoda.api.settings.Settings;
 import org.nakhoda.client.event.EventRecorder;
 import org.nakhoda.client.host.Layout;
@@ -10,6 +16,7 @@ import org.nakhoda.client.informer.Informer;
 import org.nakhoda.node.cgroup.GroupReader;
 import org.nakhoda.node.eviction.Evictions;
 import org.nakhoda.node.image.ImageCollector;
+import org.nakhoda.node.network.LeakedAddresses;
 import org.nakhoda.node.problem.NodeProblems;
 import org.nakhoda.node.registration.Health;
 import org.nakhoda.node.registration.NodeLease;
@@ -78,6 +85,21 @@ final class MachineParts {
                         around.executor().execute(() -> removals.carryOut(own));
                     }
                 }));
+    }
+
+    void releaseLeakedAddresses(ThreadFactory threads) {
+        LeakedAddresses leaked =
+                new LeakedAddresses(around.settings().dataDir(), () -> around.cri().listPodSandboxes(Map.of()).stream()
+                        .map(sandbox -> sandbox.getId())
+                        .collect(Collectors.toSet()));
+        long seconds = LeakedAddresses.INTERVAL.toSeconds();
+        // not on the shared timer, because the runtime may take long to respond
+        ScheduledExecutorService thread = Executors.newSingleThreadScheduledExecutor(threads);
+        ScheduledFuture<?> checks = thread.scheduleWithFixedDelay(leaked, seconds, seconds, TimeUnit.SECONDS);
+        around.keep(() -> {
+            checks.cancel(false);
+            thread.shutdownNow();
+        });
     }
 
     /** Not started yet. */

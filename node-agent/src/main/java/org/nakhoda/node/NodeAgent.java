@@ -201,6 +201,7 @@ final class NodeAgent implements AutoCloseable {
                         server::renewed));
         new ApiPods(podInformer, workers).start();
         machine.follow(nodes);
+        machine.releaseLeakedAddresses(daemons("addresses"));
         informers.start();
         informers.synced().thenRun(network::start);
         informers.synced().thenRunAsync(around.plugins()::start, executor);

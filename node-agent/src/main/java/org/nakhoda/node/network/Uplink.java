@@ -30,7 +30,8 @@ public record Uplink(int mtu, List<IpRange> links) {
             InetAddress address = IpAddress.parse(nodeAddress).toInetAddress();
             NetworkInterface device = NetworkInterface.getByInetAddress(address);
             if (device != null) {
-                mtu = Math.min(mtu, device.getMTU());
+                // The loopback device's MTU is more than a pod's link can have, and says nothing about the network.
+                mtu = Math.min(mtu, device.isLoopback() ? USUAL_MTU : device.getMTU());
                 device.getInterfaceAddresses().stream()
                         .filter(own -> own.getAddress().equals(address))
                         .map(own -> IpRange.around(nodeAddress, own.getNetworkPrefixLength()))

@@ -33,6 +33,10 @@ public final class PrivateFiles {
         replace(file, content, false);
     }
 
+    public static void writeDurably(Path file, String text) throws IOException {
+        writeDurably(file, text.getBytes(StandardCharsets.UTF_8));
+    }
+
     /** Whole also after a loss of power, for which it waits for the disk. */
     public static void writeDurably(Path file, byte[] content) throws IOException {
         replace(file, content, true);
@@ -50,6 +54,11 @@ public final class PrivateFiles {
             }
         }
         Files.move(temporary, file, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
+        if (durably) {
+            try (FileChannel directory = FileChannel.open(file.toAbsolutePath().getParent())) {
+                directory.force(true);
+            }
+        }
     }
 
     private static FileChannel anew(Path file) throws IOException {

@@ -2,12 +2,9 @@ package org.nakhoda.client.settings;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.net.Inet4Address;
-import java.net.InetAddress;
-import java.net.NetworkInterface;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -16,17 +13,30 @@ import java.util.stream.Stream;
 /**
  * What the settings take from the machine when nobody says otherwise.
  *
- * @param address the IPv4 address under which others reach it
+ * @param addresses the IPv4 addresses under which others may reach it, the likeliest first
  */
-public record Machine(boolean root, Path home, String hostName, String address) {
+public record Machine(boolean root, Path home, String hostName, List<String> addresses) {
     private static final Path ROUTES = Path.of("/proc/net/route");
+
+    public Machine {
+        addresses = List.copyOf(addresses);
+    }
+
+    public Machine(boolean root, Path home, String hostName, String address) {
+        this(root, home, hostName, List.of(address));
+    }
 
     public static Machine current() {
         return new Machine(
                 "root".equals(System.getProperty("user.name")),
                 Path.of(System.getProperty("user.home")),
                 readHostName().toLowerCase(Locale.ROOT),
-                findAddress());
+                findAddresses());
+    }
+
+    /** The default of {@code node-address}. */
+    public String address() {
+        return addresses.isEmpty() ? "127.0.0.1" : addresses.get(0);
     }
 
     /** {@code /var/lib/nakhoda} for root, {@code ~/.nakhoda} for others. */
@@ -51,21 +61,25 @@ public record Machine(boolean root, Path home, String hostName, String address) 
         }
     }
 
-    /** The address of the default route's interface, else the first that is not loopback, else 127.0.0.1. */
-    private static String findAddress() {
+    private static List<String> findAddresses() {
         try {
-            Optional<String> ofDefaultRoute = Files.exists(ROUTES)
-                    ? defaultRouteInterface(Files.readAllLines(ROUTES)).flatMap(Machine::addressOf)
-                    : Optional.empty();
-            return ofDefaultRoute
-                    .or(() -> interfaces().stream()
-                            .flatMap(i -> addressOf(i.getName()).stream())
-                            .filter(a -> !a.startsWith("127."))
-                            .findFirst())
-                    .orElse("127.0.0.1");
+            return rank(
+                    HostAddress.all(),
+                    Files.exists(ROUTES) ? defaultRouteInterface(Files.readAllLines(ROUTES)) : Optional.empty());
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
+    }
+
+    /** Those of the default route's interface come first. Loopback addresses and those of the pod network are left out. */
+    static List<String> rank(List<HostAddress> all, Optional<String> defaultRouteInterface) {
+        return all.stream()
+                .filter(each -> each.isIpv4() && !each.address().startsWith("127.") && !each.ofPodNetwork())
+                .sorted(Comparator.comparing(
+                                (HostAddress each) -> !defaultRouteInterface.equals(Optional.of(each.device())))
+                        .thenComparing(each -> each.device().equals("lo")))
+                .map(HostAddress::address)
+                .toList();
     }
 
     /** The interface with destination 0.0.0.0 and the least metric in the kernel's table of routes. */
@@ -76,27 +90,5 @@ public record Machine(boolean root, Path home, String hostName, String address) 
                 .filter(fields -> fields.length > 7 && fields[1].equals("00000000") && fields[7].equals("00000000"))
                 .min((a, b) -> Integer.compare(Integer.parseInt(a[6]), Integer.parseInt(b[6])))
                 .map(fields -> fields[0]);
-    }
-
-    private static List<NetworkInterface> interfaces() {
-        try {
-            return Collections.list(NetworkInterface.getNetworkInterfaces());
-        } catch (IOException e) {
-            return List.of();
-        }
-    }
-
-    private static Optional<String> addressOf(String interfaceName) {
-        try {
-            var found = NetworkInterface.getByName(interfaceName);
-            return found == null
-                    ? Optional.empty()
-                    : found.inetAddresses()
-                            .filter(Inet4Address.class::isInstance)
-                            .map(InetAddress::getHostAddress)
-                            .findFirst();
-        } catch (IOException e) {
-            return Optional.empty();
-        }
     }
 }

@@ -3,6 +3,7 @@ package org.nakhoda.client.settings;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -58,6 +59,31 @@ final class RememberedSettings {
         kept.stream()
                 .filter(setting -> !lastValue(setting).isEmpty())
                 .forEach(setting -> asked.putIfAbsent(setting.key(), lastValue(setting)));
+    }
+
+    /**
+     * Keeps the last start's address while the machine still has it, because other nodes and the certificates know that one. A floating
+     * address or a VPN's default route would otherwise move the node.
+     */
+    void keepAddress(Map<String, String> asked, Machine machine) {
+        if (machine.addresses().contains(lastValue(Setting.NODE_ADDRESS))) {
+            asked.putIfAbsent(Setting.NODE_ADDRESS.key(), lastValue(Setting.NODE_ADDRESS));
+        }
+    }
+
+    /**
+     * The path under which the cluster was started, if that is the same directory. Its processes are recognized by that path, so
+     * commands have to use it even if they were given another one, such as the target of a symbolic link.
+     */
+    static Path dataDir(Path asked) {
+        try {
+            String last = PropertiesFile.read(new Layout(asked).settingsFile())
+                    .values()
+                    .get(Setting.DATA_DIR.key());
+            return last != null && Files.isSameFile(Path.of(last), asked) ? Path.of(last) : asked;
+        } catch (IOException | IllegalArgumentException newOrMoved) {
+            return asked;
+        }
     }
 
     /** A message for each change that the cluster cannot follow. */

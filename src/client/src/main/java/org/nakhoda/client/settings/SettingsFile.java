@@ -36,7 +36,7 @@ public final class SettingsFile {
         toMap(settings).forEach((setting, value) -> properties.setProperty(setting.key(), value));
         StringWriter text = new StringWriter();
         properties.store(text, "Written by every start. Change flags, environment or nakhoda.properties instead.");
-        PrivateFiles.write(file, text.toString());
+        PrivateFiles.writeDurably(file, text.toString());
     }
 
     public static Settings read(Path file) throws IOException {
@@ -56,7 +56,7 @@ public final class SettingsFile {
         });
         StringWriter text = new StringWriter();
         properties.store(text, "Written by nakhoda join. What all masters share must stay the same on each of them.");
-        PrivateFiles.write(file, text.toString());
+        PrivateFiles.writeDurably(file, text.toString());
     }
 
     /** What {@link #writeChosen} has written; what is not there was the default. */
@@ -263,8 +263,8 @@ public final class SettingsFile {
                 .orElse("none");
     }
 
-    /** The settings of the cluster that was last started with this data folder. */
+    /** The settings of the cluster that was last started with this data folder; none if a power loss left the file empty. */
     public static Optional<Settings> readIfThere(Path file) throws IOException {
-        return Files.isRegularFile(file) ? Optional.of(read(file)) : Optional.empty();
+        return Files.isRegularFile(file) && Files.size(file) > 0 ? Optional.of(read(file)) : Optional.empty();
     }
 }

@@ -59,6 +59,7 @@ public final class SettingsResolver {
         Map<String, String> values = asked(flags, file);
         RememberedSettings remembered = new RememberedSettings(new Layout(Path.of(values.get(Setting.DATA_DIR.key()))));
         remembered.fillIn(values);
+        remembered.keepAddress(values, machine);
         Settings settings = Settings.of(withMachine(values));
         List<String> conflicts = remembered.conflicts(settings);
         if (!conflicts.isEmpty()) {
@@ -97,9 +98,9 @@ public final class SettingsResolver {
         direct.forEach((setting, value) -> values.put(setting.key(), value));
         values.values().removeIf(String::isBlank);
         values.putIfAbsent(Setting.DATA_DIR.key(), machine.defaultDataDir().toString());
-        values.computeIfPresent(
-                Setting.DATA_DIR.key(),
-                (k, v) -> Path.of(v).toAbsolutePath().normalize().toString());
+        values.computeIfPresent(Setting.DATA_DIR.key(), (k, v) -> RememberedSettings.dataDir(
+                        Path.of(v).toAbsolutePath().normalize())
+                .toString());
         if (!faults.isEmpty()) {
             throw new InvalidSettingsException(withFaultsOf(withMachine(values), faults));
         }

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.BeforeEach;
@@ -66,6 +67,38 @@ class RememberedSettingsTest {
                 .isInstanceOf(InvalidSettingsException.class)
                 .hasMessageContaining(setting.key() + ": the cluster in " + layout.data() + " has "
                         + SettingsFile.value(setting, created));
+    }
+
+    @Test
+    void the_address_is_kept_while_the_machine_has_it() {
+        assertThat(addressOnAMachineWith("10.8.0.2", "10.0.0.5")).isEqualTo("10.0.0.5");
+        assertThat(addressOnAMachineWith("10.8.0.2", "10.0.0.6")).isEqualTo("10.8.0.2");
+    }
+
+    private String addressOnAMachineWith(String... addresses) {
+        return new SettingsResolver(
+                        Map.of(), new Machine(false, home, "first", List.of(addresses)), home.resolve("none"))
+                .resolveStopped(Map.of(), Optional.empty())
+                .nodeAddress();
+    }
+
+    @Test
+    void another_path_to_the_same_directory_means_the_same_cluster_and_a_moved_one_has_its_new_path()
+            throws IOException {
+        Path link = Files.createSymbolicLink(home.resolve("link"), layout.data());
+        assertThat(resolve("first", Map.of(Setting.DATA_DIR, link.toString())).dataDir())
+                .isEqualTo(layout.data());
+
+        Path moved = Files.move(layout.data(), home.resolve("moved"));
+        assertThat(resolve("first", Map.of(Setting.DATA_DIR, moved.toString())).dataDir())
+                .isEqualTo(moved);
+    }
+
+    @Test
+    void a_file_that_a_power_loss_left_empty_counts_as_missing() throws IOException {
+        Files.writeString(layout.settingsFile(), "");
+
+        assertThat(SettingsFile.readIfThere(layout.settingsFile())).isEmpty();
     }
 
     @Test

@@ -1,7 +1,9 @@
 package org.nakhoda.dist.doctor;
 
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -13,6 +15,7 @@ import org.nakhoda.client.host.DataFolder;
 import org.nakhoda.client.host.Layout;
 import org.nakhoda.client.host.PidFile;
 import org.nakhoda.client.host.Ports;
+import org.nakhoda.client.settings.HostAddress;
 import org.nakhoda.client.settings.SettingsFile;
 import org.nakhoda.dist.cluster.ClusterProcesses;
 import org.nakhoda.dist.cluster.DatabaseTrial;
@@ -26,6 +29,8 @@ import org.nakhoda.dist.runtime.RuntimeSocket;
 
 /** What a start with some settings needs of this machine. What still runs of the same cluster holds its ports by right. */
 public final class HostChecks {
+    private static final List<Path> RESOLVER_FILES =
+            List.of(Path.of("/etc/resolv.conf"), Path.of("/run/systemd/resolve/resolv.conf"));
 
     private final Settings settings;
     private final Distribution distribution;
@@ -65,7 +70,7 @@ public final class HostChecks {
             checks.add(Check.one("host name", HostName::fault));
         }
         if (!settings.controlPlaneOnly()) {
-            checks.add(new Check("networks", () -> HostNetworks.faults(settings, HostNetworks.here(settings))));
+            checks.add(new Check("networks", this::networkFaults));
         }
         if (!settings.controlPlaneOnly() && settings.containerdConfigDir().isPresent()) {
             checks.add(
@@ -79,6 +84,20 @@ public final class HostChecks {
                 .ifPresent(database ->
                         checks.add(Check.one("database", () -> DatabaseTrial.fault(database, distribution))));
         return List.copyOf(checks);
+    }
+
+    private List<String> networkFaults() throws IOException {
+        boolean fresh = !Files.exists(layout.settingsFile());
+        List<String> faults =
+                new ArrayList<>(HostNetworks.faults(settings, HostNetworks.here(settings, HostAddress.all(), fresh)));
+        HostNetworks.loopbackFault(settings).ifPresent(faults::add);
+        for (Path file : RESOLVER_FILES) {
+            if (fresh && Files.isReadable(file)) {
+                faults.addAll(
+                        HostNetworks.nameServerFaults(settings, Files.readAllLines(file, StandardCharsets.ISO_8859_1)));
+            }
+        }
+        return faults.stream().distinct().toList();
     }
 
     private List<String> schedulerFaults() {

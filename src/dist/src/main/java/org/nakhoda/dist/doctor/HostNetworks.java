@@ -1,15 +1,14 @@
 package org.nakhoda.dist.doctor;
 
-import java.io.IOException;
-import java.net.InterfaceAddress;
-import java.net.NetworkInterface;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
+import java.util.Optional;
+import org.nakhoda.api.net.IpAddress;
 import org.nakhoda.api.settings.IpRange;
 import org.nakhoda.api.settings.Settings;
+import org.nakhoda.client.settings.HostAddress;
 
 /**
  * Whether the cluster's networks leave the host's own alone: a machine whose address could be a pod's is out of reach for
@@ -21,17 +20,51 @@ final class HostNetworks {
 
     private HostNetworks() {}
 
-    static List<Link> here(Settings settings) throws IOException {
-        List<Link> links = new ArrayList<>();
-        for (NetworkInterface each : Collections.list(NetworkInterface.getNetworkInterfaces())) {
-            boolean device = Files.exists(Path.of("/sys/class/net", each.getName(), "device"));
-            for (InterfaceAddress address : each.getInterfaceAddresses()) {
-                String text = address.getAddress().getHostAddress().replaceFirst("%.*", "");
-                boolean own = device || text.equals(settings.nodeAddress());
-                links.add(new Link(each.getName(), text, own));
+    /**
+     * @param fresh whether the cluster's networks can still be chosen. Then every interface counts, such as a VLAN, a bond or a VPN, unless
+     *     another network has devices of its own here
+     */
+    static List<Link> here(Settings settings, List<HostAddress> addresses, boolean fresh) {
+        return addresses.stream()
+                .map(each -> new Link(
+                        each.device(),
+                        each.address(),
+                        Files.exists(Path.of("/sys/class/net", each.device(), "device"))
+                                || each.address().equals(settings.nodeAddress())
+                                || fresh && settings.ownNetwork() && !each.ofPodNetwork()))
+                .toList();
+    }
+
+    /** The host would lose a name server whose address the cluster takes, unless it is meant to be cluster DNS. */
+    static List<String> nameServerFaults(Settings settings, List<String> resolvConf) {
+        List<String> faults = new ArrayList<>();
+        for (String line : resolvConf) {
+            String[] words = line.strip().split("\\s+");
+            if (words.length > 1 && words[0].equals("nameserver") && !words[1].equals(settings.dnsServiceAddress())) {
+                IpAddress.tryParse(words[1]).ifPresent(server -> {
+                    taken("cluster-cidr", settings.clusterCidrs(), server).ifPresent(faults::add);
+                    taken("service-cidr", settings.serviceCidrs(), server).ifPresent(faults::add);
+                });
             }
         }
-        return links;
+        return faults;
+    }
+
+    private static Optional<String> taken(String setting, List<IpRange> ranges, IpAddress server) {
+        return ranges.stream()
+                .filter(range -> range.toPrefix().contains(server))
+                .findFirst()
+                .map(range -> setting + " " + range + " has this machine's name server " + server
+                        + " in it; choose a network that nothing else uses with --" + setting);
+    }
+
+    /** Pods reach the API server and their node at the node's address, which their own loopback device would answer. */
+    static Optional<String> loopbackFault(Settings settings) {
+        return settings.nodeAddress().startsWith("127.")
+                ? Optional.of("pods cannot reach the API server at the node address " + settings.nodeAddress()
+                        + "; connect this machine to a network, or name its address with --node-address. A machine without any network"
+                        + " can be given one with `ip address add 192.0.2.1/32 dev lo`")
+                : Optional.empty();
     }
 
     static List<String> faults(Settings settings, List<Link> links) {

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.nakhoda.api.settings.Settings;
+import org.nakhoda.client.settings.HostAddress;
 import org.nakhoda.dist.doctor.HostNetworks.Link;
 
 class HostNetworksTest {
@@ -39,6 +40,42 @@ class HostNetworksTest {
                     .asString()
                     .contains(inside + " (eth0)");
         }
+    }
+
+    @Test
+    void virtualInterfacesCountWhileTheNetworksCanStillBeChosen() {
+        List<HostAddress> addresses =
+                List.of(new HostAddress("bond7.20", "10.244.0.5", 23), new HostAddress("nakhoda0", "10.96.0.10", 32));
+
+        assertThat(HostNetworks.faults(SETTINGS, HostNetworks.here(SETTINGS, addresses, true)))
+                .singleElement()
+                .asString()
+                .contains("10.244.0.5 (bond7.20)");
+        assertThat(HostNetworks.faults(SETTINGS, HostNetworks.here(SETTINGS, addresses, false)))
+                .isEmpty();
+    }
+
+    @Test
+    void aNameServerInTheClustersNetworksIsNamedUnlessItIsClusterDns() {
+        List<String> file = List.of(
+                "nameserver 10.96.0.10",
+                "nameserver 10.244.0.2",
+                "nameserver fe80::1%3",
+                "nameserver ::1",
+                "nameserver");
+
+        assertThat(HostNetworks.nameServerFaults(SETTINGS, file))
+                .singleElement()
+                .asString()
+                .contains("name server 10.244.0.2", "--cluster-cidr");
+    }
+
+    @Test
+    void aNodeNeedsAnAddressThatPodsCanReach() {
+        Settings offline = Settings.of(Map.of("data-dir", "/d", "node-name", "one", "node-address", "127.0.0.1"));
+
+        assertThat(HostNetworks.loopbackFault(offline)).get().asString().contains("--node-address");
+        assertThat(HostNetworks.loopbackFault(SETTINGS)).isEmpty();
     }
 
     @Test

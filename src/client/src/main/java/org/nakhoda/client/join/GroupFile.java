@@ -78,7 +78,7 @@ public record GroupFile(Path directory) {
     private static void write(Path file, Properties properties) throws IOException {
         StringWriter text = new StringWriter();
         properties.store(text, null);
-        PrivateFiles.write(file, text.toString());
+        PrivateFiles.writeDurably(file, text.toString());
     }
 
     private static Properties read(Path file) throws IOException {

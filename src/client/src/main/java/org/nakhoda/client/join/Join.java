@@ -214,7 +214,8 @@ public final class Join {
 
     private void mark() throws IOException {
         PrivateFiles.createDirectory(layout.masters());
-        PrivateFiles.write(layout.joining(), "This machine has not finished joining; run `nakhoda join` again.\n");
+        PrivateFiles.writeDurably(
+                layout.joining(), "This machine has not finished joining; run `nakhoda join` again.\n");
     }
 
     private void unmark() throws IOException {
@@ -227,7 +228,7 @@ public final class Join {
         // the database server runs as another user and has to pass through
         FileTree.createPassable(layout.postgres());
         for (Map.Entry<String, String> file : admission.files().entrySet()) {
-            PrivateFiles.write(layout.data().resolve(file.getKey()), file.getValue());
+            PrivateFiles.writeDurably(layout.data().resolve(file.getKey()), file.getValue());
         }
         SettingsFile.writeChosen(layout.chosenSettings(), agreed);
         GroupFile.of(layout).write(admission.group(), admission.members());

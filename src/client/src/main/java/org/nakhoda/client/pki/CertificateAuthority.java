@@ -31,12 +31,15 @@ import org.bouncycastle.operator.OperatorCreationException;
 import org.bouncycastle.operator.jcajce.JcaContentSignerBuilder;
 import org.nakhoda.api.x509.Pem;
 
-/** The cluster's certificate authority: P-256 keys, ECDSA with SHA-256. */
+/** The cluster's certificate authority: P-256 keys, ECDSA with SHA-256. One that the user provides may have an RSA key. */
 final class CertificateAuthority {
     static final Duration OWN_LIFETIME = Duration.ofDays(3650);
     static final Duration LIFETIME = Duration.ofDays(365);
     /** Clocks of one cluster may differ by this much. */
     private static final Duration SKEW = Duration.ofHours(1);
+
+    /** A CA is never issued again, so it has to be valid after a clock that was ahead at its creation has been set back. */
+    private static final Duration OWN_BACKDATING = Duration.ofDays(366);
 
     private static final SecureRandom RANDOM = new SecureRandom();
 
@@ -64,7 +67,8 @@ final class CertificateAuthority {
         X500Name subject =
                 new X500NameBuilder(BCStyle.INSTANCE).addRDN(BCStyle.CN, name).build();
         try {
-            var builder = builder(subject, subject, pair.getPublic(), now, OWN_LIFETIME);
+            var builder =
+                    builder(subject, subject, pair.getPublic(), now.minus(OWN_BACKDATING), now.plus(OWN_LIFETIME));
             var extensions = new JcaX509ExtensionUtils();
             builder.addExtension(Extension.basicConstraints, true, new BasicConstraints(true));
             builder.addExtension(
@@ -91,7 +95,7 @@ final class CertificateAuthority {
         X500Name issuer =
                 X500Name.getInstance(certificate.getSubjectX500Principal().getEncoded());
         try {
-            var builder = builder(issuer, subject.build(), pair.getPublic(), now, LIFETIME);
+            var builder = builder(issuer, subject.build(), pair.getPublic(), now.minus(SKEW), now.plus(LIFETIME));
             var extensions = new JcaX509ExtensionUtils();
             builder.addExtension(Extension.basicConstraints, true, new BasicConstraints(false));
             builder.addExtension(Extension.keyUsage, true, new KeyUsage(KeyUsage.digitalSignature));
@@ -127,21 +131,17 @@ final class CertificateAuthority {
     }
 
     private static JcaX509v3CertificateBuilder builder(
-            X500Name issuer, X500Name subject, PublicKey publicKey, Instant now, Duration lifetime) {
+            X500Name issuer, X500Name subject, PublicKey publicKey, Instant from, Instant until) {
         return new JcaX509v3CertificateBuilder(
-                issuer,
-                new BigInteger(127, RANDOM).setBit(126),
-                Date.from(now.minus(SKEW)),
-                Date.from(now.plus(lifetime)),
-                subject,
-                publicKey);
+                issuer, new BigInteger(127, RANDOM).setBit(126), Date.from(from), Date.from(until), subject, publicKey);
     }
 
     private static X509Certificate sign(JcaX509v3CertificateBuilder builder, PrivateKey key)
             throws GeneralSecurityException {
+        String algorithm = key.getAlgorithm().equals("RSA") ? "SHA256withRSA" : "SHA256withECDSA";
         try {
             return new JcaX509CertificateConverter()
-                    .getCertificate(builder.build(new JcaContentSignerBuilder("SHA256withECDSA").build(key)));
+                    .getCertificate(builder.build(new JcaContentSignerBuilder(algorithm).build(key)));
         } catch (OperatorCreationException e) {
             throw new GeneralSecurityException(e);
         }

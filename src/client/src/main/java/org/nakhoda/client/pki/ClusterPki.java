@@ -5,8 +5,11 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.KeyPair;
+import java.security.cert.CertificateException;
 import java.security.cert.X509Certificate;
 import java.time.Clock;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -65,7 +68,7 @@ public final class ClusterPki {
         if (!accounts) {
             new Thread(accountKey, "account key").start();
         }
-        authority("ca", "nakhoda-ca", made);
+        requireValid(authority("ca", "nakhoda-ca", made).certificate());
         Span needed = Span.of(clock.instant(), settings.nodeName());
         node(settings, needed, made);
         master(settings, needed, made);
@@ -159,10 +162,9 @@ public final class ClusterPki {
         List<String> names = Stream.of(settings.nodeName(), settings.nodeAddress())
                 .distinct()
                 .toList();
-        if (Files.exists(certificateFile(SERVING))
-                && Files.exists(keyFile(SERVING))
-                && !Files.exists(unfinished(SERVING))) {
-            X509Certificate present = load(SERVING).certificate();
+        Optional<X509Certificate> intact = intact(SERVING);
+        if (intact.isPresent()) {
+            X509Certificate present = intact.get();
             Set<String> stated = SubjectNames.of(present);
             Identity identity = serving(name, List.copyOf(stated));
             // one of the cluster CA stays until the agent replaces it: during an upgrade, other masters trust no other
@@ -188,8 +190,9 @@ public final class ClusterPki {
     private X509Certificate kubeletCa(CertificateAuthority.Issued authority, List<String> made)
             throws IOException, GeneralSecurityException {
         Path file = directory.resolve(KubeletCa.FILE);
-        if (Files.exists(file)) {
-            X509Certificate present = Pem.certificate(Files.readString(file));
+        Optional<X509Certificate> intact = readable(file);
+        if (intact.isPresent()) {
+            X509Certificate present = intact.get();
             if (present.getSerialNumber().equals(authority.certificate().getSerialNumber())
                     && present.getNotAfter().compareTo(authority.certificate().getNotAfter()) == 0) {
                 return present;
@@ -197,7 +200,7 @@ public final class ClusterPki {
         }
         X509Certificate derived =
                 KubeletCa.derive(authority.certificate(), authority.key()).certificate();
-        PrivateFiles.write(file, Pem.encode(Pem.CERTIFICATE, derived.getEncoded()));
+        PrivateFiles.writeDurably(file, Pem.encode(Pem.CERTIFICATE, derived.getEncoded()));
         made.add("kubelet-ca");
         return derived;
     }
@@ -212,8 +215,14 @@ public final class ClusterPki {
 
     private CertificateAuthority.Issued authority(String file, String name, List<String> made)
             throws IOException, GeneralSecurityException {
-        if (Files.exists(certificateFile(file)) && Files.exists(keyFile(file))) {
+        boolean certificate = Files.exists(certificateFile(file));
+        boolean key = Files.exists(keyFile(file));
+        if (certificate && key) {
             return load(file);
+        }
+        // A new CA would silently lock out every node and kubeconfig.
+        if ((certificate || key) && !Files.exists(unfinished(file))) {
+            throw lostAuthority((key ? certificateFile(file) : keyFile(file)) + " is missing");
         }
         var authority = CertificateAuthority.create(name, clock.instant());
         store(file, authority);
@@ -231,20 +240,18 @@ public final class ClusterPki {
             Thread.currentThread().interrupt();
             throw new IOException("interrupted while the service accounts' key was made", e);
         }
-        PrivateFiles.write(
+        PrivateFiles.writeDurably(
                 directory.resolve("sa.pub"),
                 Pem.encode("PUBLIC KEY", pair.getPublic().getEncoded()));
-        PrivateFiles.write(
+        PrivateFiles.writeDurably(
                 directory.resolve("sa.key"),
                 Pem.encode("PRIVATE KEY", pair.getPrivate().getEncoded()));
     }
 
     private void ensure(Identity identity, CertificateAuthority.Issued authority, Span needed, List<String> made)
             throws IOException, GeneralSecurityException {
-        if (Files.exists(certificateFile(identity.file()))
-                && Files.exists(keyFile(identity.file()))
-                && !Files.exists(unfinished(identity.file()))
-                && serves(load(identity.file()).certificate(), identity, authority.certificate(), needed)) {
+        Optional<X509Certificate> present = intact(identity.file());
+        if (present.isPresent() && serves(present.get(), identity, authority.certificate(), needed)) {
             return;
         }
         store(
@@ -272,17 +279,70 @@ public final class ClusterPki {
                 && needed.within(certificate);
     }
 
+    /** Loads a CA. */
     private CertificateAuthority.Issued load(String file) throws IOException, GeneralSecurityException {
-        return new CertificateAuthority.Issued(
-                Pem.certificate(Files.readString(certificateFile(file))),
-                Pem.privateKey(Files.readString(keyFile(file))));
+        X509Certificate certificate = readable(certificateFile(file))
+                .orElseThrow(() -> lostAuthority(certificateFile(file) + " has no certificate in PEM form"));
+        try {
+            return new CertificateAuthority.Issued(certificate, Pem.privateKey(text(keyFile(file))));
+        } catch (GeneralSecurityException e) {
+            throw lostAuthority(keyFile(file) + " has no unencrypted PKCS #8 key (BEGIN PRIVATE KEY)");
+        }
+    }
+
+    private GeneralSecurityException lostAuthority(String problem) {
+        return new GeneralSecurityException(problem + ". Restore it from a backup or another master. " + startOver());
+    }
+
+    private String startOver() {
+        return "Otherwise delete " + directory
+                + " to get new CAs; all tokens and kubeconfigs then stop working, and other"
+                + " machines have to join again";
+    }
+
+    /** Java does not check the dates of a CA that it trusts, but kubectl and other clients do. */
+    private void requireValid(X509Certificate authority) throws GeneralSecurityException {
+        Instant now = clock.instant();
+        Instant from = authority.getNotBefore().toInstant();
+        Instant until = authority.getNotAfter().toInstant();
+        if (now.isBefore(from) || now.isAfter(until)) {
+            throw new GeneralSecurityException("this machine's clock says " + now.truncatedTo(ChronoUnit.SECONDS)
+                    + ", but the cluster's CA is valid from " + from + " to " + until
+                    + ". If the clock is wrong, set it. "
+                    + startOver());
+        }
+    }
+
+    /** Empty if the certificate or its key is missing, half replaced or damaged. It is then issued again. */
+    private Optional<X509Certificate> intact(String file) throws IOException {
+        if (!Files.exists(keyFile(file)) || Files.exists(unfinished(file))) {
+            return Optional.empty();
+        }
+        try {
+            Pem.privateKey(text(keyFile(file)));
+        } catch (GeneralSecurityException damaged) {
+            return Optional.empty();
+        }
+        return readable(certificateFile(file));
+    }
+
+    private static Optional<X509Certificate> readable(Path file) throws IOException {
+        try {
+            return Files.exists(file) ? Optional.of(Pem.certificate(text(file))) : Optional.empty();
+        } catch (CertificateException damaged) {
+            return Optional.empty();
+        }
+    }
+
+    private static String text(Path file) throws IOException {
+        return Pem.text(Files.readAllBytes(file));
     }
 
     /** The certificate comes last: by it those who use the two see that there are others. */
     private void store(String file, CertificateAuthority.Issued issued) throws IOException, GeneralSecurityException {
         PrivateFiles.write(unfinished(file), "");
-        PrivateFiles.write(keyFile(file), issued.keyPem());
-        PrivateFiles.write(certificateFile(file), issued.certificatePem());
+        PrivateFiles.writeDurably(keyFile(file), issued.keyPem());
+        PrivateFiles.writeDurably(certificateFile(file), issued.certificatePem());
         Files.delete(unfinished(file));
     }
 

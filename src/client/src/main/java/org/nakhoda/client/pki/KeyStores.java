@@ -1,5 +1,6 @@
 package org.nakhoda.client.pki;
 
+import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -7,6 +8,7 @@ import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.KeyStore;
 import java.security.SecureRandom;
+import java.security.cert.CertificateException;
 import java.security.cert.X509Certificate;
 import java.time.Clock;
 import java.util.HexFormat;
@@ -52,14 +54,17 @@ record KeyStores(Path directory, Clock clock) {
         keys.setKeyEntry(ALIAS, issued.key(), password.toCharArray(), new X509Certificate[] {
             issued.certificate(), authority.certificate()
         });
-        PrivateFiles.write(keyStore(), bytes(keys, password));
+        PrivateFiles.writeDurably(keyStore(), bytes(keys, password));
         writeTrusted(password, authority.certificate(), masters);
-        PrivateFiles.write(passwordFile(), password);
+        PrivateFiles.writeDurably(passwordFile(), password);
         made.add(ALIAS);
     }
 
     private Optional<String> password() throws IOException {
-        return Files.exists(passwordFile()) ? Optional.of(Files.readString(passwordFile())) : Optional.empty();
+        return Files.exists(passwordFile())
+                ? Optional.of(Files.readString(passwordFile()))
+                        .filter(password -> !password.trim().isEmpty())
+                : Optional.empty();
     }
 
     private static String newPassword() {
@@ -68,20 +73,31 @@ record KeyStores(Path directory, Clock clock) {
         return HexFormat.of().formatHex(random);
     }
 
-    /** What clients of the API server see; empty where there is none, as on a worker. */
+    /** What clients of the API server see; empty where there is none, as on a worker, or where it is damaged. */
     Optional<X509Certificate> shown() throws IOException, GeneralSecurityException {
         Optional<String> password = password();
         return password.isPresent() && Files.exists(keyStore())
-                ? Optional.ofNullable((X509Certificate)
-                        KeyStore.getInstance(keyStore().toFile(), password.get().toCharArray())
-                                .getCertificate(ALIAS))
+                ? Optional.ofNullable(
+                        (X509Certificate) read(keyStore(), password.get()).getCertificate(ALIAS))
                 : Optional.empty();
     }
 
     private boolean trusts(String password, X509Certificate authority, X509Certificate masters)
             throws IOException, GeneralSecurityException {
-        KeyStore trusted = KeyStore.getInstance(trustStore().toFile(), password.toCharArray());
+        KeyStore trusted = read(trustStore(), password);
         return authority.equals(trusted.getCertificate("ca")) && masters.equals(trusted.getCertificate("masters-ca"));
+    }
+
+    /** A damaged store counts as an empty one, so that it is written again. */
+    private static KeyStore read(Path file, String password) throws IOException, GeneralSecurityException {
+        byte[] content = Files.readAllBytes(file);
+        KeyStore store = KeyStore.getInstance("PKCS12");
+        try {
+            store.load(new ByteArrayInputStream(content), password.toCharArray());
+            return store;
+        } catch (IOException | CertificateException damaged) {
+            return empty();
+        }
     }
 
     private void writeTrusted(String password, X509Certificate authority, X509Certificate masters)
@@ -89,7 +105,7 @@ record KeyStores(Path directory, Clock clock) {
         KeyStore trusted = empty();
         trusted.setCertificateEntry("ca", authority);
         trusted.setCertificateEntry("masters-ca", masters);
-        PrivateFiles.write(trustStore(), bytes(trusted, password));
+        PrivateFiles.writeDurably(trustStore(), bytes(trusted, password));
     }
 
     Path keyStore() {

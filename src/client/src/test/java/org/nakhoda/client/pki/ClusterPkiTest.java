@@ -11,6 +11,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.security.GeneralSecurityException;
+import java.security.KeyPair;
 import java.security.KeyStore;
 import java.security.Signature;
 import java.security.cert.CertPathValidator;
@@ -327,6 +328,57 @@ class ClusterPkiTest {
 
         assertThat(renew(NOW)).hasSize(7);
         validate(apiServerCertificate());
+    }
+
+    @Test
+    void whatAPowerLossLeftEmptyIsIssuedAgain() throws Exception {
+        prepare(NOW, "10.0.0.5");
+        for (String file : List.of(
+                "scheduler.crt", "master.key", "kubelet.crt", "kubelet-ca.crt", "apiserver.p12", "truststore.p12")) {
+            Files.writeString(directory.resolve(file), "");
+        }
+
+        assertThat(prepare(NOW, "10.0.0.5"))
+                .containsExactlyInAnyOrder("scheduler", "master", "kubelet", "kubelet-ca", "apiserver");
+        Files.writeString(directory.resolve("keystore.password"), "");
+        assertThat(prepare(NOW, "10.0.0.5")).containsExactly("apiserver");
+        validate(apiServerCertificate());
+        assertThat(trusted()).contains(certificate("ca"));
+    }
+
+    @Test
+    void aCaWhoseKeyIsDamagedOrMissingIsReportedAndNeverReplaced() throws Exception {
+        prepare(NOW, "10.0.0.5");
+        X509Certificate ca = certificate("ca");
+
+        Files.writeString(directory.resolve("ca.key"), "");
+        assertThatThrownBy(() -> prepare(NOW, "10.0.0.5"))
+                .hasMessageContaining("ca.key has no")
+                .hasMessageContaining("Restore it");
+        Files.delete(directory.resolve("ca.key"));
+        assertThatThrownBy(() -> prepare(NOW, "10.0.0.5")).hasMessageContaining("ca.key is missing");
+
+        assertThat(certificate("ca")).isEqualTo(ca);
+    }
+
+    @Test
+    void aCaFromAClockThatWasAheadIsValidAndAClockOutsideItsDatesIsReported() throws Exception {
+        prepare(NOW.plus(Duration.ofDays(30)), "10.0.0.5");
+
+        certificate("ca").checkValidity(Date.from(NOW));
+        assertThatThrownBy(() -> prepare(Instant.parse("2018-06-22T11:12:01Z"), "10.0.0.5"))
+                .hasMessageContaining("clock says 2018-06-22T11:12:01Z");
+    }
+
+    @Test
+    void aCaWithAnRsaKeySigns() throws Exception {
+        KeyPair pair = CertificateAuthority.newKeyPair(Identity.Keys.RSA);
+        X509Certificate any = CertificateAuthority.create("own", NOW).certificate();
+
+        new CertificateAuthority(any, pair.getPrivate())
+                .issue(Identity.client("scheduler", "x"), NOW)
+                .certificate()
+                .verify(pair.getPublic());
     }
 
     @Test

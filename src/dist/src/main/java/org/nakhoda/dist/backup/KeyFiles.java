@@ -54,7 +54,7 @@ final class KeyFiles {
         }
         PrivateFiles.createDirectory(pki);
         for (KeyFile key : keys) {
-            PrivateFiles.write(pki.resolve(key.name()), key.content());
+            PrivateFiles.writeDurably(pki.resolve(key.name()), key.content());
         }
     }
 }

@@ -123,7 +123,7 @@ public final class Restore {
         }
         Files.deleteIfExists(asOf);
         if (checked.header.revision().isAfter(checked.revision)) {
-            PrivateFiles.write(asOf, checked.revision + "\n");
+            PrivateFiles.writeDurably(asOf, checked.revision + "\n");
         }
         Files.move(copy, backup, StandardCopyOption.ATOMIC_MOVE);
         return new Placed(checked.header, checked.revision, !checked.keys.isEmpty());

@@ -3,6 +3,7 @@ package org.nakhoda.dist.command;
 import java.io.IOException;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.NoSuchFileException;
+import java.security.GeneralSecurityException;
 import org.nakhoda.api.settings.InvalidSettingsException;
 import org.nakhoda.client.host.Failure;
 import org.nakhoda.client.join.ServerVersion;
@@ -57,7 +58,8 @@ public final class RootCommand {
                 System.err.println(invalid.getMessage());
                 return MISUSED;
             }
-            if (failure instanceof Failure) {
+            if (failure instanceof Failure
+                    || failure instanceof GeneralSecurityException && failure.getMessage() != null) {
                 System.err.println(failure.getMessage());
             } else if (failure instanceof IOException fault) {
                 System.err.println(explain(fault));

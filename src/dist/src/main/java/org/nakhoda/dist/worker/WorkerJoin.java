@@ -100,7 +100,7 @@ public final class WorkerJoin {
         SignedKey identity = certified(api);
         try (CommandLock lock = CommandLock.take(layout)) {
             PrivateFiles.createDirectory(layout.pki());
-            PrivateFiles.write(authorityFile(), Pem.encode("CERTIFICATE", authority.getEncoded()));
+            PrivateFiles.writeDurably(authorityFile(), Pem.encode("CERTIFICATE", authority.getEncoded()));
             new CertificateFiles(layout.pki(), IDENTITY).replace(identity);
             SettingsFile.writeChosen(layout.chosenSettings(), agreed);
             // The agent of a removed worker may still be running. The supervisor restarts it with the new certificate.

@@ -26,12 +26,25 @@ public final class FileTree {
         Files.setPosixFilePermissions(folder, PosixFilePermissions.fromString("rwxr-xr-x"));
     }
 
+    /** Like {@link #delete}, but if the path itself is a link, the directory behind it is emptied and both stay. */
+    public static void deleteThroughLink(Path tree) throws IOException {
+        if (Files.isSymbolicLink(tree) && Files.isDirectory(tree)) {
+            delete(tree.toRealPath(), true);
+        } else {
+            delete(tree);
+        }
+    }
+
     /**
      * Deletes a folder with everything in it, if it is there. Links are deleted, not followed. A mount point is only emptied.
      *
      * @throws IOException before anything is deleted, if something is mounted inside: that would be somebody else's data
      */
     public static void delete(Path tree) throws IOException {
+        delete(tree, false);
+    }
+
+    private static void delete(Path tree, boolean onlyEmpty) throws IOException {
         if (!Files.exists(tree, LinkOption.NOFOLLOW_LINKS)) {
             return;
         }
@@ -53,7 +66,7 @@ public final class FileTree {
 
             @Override
             public FileVisitResult postVisitDirectory(Path directory, IOException failure) throws IOException {
-                if (!directory.equals(tree) || !Mount.isAt(tree)) {
+                if (!directory.equals(tree) || !(onlyEmpty || Mount.isAt(tree))) {
                     Files.deleteIfExists(directory);
                 }
                 return FileVisitResult.CONTINUE;

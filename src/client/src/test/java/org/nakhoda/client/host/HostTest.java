@@ -58,6 +58,20 @@ class HostTest {
     }
 
     @Test
+    void aDataDirectoryThatIsALinkIsEmptiedAndLinksInsideAreNotFollowed() throws IOException {
+        Path target = Files.createDirectory(directory.resolve("target"));
+        Path outside = Files.createFile(
+                Files.createDirectory(directory.resolve("outside")).resolve("file"));
+        Files.createSymbolicLink(Files.createDirectory(target.resolve("pki")).resolve("link"), outside.getParent());
+        Path link = Files.createSymbolicLink(directory.resolve("data"), target);
+
+        FileTree.deleteThroughLink(link);
+
+        assertThat(link).isSymbolicLink().isEmptyDirectory();
+        assertThat(outside).exists();
+    }
+
+    @Test
     void aFolderThatOthersHaveToPassIsOpenToThem() throws IOException {
         Path closed = Files.createDirectory(
                 directory.resolve("closed"),

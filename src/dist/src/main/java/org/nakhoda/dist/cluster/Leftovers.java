@@ -18,6 +18,7 @@ import java.util.TreeSet;
 import java.util.stream.Stream;
 import org.nakhoda.client.host.Command;
 import org.nakhoda.client.host.Layout;
+import org.nakhoda.client.host.Mount;
 import org.nakhoda.client.host.ProcessRef;
 import org.nakhoda.dist.runtime.Containerd;
 
@@ -103,11 +104,11 @@ final class Leftovers {
 
     /** Deepest first. Disks that an administrator has mounted for a whole subdirectory, or for a volume, stay. */
     private void unmount(List<String> removed) throws IOException, InterruptedException {
-        List<String> mounts = Files.readAllLines(Path.of("/proc/self/mounts")).stream()
-                .map(line -> line.split(" ")[1].replace("\\040", " "))
-                .filter(point -> point.startsWith(layout.data() + "/"))
-                .filter(point -> !Path.of(point).getParent().equals(layout.data())
-                        && !Path.of(point).startsWith(layout.volumes()))
+        Path data = layout.data().toRealPath();
+        Path volumes = new Layout(data).volumes();
+        List<String> mounts = Mount.pointsUnder(data).stream()
+                .filter(point -> point.getNameCount() > data.getNameCount() + 1 && !point.startsWith(volumes))
+                .map(Path::toString)
                 .sorted(Comparator.reverseOrder())
                 .toList();
         for (String mount : mounts) {

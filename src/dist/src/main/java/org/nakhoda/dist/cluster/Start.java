@@ -3,8 +3,9 @@ package org.nakhoda.dist.cluster;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.security.GeneralSecurityException;
+import java.security.cert.CertificateException;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
@@ -175,11 +176,16 @@ public final class Start {
     }
 
     /** A worker's agent renews its certificate while it runs; one that was away for too long is nobody any more. */
-    private void checkIdentity() throws Failure, IOException, GeneralSecurityException {
+    private void checkIdentity() throws Failure, IOException {
         Path file = layout.pki().resolve("kubelet-client.crt");
-        Instant end = Files.exists(file)
-                ? Pem.certificate(Files.readString(file)).getNotAfter().toInstant()
-                : Instant.MIN;
+        Instant end;
+        try {
+            end = Pem.certificate(Pem.text(Files.readAllBytes(file)))
+                    .getNotAfter()
+                    .toInstant();
+        } catch (NoSuchFileException | CertificateException missingOrDamaged) {
+            end = Instant.MIN;
+        }
         if (Instant.now().isAfter(end)) {
             throw new Failure(
                     "this worker has no certificate that is still valid; let it join again: `nakhoda token --worker`"
@@ -246,7 +252,10 @@ public final class Start {
             images.get();
             progress.done("images", "");
         } catch (ExecutionException e) {
-            throw new Failure("the images cannot be imported: " + e.getCause().getMessage());
+            throw e.getCause() instanceof Failure failure
+                    ? failure
+                    : new Failure(
+                            "the images cannot be imported: " + e.getCause().getMessage());
         }
         ApiProbe asNode = settings.worker() ? api : ApiProbe.asNode(settings, layout);
         waiting.await(
@@ -276,6 +285,10 @@ public final class Start {
                 }
                 Thread.sleep(POLL.toMillis());
             }
+            Optional<String> broken = containerd.pluginFault();
+            if (broken.isPresent()) {
+                throw new Failure(broken.get());
+            }
             containerd.admitUserNamespaces();
             BundledImages.assemble(distribution.images());
             List<String> present = containerd.images();
@@ -284,7 +297,9 @@ public final class Start {
                     containerd.importImage(image.getValue());
                 }
             }
-            new ImageArchives(layout).importAll(settings.node().images().archives());
+            new ImageArchives(layout)
+                    .importAll(settings.node().images().archives())
+                    .forEach(progress::say);
         } catch (IOException e) {
             throw new java.io.UncheckedIOException(e.getMessage(), e);
         } catch (Failure e) {

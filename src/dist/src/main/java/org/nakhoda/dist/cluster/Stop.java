@@ -75,7 +75,7 @@ public final class Stop {
             }
             if (purge && troubles.isEmpty()) {
                 attempt("data", () -> {
-                    FileTree.delete(layout.data());
+                    FileTree.deleteThroughLink(layout.data());
                     progress.say(layout.data() + " is deleted");
                 });
                 if (worker) {
@@ -179,12 +179,23 @@ public final class Stop {
         stop(ClusterProcesses.NODE);
         Optional<Process> runtime = runtimeForCleanup(settings);
         try {
+            if (settings.criSocket().isEmpty()) {
+                bypassBrokenRuntime();
+            }
             cleanUpNode(settings);
         } finally {
             if (runtime.isPresent()) {
                 runtime.get().destroy();
                 runtime.get().waitFor();
             }
+        }
+    }
+
+    /** Without its socket the cleanup does not wait for the runtime, and the containers are removed with the other leftovers. */
+    private void bypassBrokenRuntime() throws IOException, InterruptedException {
+        Containerd containerd = new Containerd(layout);
+        if (!containerd.answers() || containerd.pluginFault().isPresent()) {
+            Files.deleteIfExists(containerd.socket());
         }
     }
 

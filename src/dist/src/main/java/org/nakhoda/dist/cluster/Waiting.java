@@ -8,6 +8,7 @@ import org.nakhoda.client.host.Failure;
 import org.nakhoda.client.host.Layout;
 import org.nakhoda.client.host.PidFile;
 import org.nakhoda.dist.progress.Progress;
+import org.nakhoda.dist.runtime.Containerd;
 import org.nakhoda.dist.supervise.EndRecord;
 import org.nakhoda.dist.supervise.Supervisor;
 
@@ -104,8 +105,11 @@ final class Waiting {
         }
         for (String component : COMPONENTS) {
             if (new EndRecord(layout.run(), component).failuresSince(begin) >= HOPELESS) {
+                String advice = component.equals(ClusterProcesses.CONTAINERD)
+                        ? ". " + new Containerd(layout).resetAdvice()
+                        : "";
                 throw new Failure("the process " + component + " ends as soon as it is started; its log is "
-                        + layout.log(component) + "\n" + Logs.reason(layout.log(component)));
+                        + layout.log(component) + advice + "\n" + Logs.reason(layout.log(component)));
             }
         }
     }

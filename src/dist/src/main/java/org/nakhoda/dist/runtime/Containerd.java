@@ -10,6 +10,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.nakhoda.api.settings.Settings;
 import org.nakhoda.client.host.Command;
@@ -27,6 +28,8 @@ public final class Containerd {
     public static final String NAMESPACE = "k8s.io";
     /** The kernel takes 107 bytes of path for a socket. */
     private static final int LONGEST_SOCKET_PATH = 107;
+
+    private static final Pattern PLUGIN_ERROR = Pattern.compile("(?m)^\\s+Message:\\s+(.+)$");
 
     private static final Pattern IMPORTED = Pattern.compile("(?m)^unpacking (\\S+) \\(");
 
@@ -249,6 +252,31 @@ public final class Containerd {
                     "containerd does not list its tasks: " + result.output().strip());
         }
         return result.lines();
+    }
+
+    /** containerd keeps running, and answers, when a plugin that pods need has failed to load. */
+    public Optional<String> pluginFault() throws IOException, InterruptedException {
+        return pluginFault(
+                ctr("plugins", "list", "--detailed", "id==bolt", "id==cri").output());
+    }
+
+    Optional<String> pluginFault(String pluginDetails) {
+        Matcher error = PLUGIN_ERROR.matcher(pluginDetails);
+        if (!error.find()) {
+            return Optional.empty();
+        }
+        String message = error.group(1).strip();
+        // The runtime has no error code for this.
+        String remedy = message.contains("fsnotify")
+                ? "Raise the limit with `sysctl fs.inotify.max_user_instances=1024`, then run `nakhoda down` and `nakhoda up`"
+                : resetAdvice();
+        return Optional.of(
+                "containerd cannot run pods: " + message + ". Its log is " + layout.log("containerd") + ". " + remedy);
+    }
+
+    public String resetAdvice() {
+        return "If containerd's state is damaged, as after a power loss, run `nakhoda down`, delete "
+                + layout.containerd() + " and run `nakhoda up`; volumes are kept, and images are pulled again";
     }
 
     /** Whether it answers. */

@@ -22,13 +22,16 @@ import org.nakhoda.client.host.PrivateFiles;
  * gone; the names of all of them are left where the agent finds that it must not remove them.
  */
 public record ImageArchives(Layout layout) {
-    /** @throws IOException naming the archive that cannot be imported */
-    public void importAll(Optional<Path> folder) throws IOException, InterruptedException {
+    /**
+     * @return a warning for each file that looks like an archive and was skipped
+     * @throws IOException naming the archive that cannot be imported
+     */
+    public List<String> importAll(Optional<Path> folder) throws IOException, InterruptedException {
         Path journal = layout.containerd().resolve("archives.properties");
         if (folder.isEmpty()) {
             Files.deleteIfExists(journal);
             Files.deleteIfExists(layout.archivedImages());
-            return;
+            return List.of();
         }
         Properties before = new Properties();
         if (Files.exists(journal)) {
@@ -52,6 +55,18 @@ public record ImageArchives(Layout layout) {
         StringWriter text = new StringWriter();
         now.store(text, "The images of each archive that was imported.");
         PrivateFiles.write(journal, text.toString());
+        return skipped(folder.get());
+    }
+
+    static List<String> skipped(Path folder) throws IOException {
+        try (Stream<Path> files = Files.list(folder)) {
+            return files.map(file -> file.getFileName().toString())
+                    .filter(name -> name.matches("[^.].*\\.(tar\\.(zst|zstd|xz|bz2|lz4)|tzst|txz|tbz2?|zip)"))
+                    .sorted()
+                    .map(name -> "warning: image-archives: " + name
+                            + " is not imported; decompress it, because only .tar, .tar.gz and .tgz are read")
+                    .toList();
+        }
     }
 
     private static List<Path> archives(Path folder) throws IOException {

@@ -40,6 +40,24 @@ class ContainerdTest {
     }
 
     @Test
+    void aPluginThatFailedToLoadIsReportedWithItsRemedy() {
+        Containerd containerd = new Containerd(new Layout(Path.of("/data")));
+        String healthy = "Type:          io.containerd.metadata.v1\nID:            bolt\n";
+        String failed = healthy + "Error:        \n       Code:        Unknown\n       Message:     ";
+
+        assertThat(containerd.pluginFault(healthy)).isEmpty();
+        assertThat(containerd.pluginFault(failed + "invalid database\n"))
+                .get()
+                .asString()
+                .contains("invalid database", "delete /data/containerd");
+        assertThat(containerd.pluginFault(failed + "failed to create fsnotify watcher: too many open files\n"))
+                .get()
+                .asString()
+                .contains("fs.inotify.max_user_instances")
+                .doesNotContain("delete");
+    }
+
+    @Test
     void theRestartMonitorIsDisabled() {
         String config = new Containerd(new Layout(Path.of("/data"))).render(settings("/data"), false, false);
 

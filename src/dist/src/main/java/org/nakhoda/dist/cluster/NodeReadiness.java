@@ -22,6 +22,7 @@ final class NodeReadiness implements Waiting.Look {
     private final String path;
     private Sight agent = Sight.waiting("waiting for its agent");
     private int looks;
+    private boolean podNetworkFull;
 
     /**
      * @param asNode asks with the agent's certificate
@@ -42,13 +43,46 @@ final class NodeReadiness implements Waiting.Look {
         if (spoken) {
             // another network comes by manifests, for which the cluster has to be up
             boolean whole = ApiProbe.isReadyNode(node.body()) || !settings.ownNetwork();
-            return whole ? Sight.READY : Sight.waiting(notReady(Json.parse(node.body())));
+            return whole ? Sight.READY : whyNotReady(Json.parse(node.body()));
         }
         looks++;
         if (looks % SELDOM == 0) {
             agent = agent(asNode.answer(path));
         }
         return agent;
+    }
+
+    private Sight whyNotReady(JsonNode node) throws InterruptedException {
+        if (hasPodCidr(node)) {
+            return Sight.waiting(notReady(node));
+        }
+        looks++;
+        if (looks % SELDOM == 0) {
+            podNetworkFull = isPodNetworkFull();
+        }
+        return podNetworkFull
+                ? Sight.broken(
+                        "other nodes have all of cluster-cidr "
+                                + settings.clusterCidrs().get(0) + ", a /" + settings.nodeCidrMask()
+                                + " each. Remove a node, or create a cluster with a larger cluster-cidr or a longer node-cidr-mask")
+                : Sight.waiting(notReady(node));
+    }
+
+    private boolean isPodNetworkFull() throws InterruptedException {
+        ApiProbe.Answer nodes = api.answer("/api/v1/nodes");
+        long parts =
+                1L << (settings.nodeCidrMask() - settings.clusterCidrs().get(0).prefixLength());
+        return nodes.ok()
+                && Json.parse(nodes.body())
+                                .path("items")
+                                .valueStream()
+                                .filter(NodeReadiness::hasPodCidr)
+                                .count()
+                        >= parts;
+    }
+
+    private static boolean hasPodCidr(JsonNode node) {
+        return !node.at("/spec/podCIDR").asString("").isEmpty();
     }
 
     /** @param answer to a question that every node's agent may ask */

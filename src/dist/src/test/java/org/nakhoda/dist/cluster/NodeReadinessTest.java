@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Path;
 import java.time.Instant;
+import java.util.Collections;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -46,6 +47,19 @@ class NodeReadinessTest {
 
         assertThat(node.now()).isEqualTo(Sight.waiting("the pod network is not set up"));
         assertThat(node.now()).isEqualTo(Sight.READY);
+    }
+
+    @Test
+    void aNodeForWhichNoPodAddressesAreLeftIsToldSo() throws Exception {
+        String others = String.join(",", Collections.nCopies(256, "{\"spec\": {\"podCIDR\": \"10.244.0.0/24\"}}"));
+        server.says(NODE, 200, condition("False", "the pod network is not set up"))
+                .says("GET /api/v1/nodes", 200, "{\"items\": [" + others + "]}")
+                .says(LEASE, 200, "{\"spec\": {\"renewTime\": \"2026-12-01T10:00:01.000000Z\"}}");
+
+        assertThat(settled(node(directory.resolve("one")))).satisfies(sight -> {
+            assertThat(sight.lasting()).isTrue();
+            assertThat(sight.lacks()).contains("all of cluster-cidr 10.244.0.0/16");
+        });
     }
 
     @Test

@@ -122,10 +122,16 @@ public final class HostChecks {
 
     /** What a node needs besides, and can be looked at when the host's packages are there. */
     public List<Check> ofNode() {
-        return settings.controlPlaneOnly()
-                ? List.of()
-                : List.of(new Check(
-                        "kernel", () -> Kernel.lacks(settings.criSocket().isEmpty())));
+        return settings.controlPlaneOnly() ? List.of() : List.of(new Check("kernel", this::kernelFaults));
+    }
+
+    private List<String> kernelFaults() throws IOException, InterruptedException {
+        boolean ownRuntime = settings.criSocket().isEmpty();
+        List<String> faults = Kernel.lacks(ownRuntime);
+        Path root = layout.containerd().resolve("root");
+        return faults.isEmpty() && ownRuntime && !Files.exists(root)
+                ? Kernel.layersFault(root).stream().toList()
+                : faults;
     }
 
     /** The packages that are missing; a start installs them where it can. */

@@ -29,6 +29,13 @@ public final class Kernel {
             "mount -t tmpfs trial /tmp && cd /tmp && mkdir lower upper work all"
                     + " && mount -t overlay trial -o lowerdir=lower,upperdir=upper,workdir=work all");
 
+    private static final String LAYERS_IN_DIRECTORY = """
+        trial=$(mktemp -d "$0/.nakhoda-trial-XXXXXX") || exit
+        trap 'cd /; rm -rf "$trial"' EXIT
+        cd "$trial" && mkdir lower upper work all &&
+            unshare --mount mount -t overlay trial -o lowerdir=lower,upperdir=upper,workdir=work all
+        """;
+
     private Kernel() {}
 
     /**
@@ -59,6 +66,25 @@ public final class Kernel {
             }
         }
         return faults;
+    }
+
+    /**
+     * Whether containers can have their writable layers in a directory. NFS, FUSE and older ZFS cannot hold them. For root.
+     *
+     * @param directory need not exist yet
+     */
+    public static Optional<String> layersFault(Path directory) throws IOException, InterruptedException {
+        Path present = directory;
+        while (!Files.isDirectory(present)) {
+            present = present.getParent();
+        }
+        Command.Result result = Command.attempt("sh", "-c", LAYERS_IN_DIRECTORY, present.toString());
+        return result.ok()
+                ? Optional.empty()
+                : Optional.of(
+                        "the file system of " + present + " cannot hold containers' overlay file systems ("
+                                + firstLine(result)
+                                + "); choose a directory on ext4, XFS or Btrfs with --data-dir, or use another runtime with --cri-socket");
     }
 
     private static String firstLine(Command.Result result) {

@@ -9,8 +9,32 @@ import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.nakhoda.client.host.Command;
 
 class KernelTest {
+    @Test
+    void overlaysAreTriedOnTheDataDirectorysFileSystem(@TempDir Path disk) throws Exception {
+        assumeTrue(
+                Command.attempt("mount", "-t", "tmpfs", "disk", disk.toString()).ok(), "needs root");
+        try {
+            assertThat(Kernel.layersFault(disk.resolve("data/containerd"))).isEmpty();
+            assertThat(disk).isEmptyDirectory();
+
+            // an overlay cannot be another's upper directory, as NFS cannot
+            Command.run(
+                    "sh",
+                    "-c",
+                    "cd \"$0\" && mkdir l u w m && mount -t overlay o -o lowerdir=l,upperdir=u,workdir=w m",
+                    disk.toString());
+            assertThat(Kernel.layersFault(disk.resolve("m/data")))
+                    .get()
+                    .asString()
+                    .contains("--data-dir");
+        } finally {
+            Command.run("umount", "--recursive", disk.toString());
+        }
+    }
+
     @TempDir
     Path groups;
 

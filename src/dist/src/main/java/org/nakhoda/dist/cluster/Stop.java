@@ -29,6 +29,7 @@ import org.nakhoda.dist.supervise.Supervisor;
  */
 public final class Stop {
     private static final Duration PATIENCE = Duration.ofSeconds(30);
+    private static final Duration RUNTIME_START_TIMEOUT = Duration.ofMinutes(2);
 
     private final Layout layout;
     private final Distribution distribution;
@@ -180,7 +181,7 @@ public final class Stop {
         Optional<Process> runtime = runtimeForCleanup(settings);
         try {
             if (settings.criSocket().isEmpty()) {
-                bypassBrokenRuntime();
+                bypassBrokenRuntime(runtime);
             }
             cleanUpNode(settings);
         } finally {
@@ -192,9 +193,20 @@ public final class Stop {
     }
 
     /** Without its socket the cleanup does not wait for the runtime, and the containers are removed with the other leftovers. */
-    private void bypassBrokenRuntime() throws IOException, InterruptedException {
+    private void bypassBrokenRuntime(Optional<Process> startedForCleanup) throws IOException, InterruptedException {
         Containerd containerd = new Containerd(layout);
-        if (!containerd.answers() || containerd.pluginFault().isPresent()) {
+        PidFile pidFile = new PidFile(layout.run(), ClusterProcesses.CONTAINERD);
+        long deadline = System.nanoTime() + RUNTIME_START_TIMEOUT.toNanos();
+        boolean answers = containerd.answers();
+        // one that is still starting is not broken
+        while (!answers
+                && System.nanoTime() < deadline
+                && startedForCleanup.map(Process::isAlive).orElseGet(() -> pidFile.running()
+                        .isPresent())) {
+            Thread.sleep(100);
+            answers = containerd.answers();
+        }
+        if (!answers || containerd.pluginFault().isPresent()) {
             Files.deleteIfExists(containerd.socket());
         }
     }

@@ -72,7 +72,10 @@ class RestoredObjectsIT {
 
         within(TIMEOUT, () -> isSettled(restored));
         // The Job's former pod has no owner, so its finalizer has to be removed for it.
-        kubectl.ok("delete namespace %s %s --timeout=50s", original, restored);
+        kubectl.ok("delete namespace %s %s --wait=false", original, restored);
+        within(TIMEOUT, () -> assertThat(
+                        kubectl.ok("get namespace %s %s --ignore-not-found -o name", original, restored))
+                .isEqualTo(""));
     }
 
     private void restore(ObjectNode object, String namespace) {

@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -16,6 +17,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.nakhoda.api.settings.Settings;
 import org.nakhoda.db.masters.MasterStatus;
+import org.nakhoda.db.masters.MastersException;
 import org.nakhoda.db.postgres.EmbeddedPostgres;
 import org.nakhoda.db.postgres.NewDatabase;
 import org.nakhoda.db.store.ClusterStore;
@@ -94,9 +96,50 @@ class RefusedConnectionsTest {
         execute("alter role m1 password 'second'");
         disconnectLeader();
 
-        Eventually.holds(
-                () -> masters.leading().filter(name -> !name.equals("m1")).isPresent());
-        masters.leader().commit(create(key("a"), "1")).join();
+        awaitWriteAtOneOf(epoch, "m2", "m3");
+    }
+
+    @Test
+    void anElectedMasterThatAloneCannotConnectHandsOver() throws Exception {
+        masters.handOver("m2");
+        long before = masters.leader().epoch().orElseThrow();
+        execute("alter role m1 password 'second'");
+
+        elect("m1");
+
+        awaitWriteAtOneOf(before, "m2", "m3");
+    }
+
+    @Test
+    void theOnlyMasterThatCanConnectLeads() throws Exception {
+        execute("alter role others password 'second'");
+
+        elect("m2");
+
+        awaitWriteAtOneOf(epoch, "m1");
+    }
+
+    /** Transfers Raft leadership, whether or not that master can then lead. */
+    private void elect(String name) throws Exception {
+        Eventually.holds(() -> {
+            Optional<String> leading = masters.leading();
+            try {
+                if (leading.isPresent()) {
+                    masters.get(leading.get()).masters().orElseThrow().transfer(name);
+                }
+                return leading.isPresent();
+            } catch (MastersException notYet) {
+                return false;
+            }
+        });
+    }
+
+    /** Leadership may move more than once on a busy machine, so whoever leads is looked up for each attempt. */
+    private void awaitWriteAtOneOf(long afterEpoch, String... names) throws Exception {
+        Eventually.holds(() -> Stream.of(names)
+                .map(masters::get)
+                .filter(store -> store.epoch().orElse(0L) > afterEpoch)
+                .anyMatch(store -> store.commit(create(key("a"), "1")).join() != null));
     }
 
     private void disconnectLeader() throws SQLException {

@@ -106,7 +106,7 @@ final class GroupService implements PeerService {
 
     private ObjectNode fence(long term) throws PeerException, InterruptedException {
         try {
-            Optional<Replica.Position> position = keeper.fence(term);
+            Optional<Replica.Position> position = keeper.fenceForOther(term);
             ObjectNode answer = Json.object().put("counts", position.isPresent());
             position.ifPresent(here -> answer.put("epoch", here.epoch()).put("end", here.end()));
             return answer;

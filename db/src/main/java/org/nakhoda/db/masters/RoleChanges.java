@@ -27,7 +27,7 @@ import org.slf4j.LoggerFactory;
  *                  leads in Raft, and the promotion succeeds
  *   FOLLOWING ──────────────> TAKING_OVER ──────────────────> LEADING
  *     ^  ^                         │                             │
- *     │  └── another knows more, or the term is over             │ leads no more, its database died or was taken
+ *     │  └── another can do better, or the term is over          │ leads no more, its database died or was taken
  *     └──────────────────────────────────────────────────────────┘
  * </pre>
  *
@@ -51,6 +51,7 @@ final class RoleChanges implements Consensus.Listener, AutoCloseable {
     private final Executor work;
     private final OtherMasters others;
     private final LeadershipTransfer transfer;
+    private final TakeoverRetry retry;
     private final CurrentRole current;
     private final ScheduledExecutorService roles;
     private final Object lock = new Object();
@@ -81,6 +82,7 @@ final class RoleChanges implements Consensus.Listener, AutoCloseable {
         this.work = work;
         this.others = new OtherMasters(self, group.peers(), work);
         this.transfer = new LeadershipTransfer(group::consensus, replica);
+        this.retry = new TakeoverRetry(self.name(), this::reachesDatabase, System::nanoTime);
         this.roles = Executors.newSingleThreadScheduledExecutor(threads);
         keeper.beforeFence(this::loseDatabase);
         replica.onDeath(this::databaseDied);
@@ -151,15 +153,18 @@ final class RoleChanges implements Consensus.Listener, AutoCloseable {
                         .filter(tenure -> tenure.term() == term.getAsLong())
                         .isPresent();
                 // whatever took the database or the writer away, and whoever did: what holds now counts
-                if (!leads || !store.leads() || !keeper.takesWrites()) {
+                if ((!leads || !store.leads() || !keeper.takesWrites()) && retry.due()) {
                     takeOver(term.getAsLong());
                 }
             } else if (term.isEmpty() && !current.is(Role.FOLLOWING)) {
                 becomeFollower();
+            } else if (follower.connectedTo().isPresent()) {
+                retry.reset();
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         } catch (RuntimeException e) {
+            retry.failed();
             LOG.error("this master's role could not be changed; trying again", e);
         }
     }
@@ -179,15 +184,32 @@ final class RoleChanges implements Consensus.Listener, AutoCloseable {
             open(term, promoted.epoch(), begin);
         } else if (outcome instanceof Promotion.Outcome.HandOver handOver) {
             LOG.info("{} knows more: it is to lead", handOver.name());
-            if (!transfer.atOnce(handOver.name())) {
-                Thread.sleep(TICK.toMillis());
-            }
+            transfer.atOnce(handOver.name());
         } else if (outcome instanceof Promotion.Outcome.Abandoned abandoned) {
             LOG.info("not leading in term {}: {}", term, abandoned.why());
+        }
+        if (current.is(Role.TAKING_OVER) && consensus().leadingTerm().equals(OptionalLong.of(term))) {
+            handOverIfDisconnected();
+            retry.failed();
         }
         if (current.is(Role.TAKING_OVER) && consensus().leadingTerm().isEmpty()) {
             becomeFollower();
         }
+    }
+
+    private void handOverIfDisconnected() {
+        if (replica.shared()) {
+            retry.successor(consensus().voters()).ifPresent(name -> {
+                LOG.warn("This master cannot write to the database, but {} can: handing over leadership", name);
+                transfer.atOnce(name);
+            });
+        }
+    }
+
+    private boolean reachesDatabase(String name) {
+        return name.equals(self.name())
+                ? store.probeExternalDatabase().isEmpty()
+                : group.roster().member(name).filter(others::reachesDatabase).isPresent();
     }
 
     /** The first of a group enters itself; a member whose addresses have changed says so. */
@@ -224,12 +246,14 @@ final class RoleChanges implements Consensus.Listener, AutoCloseable {
             LOG.error("this master cannot lead: {}", e.getMessage());
             current.broke();
             handToAnyOther();
+            retry.failed();
             return;
         } catch (SQLException | RuntimeException e) {
             LOG.warn("epoch {} could not begin", epoch, e);
             current.broke();
             return;
         }
+        retry.reset();
         current.lead(begun);
         begun.start();
         LOG.info("leading in term {} and epoch {} after {} ms", term, epoch, (System.nanoTime() - begin) / 1_000_000);
@@ -307,7 +331,7 @@ final class RoleChanges implements Consensus.Listener, AutoCloseable {
         if (!replica.shared()) {
             return true;
         }
-        if (group.roster().member(name).filter(others::reachesDatabase).isEmpty()) {
+        if (!reachesDatabase(name)) {
             return false;
         }
         try {

@@ -91,6 +91,20 @@ final class StandbyKeeper {
      */
     Optional<Replica.Position> fence(long term)
             throws FencedException, IOException, SQLException, InterruptedException {
+        return fence(term, true);
+    }
+
+    /**
+     * {@link #fence} for another master's takeover. That master reads the position of a shared database itself, so this one need not
+     * be able to connect, and answers with the lowest position.
+     */
+    Optional<Replica.Position> fenceForOther(long term)
+            throws FencedException, IOException, SQLException, InterruptedException {
+        return fence(term, !replica.shared());
+    }
+
+    private Optional<Replica.Position> fence(long term, boolean readPosition)
+            throws FencedException, IOException, SQLException, InterruptedException {
         promise(term);
         beforeFence.run();
         if (!complete()) {
@@ -100,7 +114,7 @@ final class StandbyKeeper {
         orders.lockInterruptibly();
         try {
             detach();
-            return Optional.of(replica.position());
+            return Optional.of(readPosition ? replica.position() : new Replica.Position(false, 0, 0));
         } finally {
             orders.unlock();
         }

@@ -16,20 +16,10 @@ import org.nakhoda.api.settings.Settings;
 import org.nakhoda.db.postgres.DatabaseServer;
 import org.nakhoda.db.postgres.ExternalPostgres;
 
-/**
- * Debian's PgBouncer in transaction mode, in its strictest form: it resets the session after every transaction. The package is
- * downloaded and unpacked, because installing it would enable a service.
- */
+/** Debian's PgBouncer in transaction mode, in its strictest form: it resets the session after every transaction. */
 final class PgBouncer implements AutoCloseable {
     private static final Path UNPACKED = Path.of("target", "pgbouncer").toAbsolutePath();
-    private static final String UNPACK = """
-            set -e
-            libraries=$(apt-cache depends pgbouncer | sed -nE 's/^ *Depends: (libc-?ares.*|libevent.*)/\\1/p')
-            apt-get -qq -o APT::Sandbox::User="$(id -un)" download pgbouncer $libraries
-            for package in *.deb; do dpkg-deb -x "$package" root; done
-            cp -L root/usr/lib/*/lib*.so.* .
-            cp root/usr/sbin/pgbouncer .
-            """;
+    private static final Path UNPACK = Path.of("../src/it/unpack-pgbouncer");
 
     private final Path directory = TestServers.directory("nakhoda-pgbouncer-");
     private final int port = FreePorts.on("127.0.0.1");
@@ -56,11 +46,7 @@ final class PgBouncer implements AutoCloseable {
     }
 
     private static void unpack() throws IOException, InterruptedException {
-        if (Files.exists(UNPACKED.resolve("pgbouncer"))) {
-            return;
-        }
-        Process shell = new ProcessBuilder("sh", "-c", UNPACK)
-                .directory(Files.createDirectories(UNPACKED).toFile())
+        Process shell = new ProcessBuilder(UNPACK.toString(), UNPACKED.toString())
                 .redirectErrorStream(true)
                 .start();
         String output = new String(shell.getInputStream().readAllBytes(), StandardCharsets.UTF_8);

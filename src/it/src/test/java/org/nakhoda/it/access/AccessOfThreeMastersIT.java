@@ -19,9 +19,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.nakhoda.api.json.Json;
 import org.nakhoda.it.access.AccessChecks.Check;
+import org.nakhoda.it.cluster.ClientProcess;
 import org.nakhoda.it.cluster.ExtensionAddress;
 import org.nakhoda.it.machines.Machine;
-import org.nakhoda.it.masters.load.ClientProcess;
 import org.nakhoda.it.wire.Network;
 import tools.jackson.databind.JsonNode;
 

@@ -19,13 +19,21 @@ public final class ExternalPostgresServer implements AutoCloseable {
     private final Shell shell;
     private final Path programs;
     private final String address;
+    private final int port;
+    private final Path directory;
     private Process process;
 
-    private ExternalPostgresServer(Shell shell, Path programs, String address) throws IOException {
+    private ExternalPostgresServer(Shell shell, Path programs, String address, int port) throws IOException {
         this.shell = shell;
         this.programs = programs;
         this.address = address;
+        this.port = port;
+        this.directory = directory(port);
         this.process = launch();
+    }
+
+    private static Path directory(int port) {
+        return port == PORT ? FOLDER : Path.of(FOLDER + "-" + port);
     }
 
     /**
@@ -50,22 +58,64 @@ public final class ExternalPostgresServer implements AutoCloseable {
                         "--locale=C"))
                 .orFail();
         Files.writeString(
-                FOLDER.resolve("data/pg_hba.conf"), "host all all samenet scram-sha-256\n", StandardOpenOption.APPEND);
-        return new ExternalPostgresServer(shell, programs, address);
+                FOLDER.resolve("data/pg_hba.conf"),
+                "host all,replication all samenet scram-sha-256\n",
+                StandardOpenOption.APPEND);
+        // a new standby begins with the log from before it was copied
+        Files.writeString(FOLDER.resolve("data/postgresql.conf"), "wal_keep_size = 128MB\n", StandardOpenOption.APPEND);
+        return new ExternalPostgresServer(shell, programs, address, PORT);
+    }
+
+    /** Makes an asynchronous standby of this server from a base backup, and waits until it streams. */
+    public ExternalPostgresServer startStandby(int standbyPort) throws IOException {
+        Path copy = directory(standbyPort);
+        shell.run("rm", "-rf", copy.toString());
+        try (SqlSession sql = connect()) {
+            sql.query("select pg_backup_start('standby', true)");
+            // files may vanish during the copy, which recovery allows for
+            shell.run("cp", "-r", directory.toString(), copy.toString());
+            Files.writeString(
+                    copy.resolve("data/backup_label"), sql.query("select labelfile from pg_backup_stop(false)"));
+            Files.delete(copy.resolve("data/postmaster.pid"));
+            Files.writeString(copy.resolve("data/standby.signal"), "");
+            Files.writeString(
+                    copy.resolve("data/postgresql.auto.conf"),
+                    "primary_conninfo = 'host=%s port=%d user=%s password=%s'%n"
+                            .formatted(address, port, user(), password()));
+            shell.run("chown", "-R", ACCOUNT, copy.toString()).orFail();
+            ExternalPostgresServer standby = new ExternalPostgresServer(shell, programs, address, standbyPort);
+            try {
+                sql.await(
+                        "exists (select from pg_stat_replication where state = 'streaming' and sync_state = 'async')");
+            } catch (AssertionError | RuntimeException e) {
+                standby.close();
+                throw e;
+            }
+            return standby;
+        }
+    }
+
+    public SqlSession connect() throws IOException {
+        return new SqlSession(shell, url(), user(), password());
     }
 
     private Process launch() throws IOException {
         return shell.start(List.of(as(
                 "sh",
                 "-c",
-                "exec " + programs.resolve("postgres") + " -D " + FOLDER + "/data -h " + address + " -p " + PORT
-                        + " -k ''" + " >> " + FOLDER + "/log 2>&1")));
+                "exec " + programs.resolve("postgres") + " -D " + directory + "/data -h " + address + " -p " + port
+                        + " -k ''" + " >> " + directory + "/log 2>&1")));
     }
 
-    /** It ends without a word to anybody, and is started again. */
-    public void crash() throws InterruptedException {
+    /** Stops it at once, without a checkpoint and without waiting for standbys. */
+    public void kill() throws InterruptedException {
         shell.run("kill", "-QUIT", Long.toString(process.pid())).orFail();
         process.waitFor();
+    }
+
+    /** It is killed and started again. */
+    public void crash() throws InterruptedException {
+        kill();
         try {
             process = launch();
         } catch (IOException e) {
@@ -91,7 +141,11 @@ public final class ExternalPostgresServer implements AutoCloseable {
     }
 
     public String url() {
-        return "jdbc:postgresql://" + address + ":" + PORT + "/postgres";
+        return "jdbc:postgresql://" + address + ":" + port + "/postgres";
+    }
+
+    public int port() {
+        return port;
     }
 
     public String user() {
@@ -108,7 +162,10 @@ public final class ExternalPostgresServer implements AutoCloseable {
 
     @Override
     public void close() {
-        process.destroy();
+        if (process.isAlive()) {
+            // a fast shutdown: SIGTERM would wait for the clients
+            shell.run("kill", "-INT", Long.toString(process.pid()));
+        }
         try {
             if (!process.waitFor(20, TimeUnit.SECONDS)) {
                 process.destroyForcibly().waitFor();
@@ -116,6 +173,6 @@ public final class ExternalPostgresServer implements AutoCloseable {
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
-        shell.run("rm", "-rf", FOLDER.toString());
+        shell.run("rm", "-rf", directory.toString());
     }
 }

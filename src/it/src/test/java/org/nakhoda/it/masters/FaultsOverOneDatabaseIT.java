@@ -5,6 +5,7 @@ import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.TestFactory;
 import org.nakhoda.it.masters.fault.Faults;
+import org.nakhoda.it.masters.topology.ExternalDatabase;
 import org.nakhoda.it.masters.topology.MastersCluster;
 
 /** As {@link FaultsOfMastersIT}, but that the masters have no databases: all work over one that is not theirs. */
@@ -12,7 +13,7 @@ import org.nakhoda.it.masters.topology.MastersCluster;
 class FaultsOverOneDatabaseIT extends MastersUnderFaults {
     @Override
     MastersCluster masters() {
-        return MastersCluster.startOverOneDatabase(3);
+        return MastersCluster.startOverOneDatabase(3, ExternalDatabase.Access.DIRECT);
     }
 
     @TestFactory

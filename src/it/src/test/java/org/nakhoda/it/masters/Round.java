@@ -56,6 +56,7 @@ final class Round {
             } finally {
                 fault.end(cluster);
             }
+            troubles.addAll(fault.troubles());
             awaitAcknowledged(load, "after the fault");
             load.takeItEasy(easy);
             awaitWhole();

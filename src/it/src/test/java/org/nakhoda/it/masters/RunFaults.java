@@ -21,11 +21,18 @@ public final class RunFaults {
     private RunFaults() {}
 
     public static void main(String[] arguments) throws InterruptedException {
-        run(arguments, MastersCluster::start);
+        if (!run(arguments, 1, MastersCluster::start)) {
+            System.exit(1);
+        }
     }
 
-    static void run(String[] arguments, IntFunction<MastersCluster> start) throws InterruptedException {
-        double hours = arguments.length > 0 ? Double.parseDouble(arguments[0]) : 1;
+    /**
+     * @param share of the hours that this cluster gets
+     * @return whether all promises were kept
+     */
+    static boolean run(String[] arguments, double share, IntFunction<MastersCluster> start)
+            throws InterruptedException {
+        double hours = share * (arguments.length > 0 ? Double.parseDouble(arguments[0]) : 1);
         long seed = arguments.length > 1 ? Long.parseLong(arguments[1]) : System.nanoTime();
         int masters = arguments.length > 2 ? Integer.parseInt(arguments[2]) : 3;
         Pattern words = Pattern.compile(arguments.length > 3 ? arguments[3] : "");
@@ -51,9 +58,7 @@ public final class RunFaults {
             }
         }
         System.out.println(rounds + " rounds, " + bad.size() + " bad, seed " + seed);
-        if (!bad.isEmpty()) {
-            System.exit(1);
-        }
+        return bad.isEmpty();
     }
 
     private static List<Supplier<Fault>> possible(MastersCluster cluster, Pattern words) {

@@ -25,6 +25,9 @@ public final class Network implements AutoCloseable {
     static final String BRIDGE = "machines";
     private static final String SUBNET = "172.30.77.";
     private static final String FAR_SUBNET = "172.30.88.";
+    /** Instead of a port, in a rule for what the bridge's own namespace sends. */
+    private static final int BRIDGE_ITSELF = 0;
+
     private static final int PEER_PORT = 6444;
     private static final int RAFT_PORT = 6445;
     private static final int DATABASE_PORT = 6446;
@@ -108,6 +111,14 @@ public final class Network implements AutoCloseable {
         add(new Rule(from, "ip daddr " + address(to) + " tcp sport " + DATABASE_PORT + " drop"));
     }
 
+    /** All packets between the machines and a port at {@link #CLIENTS} are lost, as if that server's host had lost its power. */
+    public void cutServer(int port) {
+        for (int number = 1; number <= size; number++) {
+            add(new Rule(number, "ip daddr " + CLIENTS + " tcp dport " + port + " drop"));
+        }
+        add(new Rule(BRIDGE_ITSELF, "oifname " + BRIDGE + " tcp sport " + port + " drop"));
+    }
+
     /** Two masters' questions and orders to each other are lost, both ways; neither elections nor databases are affected. */
     public void cutQuestions(int one, int other) {
         cutPort(one, other, PEER_PORT);
@@ -162,8 +173,12 @@ public final class Network implements AutoCloseable {
             }
             table.append("}\n");
         }
+        table.append("}\ntable ip faults\ndelete table ip faults\n");
+        table.append("table ip faults {\nchain out {\ntype filter hook output priority 0; policy accept;\n");
+        inForce.stream().filter(rule -> rule.port() == BRIDGE_ITSELF).forEach(rule -> table.append(rule.words())
+                .append('\n'));
         clients()
-                .run(Duration.ofMinutes(1), table.append("}\n").toString(), List.of("nft", "-f", "-"))
+                .run(Duration.ofMinutes(1), table.append("}\n}\n").toString(), List.of("nft", "-f", "-"))
                 .orFail();
     }
 

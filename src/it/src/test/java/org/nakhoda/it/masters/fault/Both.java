@@ -1,7 +1,9 @@
 package org.nakhoda.it.masters.fault;
 
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.nakhoda.it.masters.topology.MastersCluster;
 
 /** Two things at once. */
@@ -27,6 +29,11 @@ public final class Both implements Fault {
     @Override
     public Optional<String> impossible(MastersCluster cluster) {
         return one.impossible(cluster).or(() -> other.impossible(cluster));
+    }
+
+    @Override
+    public List<String> troubles() {
+        return Stream.concat(one.troubles().stream(), other.troubles().stream()).toList();
     }
 
     @Override

@@ -1,6 +1,7 @@
 package org.nakhoda.it.masters.fault;
 
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import org.nakhoda.it.masters.topology.MastersCluster;
 
@@ -23,4 +24,9 @@ public interface Fault {
     void begin(MastersCluster cluster) throws InterruptedException;
 
     void end(MastersCluster cluster) throws InterruptedException;
+
+    /** What the masters failed to do that the clients' history cannot show. Asked after {@link #end}. */
+    default List<String> troubles() {
+        return List.of();
+    }
 }

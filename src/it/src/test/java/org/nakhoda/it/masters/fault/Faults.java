@@ -3,6 +3,7 @@ package org.nakhoda.it.masters.fault;
 import java.time.Duration;
 import java.util.List;
 import java.util.function.Supplier;
+import org.nakhoda.it.masters.fault.DatabaseFailover.Primary;
 import org.nakhoda.it.masters.fault.Killed.Part;
 import org.nakhoda.it.masters.fault.Partition.Direction;
 
@@ -35,7 +36,8 @@ public final class Faults {
                 () -> new Killed(Part.MASTER, Victims.LEADER),
                 () -> Frozen.master(Victims.LEADER),
                 OnlyDatabases::new,
-                SharedDatabaseCrash::new);
+                SharedDatabaseCrash::new,
+                () -> new DatabaseFailover(Primary.CRASHES));
     }
 
     public static List<Supplier<Fault>> all() {
@@ -70,6 +72,11 @@ public final class Faults {
                 LaggingStandbys::new,
                 OnlyDatabases::new,
                 SharedDatabaseCrash::new,
+                PgBouncerRestart::new,
+                () -> new DatabaseFailover(Primary.CRASHES),
+                () -> new DatabaseFailover(Primary.GOES_SILENT),
+                // masters that start again know only what the new primary holds
+                () -> new Both(new DatabaseFailover(Primary.CRASHES), new Killed(Part.MASTER, Victims.ALL)),
                 FlappingLink::new,
                 LossyNetwork::new,
                 SlowNetwork::new,

@@ -20,6 +20,10 @@ final class Needs {
                 : Optional.empty();
     }
 
+    static Optional<String> sharedDatabase(MastersCluster cluster) {
+        return cluster.sharedDatabase().isPresent() ? Optional.empty() : Optional.of("every master has a database");
+    }
+
     static Optional<String> ownDatabases(MastersCluster cluster) {
         return cluster.sharedDatabase().map(shared -> "the masters share a database");
     }

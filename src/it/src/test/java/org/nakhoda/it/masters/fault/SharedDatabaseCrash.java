@@ -18,12 +18,12 @@ public final class SharedDatabaseCrash implements Fault {
 
     @Override
     public Optional<String> impossible(MastersCluster cluster) {
-        return cluster.sharedDatabase().isPresent() ? Optional.empty() : Optional.of("every master has a database");
+        return Needs.sharedDatabase(cluster);
     }
 
     @Override
     public void begin(MastersCluster cluster) throws InterruptedException {
-        cluster.sharedDatabase().orElseThrow().crash();
+        cluster.sharedDatabase().orElseThrow().primary().crash();
     }
 
     @Override

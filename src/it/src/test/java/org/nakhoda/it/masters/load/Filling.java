@@ -10,6 +10,7 @@ import java.util.Base64;
 import java.util.List;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.atomic.AtomicInteger;
+import org.nakhoda.it.cluster.ClientProcess;
 import org.nakhoda.it.cluster.Shell;
 import org.nakhoda.it.masters.history.Observation.Outcome;
 import org.nakhoda.it.masters.load.ApiClient.Answer;

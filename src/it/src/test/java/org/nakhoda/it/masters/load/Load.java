@@ -10,6 +10,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.concurrent.TimeUnit;
+import org.nakhoda.it.cluster.ClientProcess;
 import org.nakhoda.it.cluster.Shell;
 import org.nakhoda.it.masters.history.History;
 import org.nakhoda.it.masters.history.HistoryFile;

@@ -11,7 +11,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
-import org.nakhoda.it.cluster.ExternalPostgresServer;
 import org.nakhoda.it.cluster.Shell;
 import org.nakhoda.it.cluster.Shell.Result;
 import org.nakhoda.it.masters.load.Plan;
@@ -69,14 +68,14 @@ public final class MasterNode {
     }
 
     /** It has no database of its own. */
-    void over(ExternalPostgresServer shared) {
+    void over(ExternalDatabase shared) {
         database = List.of(
                 "--database-url",
                 shared.url(),
                 "--database-user",
-                shared.user(),
+                shared.primary().user(),
                 "--database-password",
-                shared.password());
+                shared.primary().password());
     }
 
     /** Whether its processes are a build's. */
@@ -170,6 +169,13 @@ public final class MasterNode {
             throw new UncheckedIOException(e);
         }
         Signal.HUP.send(process("postgres/data/postmaster.pid").stream().toList());
+    }
+
+    /** Whether the log of the master's process has a text. */
+    public boolean logged(String text) {
+        return shell.run("grep", "-qF", text, data().resolve("logs/master.log").toString())
+                        .exit()
+                == 0;
     }
 
     /** What the components said, for who looks into a failure. */

@@ -14,7 +14,6 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.nakhoda.api.json.Json;
 import org.nakhoda.it.cluster.Eventually;
-import org.nakhoda.it.cluster.ExternalPostgresServer;
 import org.nakhoda.it.cluster.Kubectl;
 import org.nakhoda.it.cluster.Shell;
 import org.nakhoda.it.cluster.Shell.Result;
@@ -30,10 +29,6 @@ public final class MastersCluster implements AutoCloseable {
     /** The administrator's own copy of what is needed to be one. */
     private static final Path ADMINISTRATOR = Path.of("/var/tmp/nkm-admin");
 
-    /** The build's PostgreSQL, for a database that is none of the masters'. */
-    private static final Path PROGRAMS =
-            Path.of(System.getProperty("nakhoda.home"), "src/dist/target/nakhoda/postgres");
-
     private static final String MASTERS = "/apis/nakhoda.org/v1/masters";
 
     /** Longer than the supervisor allows an application server. */
@@ -42,7 +37,7 @@ public final class MastersCluster implements AutoCloseable {
     private final Network network;
     private final List<MasterNode> masters;
     private final Kubectl kubectl;
-    private Optional<ExternalPostgresServer> sharedDatabase = Optional.empty();
+    private Optional<ExternalDatabase> sharedDatabase = Optional.empty();
 
     private MastersCluster(int size, Build build) {
         this.network = Network.make(size);
@@ -71,8 +66,8 @@ public final class MastersCluster implements AutoCloseable {
     }
 
     /** The same, but that no master has a database: all work over one that stands beside them. */
-    public static MastersCluster startOverOneDatabase(int size) {
-        return startFirst(size, Build.current(), true).grown();
+    public static MastersCluster startOverOneDatabase(int size, ExternalDatabase.Access access) {
+        return startFirst(size, Build.current(), Optional.of(access)).grown();
     }
 
     private MastersCluster grown() {
@@ -88,10 +83,10 @@ public final class MastersCluster implements AutoCloseable {
 
     /** The first master runs alone, the others are machines that can {@link #join}. */
     public static MastersCluster startFirst(int size, Build build) {
-        return startFirst(size, build, false);
+        return startFirst(size, build, Optional.empty());
     }
 
-    private static MastersCluster startFirst(int size, Build build, boolean overOneDatabase) {
+    private static MastersCluster startFirst(int size, Build build, Optional<ExternalDatabase.Access> access) {
         assumeTrue("root".equals(System.getProperty("user.name")), "network namespaces need root");
         if (size > MOST) {
             throw new IllegalArgumentException("at most " + MOST + " masters, not " + size);
@@ -100,9 +95,7 @@ public final class MastersCluster implements AutoCloseable {
         try {
             cluster.masters.forEach(MasterNode::purge);
             cluster.masters.forEach(MasterNode::makeFolders);
-            if (overOneDatabase) {
-                cluster.shareDatabase();
-            }
+            access.ifPresent(cluster::shareDatabase);
             cluster.first().up().orFail();
             cluster.keepCertificates();
             return cluster;
@@ -112,18 +105,18 @@ public final class MastersCluster implements AutoCloseable {
         }
     }
 
-    private void shareDatabase() {
+    private void shareDatabase(ExternalDatabase.Access access) {
         try {
-            ExternalPostgresServer server = ExternalPostgresServer.start(network.clients(), PROGRAMS, Network.CLIENTS);
-            sharedDatabase = Optional.of(server);
-            masters.forEach(master -> master.over(server));
+            ExternalDatabase database = new ExternalDatabase(network.clients(), access);
+            sharedDatabase = Optional.of(database);
+            masters.forEach(master -> master.over(database));
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
     }
 
     /** Over which all masters work, if they have none of their own. */
-    public Optional<ExternalPostgresServer> sharedDatabase() {
+    public Optional<ExternalDatabase> sharedDatabase() {
         return sharedDatabase;
     }
 
@@ -291,7 +284,7 @@ public final class MastersCluster implements AutoCloseable {
                 master.disk().remove();
                 master.clock().remove();
             }
-            sharedDatabase.ifPresent(ExternalPostgresServer::close);
+            sharedDatabase.ifPresent(ExternalDatabase::close);
             network.close();
         }
     }

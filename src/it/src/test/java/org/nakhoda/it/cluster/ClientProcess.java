@@ -1,4 +1,4 @@
-package org.nakhoda.it.masters.load;
+package org.nakhoda.it.cluster;
 
 import java.io.File;
 import java.io.IOException;
@@ -7,7 +7,6 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.stream.Collectors;
-import org.nakhoda.it.cluster.Shell;
 
 /** A JVM in the masters' network, of the classes that this one has. */
 public final class ClientProcess {

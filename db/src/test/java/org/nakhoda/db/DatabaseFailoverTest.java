@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.FutureTask;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -75,6 +76,40 @@ class DatabaseFailoverTest {
         ClusterStore reopened = assertDatabaseHolds(store, "b", "c");
         assertThat(new Collector(reopened, CONFIG_MAPS, a.revision()).until(end))
                 .hasSize(4);
+    }
+
+    @Test
+    void aTakeoverDoesNotWaitForAnIdleConnectionThatNoLongerAnswers() throws Exception {
+        Duration noSocketTimeout = Duration.ZERO;
+        PostgresClusterStore store = ClusterStores.openOver(
+                new ExternalPostgres(servers.database(), noSocketTimeout), Samples.INDEXER, StoreOptions.defaults());
+        opened.add(store);
+        store.depose();
+        store.settle();
+        String before = TestServers.query(servers.primary(), "select now()");
+        store.warmUp();
+        String prepared = "from pg_stat_activity where backend_type = 'client backend' and pid <> pg_backend_pid()"
+                + " and backend_start > '" + before + "'";
+        Eventually.holds(() -> "1".equals(TestServers.query(servers.primary(), "select count(*) " + prepared)));
+        String backend = TestServers.query(servers.primary(), "select pid " + prepared);
+
+        signal("-STOP", backend);
+        try {
+            FutureTask<Void> takeover = new FutureTask<>(() -> {
+                store.leadAlone("successor");
+                return null;
+            });
+            new Thread(takeover).start();
+            takeover.get();
+        } finally {
+            signal("-CONT", backend);
+        }
+
+        committed(store, create(key("a"), "1"));
+    }
+
+    private static void signal(String signal, String pid) throws IOException {
+        new ProcessBuilder("kill", signal, pid).start().onExit().join();
     }
 
     @Test

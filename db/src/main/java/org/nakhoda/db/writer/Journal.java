@@ -86,7 +86,9 @@ public final class Journal implements AutoCloseable {
 
     /** Goes on with the connection that there is, if it is one, and knows what has changed over another one since. */
     public void connect() throws SQLException {
-        if (connection != null) {
+        // a connection that has been idle may lead to a server that is gone, and would block a takeover until its
+        // socket timeout
+        if (connection != null && alive()) {
             try {
                 partitions.read(connection);
                 return;

@@ -10,10 +10,16 @@ import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 import java.util.concurrent.Executor;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
 import org.nakhoda.api.json.Json;
 import org.nakhoda.api.masters.MasterKind;
+import org.nakhoda.api.meta.GroupResource;
+import org.nakhoda.api.meta.ResourceKey;
 import org.nakhoda.apiserver.bootstrap.SelfClient;
 import org.nakhoda.apiserver.upkeep.Loop;
+import org.nakhoda.client.queue.Backoff;
 import org.nakhoda.db.masters.Masters;
 import org.nakhoda.db.masters.Masters.Happening;
 import org.nakhoda.db.store.ClusterStore;
@@ -21,10 +27,12 @@ import tools.jackson.databind.node.ObjectNode;
 
 /**
  * Writes what happens among the masters as events, where this one leads. What led to its leadership happened a moment before: the
- * newest happenings wait for that long. Several masters may see the same; within a minute it is one event.
+ * newest happenings wait for that long. Several masters may see the same; within a minute it is one event. A write that
+ * fails is retried for as long, because these events often come while the database is failing.
  */
 public final class MasterEvents {
     private static final Duration KEPT = Duration.ofSeconds(30);
+    private static final Backoff BACKOFF = new Backoff(Duration.ofMillis(200), Duration.ofSeconds(5));
     private static final int MOST = 100;
     private static final String NAMESPACE = "default";
 
@@ -32,15 +40,25 @@ public final class MasterEvents {
     private final SelfClient api;
     private final InstantSource clock;
     private final Loop loop;
+    private final ScheduledExecutorService timer;
     private final Object waitingLock = new Object();
 
     @GuardedBy("waitingLock")
     private final Deque<Seen> waiting = new ArrayDeque<>();
 
+    /** Used by the loop only. */
+    private int failures;
+
     private record Seen(Happening happening, Instant when) {}
 
     /** @param executor for tasks that may wait */
-    public MasterEvents(ClusterStore store, SelfClient api, InstantSource clock, Executor executor) {
+    public MasterEvents(
+            ClusterStore store,
+            SelfClient api,
+            InstantSource clock,
+            Executor executor,
+            ScheduledExecutorService timer) {
+        this.timer = timer;
         this.store = store;
         this.api = api;
         this.clock = clock;
@@ -57,7 +75,7 @@ public final class MasterEvents {
         loop.wake();
     }
 
-    private void happened(Happening happening) {
+    void happened(Happening happening) {
         synchronized (waitingLock) {
             waiting.add(new Seen(happening, clock.instant()));
             while (waiting.size() > MOST) {
@@ -78,7 +96,27 @@ public final class MasterEvents {
             due.removeIf(seen -> seen.when.isBefore(oldest));
             waiting.clear();
         }
-        due.forEach(seen -> api.create(List.of("api", "v1", "namespaces", NAMESPACE, "events"), event(seen)));
+        due.removeIf(seen -> written(event(seen)));
+        if (due.isEmpty()) {
+            failures = 0;
+            return;
+        }
+        synchronized (waitingLock) {
+            waiting.addAll(due);
+        }
+        try {
+            var unused = timer.schedule(loop::wake, BACKOFF.delay(failures++).toMillis(), TimeUnit.MILLISECONDS);
+        } catch (RejectedExecutionException stopping) {
+            // the log has the same messages
+        }
+    }
+
+    private boolean written(ObjectNode event) {
+        ResourceKey key = new ResourceKey(
+                GroupResource.core("events"),
+                NAMESPACE,
+                event.at("/metadata/name").asString());
+        return store.get(key).isPresent() || api.create(List.of("api", "v1", "namespaces", NAMESPACE, "events"), event);
     }
 
     private ObjectNode event(Seen seen) {

@@ -257,7 +257,7 @@ public final class ApiServer implements Api, AutoCloseable {
                 .ifPresent(masters -> masters.perform(new ForwardedWork(pipeline, revocations::isRevoked, warmUp)));
         ApiEndpoints endpoints = new ApiEndpoints(store, self, settings, executor, timer);
         TokenCleanup expired = new TokenCleanup(store, self, clock, executor, timer);
-        MasterEvents events = new MasterEvents(store, self, clock, executor);
+        MasterEvents events = new MasterEvents(store, self, clock, executor, timer);
         events.listen();
         this.duties = new LeaderDuties(
                 store::epoch,

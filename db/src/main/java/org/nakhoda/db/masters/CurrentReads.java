@@ -19,6 +19,8 @@ import org.nakhoda.db.store.StoreException.Reason;
 final class CurrentReads {
     private static final Duration PATIENCE = Duration.ofSeconds(2);
     private static final Duration ANSWER = Duration.ofMillis(800);
+
+    /** No backoff: a client waits for the end of a failover, for {@link #PATIENCE} at most, and all readers share one question. */
     private static final Duration PAUSE = Duration.ofMillis(10);
 
     private final SwitchedStore store;

@@ -15,6 +15,8 @@ import org.slf4j.LoggerFactory;
 /** Keeps this master's database closed to removed masters, which would otherwise go on replicating all cluster data. */
 final class DatabaseAccess implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(DatabaseAccess.class);
+
+    /** No backoff: a removed master must lose access as soon as the local database is up. */
     private static final Duration PERIOD = Duration.ofMillis(500);
 
     private final String self;

@@ -15,6 +15,7 @@ import org.nakhoda.db.peer.ChangeInput.Part;
 import org.nakhoda.db.peer.PeerException;
 import org.nakhoda.db.peer.Peers;
 import org.nakhoda.db.peer.Question;
+import org.nakhoda.db.retry.RetryBackoff;
 import org.nakhoda.db.store.StoredObject;
 import org.nakhoda.db.watch.Feed;
 import org.slf4j.Logger;
@@ -28,7 +29,12 @@ import tools.jackson.databind.node.ObjectNode;
 final class FeedFollower {
     private static final Logger LOG = LoggerFactory.getLogger(FeedFollower.class);
     private static final Duration SILENCE = Duration.ofSeconds(2);
+
+    /** How often it looks for a leader: reads at this master wait until it has found one. */
     private static final Duration PAUSE = Duration.ofMillis(30);
+
+    /** Between attempts to follow the same leader. */
+    private static final Duration LONGEST_PAUSE = Duration.ofSeconds(1);
 
     private final SwitchedStore store;
     private final Peers peers;
@@ -123,11 +129,20 @@ final class FeedFollower {
     }
 
     private void run() {
+        RetryBackoff backoff = new RetryBackoff(PAUSE, LONGEST_PAUSE);
+        Optional<Member> previous = Optional.empty();
         while (running()) {
             try {
                 Optional<Member> member = leader.get();
-                if (member.isPresent()) {
-                    read(member.get());
+                if (!member.equals(previous)) {
+                    previous = member;
+                    backoff.reset();
+                }
+                if (member.isPresent() && backoff.due()) {
+                    // counted from the start, so that an attempt which waited for the leader's takeover is followed by
+                    // the next at once
+                    backoff.failed();
+                    read(member.get(), backoff::reset);
                 }
             } catch (PeerException e) {
                 LOG.debug("the feed ended: {}", e.getMessage());
@@ -155,7 +170,8 @@ final class FeedFollower {
         }
     }
 
-    private void read(Member member) throws IOException {
+    /** @param caughtUp run whenever memory is up to date */
+    private void read(Member member, Runnable caughtUp) throws IOException {
         Feed feed = store.feed();
         Revision after = feed.state().revision();
         Question question = Question.of("feed").with("after", after.value());
@@ -202,6 +218,7 @@ final class FeedFollower {
                 }
                 if (incoming == null && feed.state().revision().value() >= currentAt) {
                     everCurrent = true;
+                    caughtUp.run();
                 }
             }
         }

@@ -9,6 +9,7 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
+import org.nakhoda.db.retry.RetryBackoff;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -36,6 +37,8 @@ final class FollowerChores implements AutoCloseable {
     private boolean warmedUp;
 
     private boolean doneOnce;
+
+    private final RetryBackoff warmUps = new RetryBackoff(WARMING_UP, Duration.ofSeconds(30));
 
     /** Of what is slow for the first time in a process's life. */
     interface WarmUp {
@@ -97,12 +100,13 @@ final class FollowerChores implements AutoCloseable {
             // who leads has used up what was made ready
             warmedUp = false;
         }
-        if (warmedUp || !follows.getAsBoolean() || !feed.everCurrent() || !keeper.streaming()) {
+        if (warmedUp || !warmUps.due() || !follows.getAsBoolean() || !feed.everCurrent() || !keeper.streaming()) {
             return;
         }
         try {
             store.warmUp();
             warmedUp = true;
+            warmUps.reset();
             if (!doneOnce) {
                 doneOnce = true;
                 once.run();
@@ -112,6 +116,7 @@ final class FollowerChores implements AutoCloseable {
         } catch (IOException e) {
             LOG.info("warming up to lead failed", e);
         } catch (SQLException | RuntimeException e) {
+            warmUps.failed();
             LOG.debug("warming up to lead is not possible yet", e);
         }
     }

@@ -18,6 +18,7 @@ import org.nakhoda.db.peer.ChangeOutput;
 import org.nakhoda.db.peer.PeerException;
 import org.nakhoda.db.peer.PeerService;
 import org.nakhoda.db.peer.Question;
+import org.nakhoda.db.retry.RetryBackoff;
 import org.nakhoda.db.store.KeyUse;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -40,6 +41,14 @@ final class GroupService implements PeerService {
     private final Executor executor;
     private final DamageReports damage;
     private final AtomicBoolean following = new AtomicBoolean();
+
+    /**
+     * The leader repeats its order five times a second, and a failed attempt may have copied its whole database. The longest delay is
+     * below the pause after which {@link StandbyKeeper} stops counting a database as stuck. Used only while {@link #following} is set.
+     */
+    private final RetryBackoff followBackoff = new RetryBackoff(Duration.ofMillis(200), Duration.ofSeconds(4));
+
+    private long orderedEpoch;
 
     GroupService(MasterGroup group, SwitchedStore store, StandbyKeeper keeper, Executor executor) {
         this.group = group;
@@ -129,14 +138,27 @@ final class GroupService implements PeerService {
         if (!following.compareAndSet(false, true)) {
             return Json.object().put("busy", true);
         }
+        if (order.agreed().epoch() != orderedEpoch) {
+            orderedEpoch = order.agreed().epoch();
+            followBackoff.reset();
+        }
+        if (!followBackoff.due()) {
+            following.set(false);
+            return Json.object().put("busy", true);
+        }
         String name = order.primary().name();
         executor.execute(() -> {
             try {
                 keeper.follow(order.term(), order.agreed().epoch(), order.primary(), order.agreed());
+                followBackoff.reset();
             } catch (FencedException e) {
                 LOG.info("not following {}: {}", name, e.getMessage());
             } catch (IOException | SQLException | RuntimeException e) {
-                LOG.warn("{} cannot be followed; its next order is awaited", name, e);
+                LOG.warn(
+                        "Failed to follow {}, retrying in {} ms",
+                        name,
+                        followBackoff.failed().toMillis(),
+                        e);
             } catch (InterruptedException e) {
                 Thread.currentThread().interrupt();
             } finally {

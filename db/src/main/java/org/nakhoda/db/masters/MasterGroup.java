@@ -16,6 +16,7 @@ import javax.net.ssl.SSLContext;
 import org.nakhoda.db.peer.Delegations;
 import org.nakhoda.db.peer.PeerServer;
 import org.nakhoda.db.peer.Peers;
+import org.nakhoda.db.retry.RetryBackoff;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -26,6 +27,9 @@ import org.slf4j.LoggerFactory;
 public final class MasterGroup implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(MasterGroup.class);
     private static final Duration ENDING = Duration.ofSeconds(10);
+
+    /** Used by the thread of {@link FollowerChores} only. */
+    private final RetryBackoff reopenings = new RetryBackoff(Duration.ofSeconds(2), Duration.ofSeconds(10));
 
     /** What this process is among the masters. */
     public enum Role {
@@ -114,15 +118,17 @@ public final class MasterGroup implements AutoCloseable {
 
     /** A disk that was full, or failed for a moment, does not keep a member away for good. */
     private void reopenConsensus() {
-        if (!consensus.failed()) {
+        if (!consensus.failed() || !reopenings.due()) {
             return;
         }
         // before each attempt: it may have something to write down that the next one needs
         consensus.close();
         try {
             consensus = opening.open(changes);
+            reopenings.reset();
             LOG.info("{} takes part in the masters' consensus again", self.name());
         } catch (IOException | RuntimeException e) {
+            reopenings.failed();
             LOG.warn("{} cannot take part in the masters' consensus yet; trying again", self.name(), e);
         }
     }

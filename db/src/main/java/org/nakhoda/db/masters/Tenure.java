@@ -25,7 +25,10 @@ import org.slf4j.LoggerFactory;
  */
 final class Tenure implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(Tenure.class);
+
+    /** No backoff: this is also the heartbeat, and after a failover commits wait until the others have been told to follow. */
     private static final Duration PACE = Duration.ofMillis(200);
+
     private static final Duration ANSWER = Duration.ofSeconds(1);
     private static final Duration LATELY = Duration.ofSeconds(3);
     private static final Duration AGREEING = Duration.ofSeconds(10);

@@ -21,6 +21,7 @@ import javax.net.ssl.SSLServerSocket;
 import javax.net.ssl.SSLSocket;
 import org.nakhoda.api.json.Json;
 import org.nakhoda.db.identity.MasterIdentity;
+import org.nakhoda.db.retry.RetryBackoff;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import tools.jackson.databind.node.ObjectNode;
@@ -37,6 +38,7 @@ public final class PeerServer implements AutoCloseable {
     private static final Duration IDLE = Duration.ofMinutes(1);
 
     private static final Duration AFTER_FAILURE = Duration.ofMillis(100);
+    private static final Duration LONGEST_AFTER_FAILURE = Duration.ofSeconds(1);
 
     private static final String FEED = "feed";
 
@@ -94,9 +96,11 @@ public final class PeerServer implements AutoCloseable {
     }
 
     private void accept() {
+        RetryBackoff backoff = new RetryBackoff(AFTER_FAILURE, LONGEST_AFTER_FAILURE);
         while (!closed) {
             try {
                 SSLSocket socket = (SSLSocket) listener.accept();
+                backoff.reset();
                 connections.add(socket);
                 threads.execute(() -> serve(socket));
             } catch (RejectedExecutionException e) {
@@ -105,7 +109,7 @@ public final class PeerServer implements AutoCloseable {
                 if (!closed) {
                     LOG.warn("a connection to the masters' port was lost before it was made", e);
                     // it may go on like this, as when the process has too many files open
-                    LockSupport.parkNanos(AFTER_FAILURE.toNanos());
+                    LockSupport.parkNanos(backoff.failed().toNanos());
                 }
             }
         }

@@ -13,6 +13,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.locks.LockSupport;
 import java.util.concurrent.locks.ReentrantLock;
+import org.nakhoda.db.retry.RetryBackoff;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -37,6 +38,7 @@ final class ServerLife {
     private static final Duration START_LIMIT = Duration.ofMinutes(2);
     private static final Duration STOP_LIMIT = Duration.ofMinutes(1);
     private static final Duration RESTART_PAUSE = Duration.ofSeconds(2);
+    private static final Duration LONGEST_RESTART_PAUSE = Duration.ofSeconds(10);
     private static final Duration LOOK = Duration.ofMillis(100);
     private static final Duration FOREVER = Duration.ofNanos(Long.MAX_VALUE);
 
@@ -270,6 +272,7 @@ final class ServerLife {
 
     /** Waits for the server's death and brings it back, until closed. */
     private void keep() {
+        RetryBackoff restarts = new RetryBackoff(RESTART_PAUSE, LONGEST_RESTART_PAUSE);
         Duration pause = Duration.ZERO;
         try {
             while (true) {
@@ -279,7 +282,10 @@ final class ServerLife {
                 }
                 ends(watched.get(), FOREVER);
                 LockSupport.parkNanos(pause.toNanos());
-                pause = bringBack(watched.get());
+                pause = bringBack(watched.get(), restarts);
+                if (pause.isZero()) {
+                    restarts.reset();
+                }
             }
         } catch (InterruptedException e) {
             LOG.debug("PostgreSQL in {} is no longer watched", folder.data());
@@ -297,7 +303,7 @@ final class ServerLife {
     }
 
     /** @return how long to wait before the next time */
-    private Duration bringBack(ProcessHandle dead) throws InterruptedException {
+    private Duration bringBack(ProcessHandle dead, RetryBackoff restarts) throws InterruptedException {
         operating.lock();
         try {
             synchronized (lock) {
@@ -308,8 +314,9 @@ final class ServerLife {
             LOG.warn("PostgreSQL, process {}, died; starting it again", dead.pid());
             begin(again.run());
         } catch (IOException | PostgresStartException e) {
-            LOG.error("PostgreSQL cannot be started again; trying once more in {} ms", RESTART_PAUSE.toMillis(), e);
-            return RESTART_PAUSE;
+            Duration pause = restarts.failed();
+            LOG.error("PostgreSQL cannot be started again; trying once more in {} ms", pause.toMillis(), e);
+            return pause;
         } finally {
             operating.unlock();
         }

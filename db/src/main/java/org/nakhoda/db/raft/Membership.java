@@ -28,6 +28,8 @@ import org.nakhoda.db.masters.Member;
  * because it does not look whether it still leads while it waits, and is asked again as long as there is time.
  */
 final class Membership {
+
+    /** No backoff: the previous change ends within a few round trips, and the caller sets a deadline. */
     private static final Duration PAUSE = Duration.ofMillis(20);
 
     private final Requests requests;

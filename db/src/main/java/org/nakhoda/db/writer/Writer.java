@@ -15,6 +15,7 @@ import org.hibernate.HibernateException;
 import org.nakhoda.api.encryption.EncryptionException;
 import org.nakhoda.api.meta.Revision;
 import org.nakhoda.db.history.Compactor;
+import org.nakhoda.db.retry.RetryBackoff;
 import org.nakhoda.db.schema.DatabaseErrors;
 import org.nakhoda.db.store.CommitObserver;
 import org.nakhoda.db.store.Outcome;
@@ -48,7 +49,7 @@ public final class Writer implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(Writer.class);
     private static final Duration RECONNECT_PAUSE = Duration.ofMillis(100);
 
-    /** For an external database, which others use too. */
+    /** For an external database, which others use too. The embedded one is retried without backoff: all writes wait for its restart. */
     private static final Duration LONGEST_RECONNECT_PAUSE = Duration.ofSeconds(1);
 
     private static final Duration IDLE = Duration.ofSeconds(1);
@@ -91,7 +92,7 @@ public final class Writer implements AutoCloseable {
     /** Why the last attempt to reconnect failed; empty once one has succeeded. */
     private volatile Optional<String> lastError = Optional.empty();
 
-    private Duration reconnectPause = RECONNECT_PAUSE;
+    private final RetryBackoff reconnects;
 
     /** The next revision to give; touched by the writer's thread only. */
     private Revision next;
@@ -113,6 +114,8 @@ public final class Writer implements AutoCloseable {
         this.observer = observer;
         this.feed = feed;
         this.journal = journal;
+        this.reconnects =
+                new RetryBackoff(RECONNECT_PAUSE, journal.external() ? LONGEST_RECONNECT_PAUSE : RECONNECT_PAUSE);
         this.reconciler = reconciler;
         this.epoch = epoch;
         this.holder = holder;
@@ -432,10 +435,7 @@ public final class Writer implements AutoCloseable {
         reconnect();
         if (phase == Phase.RECOVERING) {
             refuseWaiting();
-            Thread.sleep(reconnectPause.toMillis());
-            if (journal.external() && reconnectPause.compareTo(LONGEST_RECONNECT_PAUSE) < 0) {
-                reconnectPause = reconnectPause.plus(RECONNECT_PAUSE);
-            }
+            Thread.sleep(reconnects.failed().toMillis());
         }
     }
 
@@ -460,7 +460,7 @@ public final class Writer implements AutoCloseable {
             }
             enter(Phase.LEADING);
             lastError = Optional.empty();
-            reconnectPause = RECONNECT_PAUSE;
+            reconnects.reset();
             LOG.warn(
                     "connected to the database again, at revision {}",
                     feed.state().revision());

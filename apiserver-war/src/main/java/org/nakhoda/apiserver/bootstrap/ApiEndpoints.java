@@ -15,6 +15,7 @@ import org.nakhoda.api.meta.GroupResource;
 import org.nakhoda.api.meta.ResourceKey;
 import org.nakhoda.api.settings.Settings;
 import org.nakhoda.apiserver.upkeep.Loop;
+import org.nakhoda.client.queue.Backoff;
 import org.nakhoda.db.masters.Masters;
 import org.nakhoda.db.store.ClusterStore;
 import org.nakhoda.db.store.StoredObject;
@@ -31,6 +32,10 @@ public final class ApiEndpoints implements AutoCloseable {
     static final GroupResource ENDPOINTS = new GroupResource("", "endpoints");
 
     private static final Duration LOOK = Duration.ofSeconds(1);
+
+    /** For writes that are refused, by a webhook for example. Kubernetes writes these endpoints every 10 seconds. */
+    private static final Backoff BACKOFF = new Backoff(LOOK, Duration.ofSeconds(10));
+
     private static final String NAMESPACE = "default";
     private static final String NAME = ClusterObjects.API_SERVICE;
     private static final String MANAGED_BY = "endpointslice.kubernetes.io/managed-by";
@@ -42,13 +47,17 @@ public final class ApiEndpoints implements AutoCloseable {
     private final Loop loop;
     private final ScheduledExecutorService timer;
 
+    // Used by the loop only.
+    private int failures;
+    private long ticksToSkip;
+
     /** @param executor for tasks that may wait */
     public ApiEndpoints(
             ClusterStore store, SelfClient api, Settings settings, Executor executor, ScheduledExecutorService timer) {
         this.store = store;
         this.api = api;
         this.own = new ApiAddress(settings.nodeAddress(), settings.apiPort());
-        this.loop = new Loop("writing the endpoints of the API", executor, this::reconcile);
+        this.loop = new Loop("writing the endpoints of the API", executor, this::tick);
         this.timer = timer;
     }
 
@@ -68,23 +77,36 @@ public final class ApiEndpoints implements AutoCloseable {
     /** One change that is due. */
     private record Due(ObjectNode object, Optional<StoredObject> before, boolean wanted) {}
 
-    void reconcile() {
-        if (store.epoch().isEmpty()) {
-            return;
+    void tick() {
+        if (ticksToSkip > 0) {
+            ticksToSkip--;
+        } else if (reconcile()) {
+            failures = 0;
+        } else {
+            ticksToSkip = BACKOFF.delay(failures++).dividedBy(LOOK) - 1;
         }
+    }
+
+    /** @return false if a write failed */
+    boolean reconcile() {
+        if (store.epoch().isEmpty()) {
+            return true;
+        }
+        boolean written = true;
         for (Due due : due()) {
             GroupResource resource = due.object.path("kind").asString("").equals("Endpoints") ? ENDPOINTS : SLICES;
             if (due.before.isEmpty()) {
-                api.create(path(resource, ""), due.object);
+                written &= api.create(path(resource, ""), due.object);
                 continue;
             }
             String name = due.before.get().key().name();
             if (due.wanted) {
-                api.update(path(resource, name), due.object);
+                written &= api.update(path(resource, name), due.object);
             } else {
-                api.delete(path(resource, name), due.before.get().uid());
+                written &= api.delete(path(resource, name), due.before.get().uid());
             }
         }
+        return written;
     }
 
     private List<Due> due() {

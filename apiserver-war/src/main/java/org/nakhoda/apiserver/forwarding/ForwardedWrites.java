@@ -36,6 +36,8 @@ public final class ForwardedWrites implements Forwarding {
 
     private static final long LONGEST_WAIT_NANOS = TimeUnit.SECONDS.toNanos(2);
     private static final long HAND_OVER_NANOS = TimeUnit.SECONDS.toNanos(20);
+
+    /** No backoff: a client waits for the end of a failover, and both the wait and the number of waiting requests are bounded. */
     private static final long PAUSE_MILLIS = 20;
 
     /** The API's port has 128 workers: some have to stay for reads. */

@@ -15,6 +15,7 @@ import org.nakhoda.api.status.ApiException;
 import org.nakhoda.api.status.Reason;
 import org.nakhoda.apiserver.request.ApiResponse.FrameSource;
 import org.nakhoda.apiserver.request.Refusals;
+import org.nakhoda.client.queue.Backoff;
 import org.nakhoda.db.store.StoreException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -33,6 +34,7 @@ import tools.jackson.databind.node.ObjectNode;
 final class LiveView implements FrameSource {
     private static final Logger LOG = LoggerFactory.getLogger(LiveView.class);
     private static final Duration PAUSE = Duration.ofMillis(500);
+    private static final Backoff BACKOFF = new Backoff(PAUSE, Duration.ofSeconds(4));
 
     /** After which a view is made anew though the store has not changed: ages, masters and usage change without it. */
     private static final Duration STALE = Duration.ofSeconds(2);
@@ -52,6 +54,7 @@ final class LiveView implements FrameSource {
     private Look look;
     private long lookedAt;
     private long tookNanos;
+    private int failures;
     private byte[] sent;
 
     @GuardedBy("lock")
@@ -113,6 +116,7 @@ final class LiveView implements FrameSource {
 
         try {
             byte[] answer = System.nanoTime() - lookedAt < STALE.toNanos() && look.isCurrent() ? sent : answer();
+            failures = 0;
             if (!Arrays.equals(answer, sent)) {
                 sent = answer;
                 offer(answer, false);
@@ -124,7 +128,9 @@ final class LiveView implements FrameSource {
                 offer(line(e.toStatus()), true);
                 return;
             }
+            failures++;
         } catch (StoreException e) {
+            failures++;
             LOG.debug("a live view waits for the leading master: {}", e.getMessage());
         } catch (RuntimeException e) {
             LOG.error("a live view failed", e);
@@ -138,7 +144,7 @@ final class LiveView implements FrameSource {
         try {
             synchronized (lock) {
                 if (!over) {
-                    long nanos = Math.max(PAUSE.toNanos(), RESTING * tookNanos);
+                    long nanos = Math.max(BACKOFF.delay(failures).toNanos(), RESTING * tookNanos);
                     due = timer.schedule(() -> executor.execute(this::lookAgain), nanos, TimeUnit.NANOSECONDS);
                 }
             }

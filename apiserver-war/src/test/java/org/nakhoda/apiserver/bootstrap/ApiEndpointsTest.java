@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -30,6 +31,8 @@ import tools.jackson.databind.JsonNode;
 /** Where the kubernetes service leads. */
 class ApiEndpointsTest {
     private final MemoryStore store = new MemoryStore();
+    private boolean refusing;
+    private boolean asked;
     private final ScheduledExecutorService timer = Executors.newScheduledThreadPool(1);
     private final ApiEndpoints endpoints = new ApiEndpoints(
             store,
@@ -92,6 +95,22 @@ class ApiEndpointsTest {
         assertThat(store.revision().value()).isZero();
     }
 
+    @Test
+    void refused_writes_are_retried_with_backoff() {
+        refusing = true;
+        List<Integer> attempts = new ArrayList<>();
+
+        for (int second = 0; second < 40; second++) {
+            asked = false;
+            endpoints.tick();
+            if (asked) {
+                attempts.add(second);
+            }
+        }
+
+        assertThat(attempts).containsExactly(0, 1, 3, 7, 15, 25, 35);
+    }
+
     private List<String> slice(String name) {
         JsonNode slice = Json.parse(store.get(new ResourceKey(ApiEndpoints.SLICES, "default", name))
                 .orElseThrow()
@@ -104,6 +123,10 @@ class ApiEndpointsTest {
     }
 
     private ApiResponse write(ApiRequest request) {
+        asked = true;
+        if (refusing) {
+            return ApiResponse.json(409, Json.object());
+        }
         String resource = request.path().contains("endpointslices") ? "endpointslices" : "endpoints";
         String group = resource.equals("endpoints") ? "" : "discovery.k8s.io";
         if (request.method().equals("DELETE")) {

@@ -6,6 +6,8 @@ import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import java.net.HttpURLConnection;
 import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
 import java.util.Comparator;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -28,13 +30,16 @@ import tools.jackson.databind.node.ObjectNode;
 
 /** Deletes the objects of a kind whose definition is to go, and lets go of the definition when there are none left. */
 public final class CustomResourceCleanup implements Reconciler<ObjectName> {
-    private static final Duration LOOK_AGAIN = Duration.ofSeconds(1);
+    private static final Duration LONGEST_POLL = Duration.ofSeconds(5);
 
     private final Lister<CustomResourceDefinition> definitions;
     private final KubernetesClient client;
     private final RawObjects objects;
+    private final InstantSource clock;
 
-    private CustomResourceCleanup(Lister<CustomResourceDefinition> definitions, KubernetesClient client) {
+    private CustomResourceCleanup(
+            Lister<CustomResourceDefinition> definitions, KubernetesClient client, InstantSource clock) {
+        this.clock = clock;
         this.definitions = definitions;
         this.client = client;
         this.objects = new RawObjects(client);
@@ -44,7 +49,8 @@ public final class CustomResourceCleanup implements Reconciler<ObjectName> {
         Informer<CustomResourceDefinition> definitions = context.informers().of(CustomResourceDefinition.class);
         return context.runner(
                         "customresource-cleanup",
-                        new CustomResourceCleanup(definitions, context.clientFor("customresource-cleanup-controller")))
+                        new CustomResourceCleanup(
+                                definitions, context.clientFor("customresource-cleanup-controller"), context.clock()))
                 .fedBy(Feed.of(definitions))
                 .build();
     }
@@ -60,7 +66,8 @@ public final class CustomResourceCleanup implements Reconciler<ObjectName> {
             return Result.done();
         }
         if (deleteObjects(found.get())) {
-            return Result.after(LOOK_AGAIN);
+            Instant deleted = Instant.parse(found.get().getMetadata().getDeletionTimestamp());
+            return Result.poll(Duration.between(deleted, clock.instant()), LONGEST_POLL);
         }
         release(found.get());
         return Result.done();

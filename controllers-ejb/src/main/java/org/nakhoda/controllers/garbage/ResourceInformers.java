@@ -18,6 +18,7 @@ import java.util.function.BiConsumer;
 import org.nakhoda.client.informer.Change;
 import org.nakhoda.client.informer.MetadataInformer;
 import org.nakhoda.client.informer.ObjectMetadata;
+import org.nakhoda.client.queue.Backoff;
 import org.nakhoda.client.queue.Delays;
 import org.nakhoda.controllers.discovery.Discovery;
 import org.nakhoda.controllers.discovery.ServedResource;
@@ -28,6 +29,7 @@ import org.slf4j.LoggerFactory;
 final class ResourceInformers implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(ResourceInformers.class);
     private static final Duration REFRESH = Duration.ofSeconds(30);
+    private static final Backoff UNTIL_SYNCED = new Backoff(Duration.ofSeconds(1), REFRESH);
 
     /** They own nothing, nobody owns them, and there are many. */
     private static final Set<String> IGNORED = Set.of("events", "events.events.k8s.io");
@@ -68,7 +70,7 @@ final class ResourceInformers implements AutoCloseable {
         } finally {
             informersLock.unlock();
         }
-        executor.execute(this::refreshForever);
+        executor.execute(() -> refreshForever(0));
     }
 
     /** Completes when all resources of the first discovery have been listed, but for those that cannot be. */
@@ -85,7 +87,8 @@ final class ResourceInformers implements AutoCloseable {
         }
     }
 
-    private void refreshForever() {
+    /** @param attempts how many refreshes have not led to {@link #synced} */
+    private void refreshForever(int attempts) {
         // the pause may have outlasted the client
         if (isClosed()) {
             return;
@@ -98,8 +101,11 @@ final class ResourceInformers implements AutoCloseable {
         if (isClosed()) {
             return;
         }
-        long pause = synced.isDone() ? REFRESH.toMillis() : 1000;
-        Delays.after(Duration.ofMillis(pause), executor, this::refreshForever);
+        if (synced.isDone()) {
+            Delays.after(REFRESH, executor, () -> refreshForever(0));
+        } else {
+            Delays.after(UNTIL_SYNCED.delay(attempts), executor, () -> refreshForever(attempts + 1));
+        }
     }
 
     /** Asks which resources there are and follows the new ones. */

@@ -7,6 +7,7 @@ import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import java.net.HttpURLConnection;
 import java.time.Duration;
+import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
@@ -34,7 +35,8 @@ public final class NamespaceController implements Reconciler<ObjectName> {
     /** The finalizer in {@code spec.finalizers} that stands for the namespace's content. */
     private static final String FINALIZER = "kubernetes";
 
-    private static final Duration LOOK_AGAIN = Duration.ofSeconds(1);
+    /** As in Kubernetes while finalizers hold objects. Each pass lists every resource. */
+    private static final Duration LONGEST_POLL = Duration.ofSeconds(8);
 
     private final Lister<Namespace> namespaces;
     private final KubernetesClient client;
@@ -67,7 +69,8 @@ public final class NamespaceController implements Reconciler<ObjectName> {
         Remains remains = empty(key.name());
         Namespace latest = writeConditions(namespace, remains);
         if (!remains.isEmpty()) {
-            return Result.after(LOOK_AGAIN);
+            Instant deleted = Instant.parse(namespace.getMetadata().getDeletionTimestamp());
+            return Result.poll(Duration.between(deleted, clock.instant()), LONGEST_POLL);
         }
         release(latest);
         return Result.done();

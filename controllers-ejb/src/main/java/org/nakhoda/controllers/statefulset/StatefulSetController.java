@@ -46,6 +46,8 @@ public final class StatefulSetController implements Reconciler<ObjectName> {
     private static final int HISTORY = 10;
 
     /** How soon to look again for a claim that has to go first. */
+
+    /** No backoff: while a pod waits for its former claim to go, each pass reads only caches. */
     private static final Duration CLAIM_PAUSE = Duration.ofSeconds(1);
 
     private final Lister<StatefulSet> sets;

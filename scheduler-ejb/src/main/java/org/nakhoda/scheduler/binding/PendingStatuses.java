@@ -4,6 +4,7 @@ import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodCondition;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
+import java.time.Duration;
 import java.time.InstantSource;
 import java.util.Map;
 import java.util.Optional;
@@ -12,6 +13,7 @@ import java.util.concurrent.Executor;
 import org.nakhoda.api.json.Json;
 import org.nakhoda.client.informer.Lister;
 import org.nakhoda.client.meta.Timestamps;
+import org.nakhoda.client.queue.Backoff;
 import org.nakhoda.client.queue.ObjectName;
 import org.nakhoda.client.write.RawObjects;
 import org.nakhoda.scheduler.snapshot.PodInfo;
@@ -25,6 +27,7 @@ final class PendingStatuses {
     private static final Logger LOG = LoggerFactory.getLogger(PendingStatuses.class);
     private static final String CONDITION = "PodScheduled";
     private static final int ATTEMPTS = 5;
+    private static final Backoff BACKOFF = new Backoff(Duration.ofMillis(10), Duration.ofMillis(100));
 
     private final KubernetesClient client;
     private final RawObjects objects;
@@ -67,6 +70,7 @@ final class PendingStatuses {
         for (int attempt = 0; attempt < ATTEMPTS; attempt++) {
             try {
                 if (attempt > 0) {
+                    Thread.sleep(BACKOFF.delay(attempt - 1).toMillis());
                     pod = client.pods()
                             .inNamespace(info.namespace())
                             .withName(info.name())
@@ -81,6 +85,9 @@ final class PendingStatuses {
                 return;
             } catch (KubernetesClientException e) {
                 LOG.debug("pod {} was not told why it waits: {}", info, e.getMessage());
+            } catch (InterruptedException e) {
+                Thread.currentThread().interrupt();
+                return;
             }
         }
     }

@@ -24,6 +24,7 @@ import org.bouncycastle.pkcs.jcajce.JcaPKCS10CertificationRequestBuilder;
 import org.nakhoda.api.json.Json;
 import org.nakhoda.api.x509.Pem;
 import org.nakhoda.client.certificate.RefusedCertificateException.Reason;
+import org.nakhoda.client.queue.Backoff;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -35,7 +36,7 @@ public final class CertificateOrder {
     /** Where requests are, in the API. */
     public static final String PATH = "/apis/certificates.k8s.io/v1/certificatesigningrequests";
 
-    private static final Duration POLL = Duration.ofMillis(200);
+    private static final Backoff POLLS = new Backoff(Duration.ofMillis(100), Duration.ofSeconds(2));
     private static final Pattern ADDRESS = Pattern.compile("[0-9.]+|.*:.*");
 
     private final KeyPair keys;
@@ -108,7 +109,7 @@ public final class CertificateOrder {
         JsonNode present = requests.create(request);
         String name = present.at("/metadata/name").asString("");
         long begin = System.nanoTime();
-        while (true) {
+        for (int polls = 0; ; polls++) {
             Optional<String> certificate = certificate(present);
             if (certificate.isPresent()) {
                 return new SignedKey(keys.getPrivate(), certificate.get());
@@ -118,7 +119,7 @@ public final class CertificateOrder {
                         Reason.UNANSWERED,
                         "nobody has decided about the request " + name + " within " + patience.toSeconds() + " s");
             }
-            Thread.sleep(POLL.toMillis());
+            Thread.sleep(POLLS.delay(polls).toMillis());
             present = requests.get(name)
                     .orElseThrow(() -> new RefusedCertificateException(
                             Reason.DENIED, "the request " + name + " was deleted before it was signed"));

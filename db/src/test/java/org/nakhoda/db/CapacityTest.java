@@ -16,7 +16,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import org.nakhoda.api.backup.Origin;
+import org.nakhoda.api.backup.WriteOrigin;
 import org.nakhoda.db.postgres.EmbeddedPostgres;
 import org.nakhoda.db.postgres.NewDatabase;
 import org.nakhoda.db.store.ClusterStore;
@@ -45,7 +45,7 @@ class CapacityTest {
 
     private static Write change(StoredObject object, String data, Write.Priority priority) {
         return new Write.Update(
-                object.key(), object.revision(), document(object.key(), data), Origin.UNKNOWN, priority);
+                object.key(), object.revision(), document(object.key(), data), WriteOrigin.UNKNOWN, priority);
     }
 
     @Test

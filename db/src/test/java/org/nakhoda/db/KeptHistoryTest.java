@@ -25,7 +25,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
-import org.nakhoda.api.backup.Origin;
+import org.nakhoda.api.backup.WriteOrigin;
 import org.nakhoda.api.meta.ResourceKey;
 import org.nakhoda.api.meta.Revision;
 import org.nakhoda.db.backup.BackupSource;
@@ -41,8 +41,8 @@ import org.nakhoda.db.store.WriteFilter;
 
 /** How much history is kept, that it says who wrote, and that both outlast upgrades and backups. */
 class KeptHistoryTest extends BackupScene {
-    private static final Origin JANE = new Origin("jäne \"j\"", "kubectl", -7, false);
-    private static final Origin BEAT = new Origin("node", "agent", Origin.NO_PARENT, true);
+    private static final WriteOrigin JANE = new WriteOrigin("jäne \"j\"", "kubectl", -7, false);
+    private static final WriteOrigin BEAT = new WriteOrigin("node", "agent", WriteOrigin.NO_PARENT, true);
     private static final WriteFilter ALL = new WriteFilter.Within("", Set.of());
 
     /** What the releases before this one write into the history, of an object {@code a} at a revision. */
@@ -73,7 +73,7 @@ class KeptHistoryTest extends BackupScene {
         store = open(options);
     }
 
-    private StoredObject change(StoredObject object, String data, Origin origin) {
+    private StoredObject change(StoredObject object, String data, WriteOrigin origin) {
         return committed(new Write.Update(object.key(), object.revision(), document(object.key(), data), origin));
     }
 
@@ -127,7 +127,7 @@ class KeptHistoryTest extends BackupScene {
         // then
         assertThat(writes(ALL))
                 .extracting(PastWrite::origin)
-                .containsExactly(Origin.UNKNOWN, JANE, Origin.UNKNOWN, Origin.UNKNOWN);
+                .containsExactly(WriteOrigin.UNKNOWN, JANE, WriteOrigin.UNKNOWN, WriteOrigin.UNKNOWN);
         assertThat(at(new Revision(1)).orElseThrow()).extracting(Samples::data).containsExactly("one");
         assertThat(number("select count(*) from pg_indexes where tablename = 'event_0'"))
                 .isEqualTo(5);
@@ -173,7 +173,7 @@ class KeptHistoryTest extends BackupScene {
 
         assertThat(writes(new WriteFilter.Of(key("a"))))
                 .extracting(PastWrite::origin)
-                .containsExactly(JANE, BEAT, JANE, Origin.UNKNOWN);
+                .containsExactly(JANE, BEAT, JANE, WriteOrigin.UNKNOWN);
         assertThat(writes(ALL)).hasSize(3);
         assertThat(writes(new WriteFilter.Family(Set.of(), Set.of(JANE.parent()))))
                 .hasSize(2);

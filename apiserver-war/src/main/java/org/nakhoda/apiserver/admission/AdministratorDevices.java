@@ -1,7 +1,7 @@
 package org.nakhoda.apiserver.admission;
 
 import java.util.List;
-import org.nakhoda.api.catalogue.Tree;
+import org.nakhoda.api.catalogue.JsonTree;
 import org.nakhoda.api.json.Json;
 import org.nakhoda.api.meta.GroupResource;
 import org.nakhoda.api.meta.ResourceKey;
@@ -57,8 +57,9 @@ public final class AdministratorDevices implements AdmissionStep {
     private static FieldPath requested(ObjectNode object) {
         JsonNode spec = object.path("spec");
         int index = 0;
-        for (ObjectNode one : Tree.objects((spec.has("spec") ? spec.path("spec") : spec).path("devices"), "requests")) {
-            if (Tree.flag(one.path("exactly"), "adminAccess")) {
+        for (ObjectNode one :
+                JsonTree.objects((spec.has("spec") ? spec.path("spec") : spec).path("devices"), "requests")) {
+            if (JsonTree.flag(one.path("exactly"), "adminAccess")) {
                 return REQUESTS.index(index).child("adminAccess");
             }
             index++;
@@ -73,8 +74,8 @@ public final class AdministratorDevices implements AdmissionStep {
         }
         int index = 0;
         JsonNode devices = request.object().path("status").path("allocation").path("devices");
-        for (ObjectNode one : Tree.objects(devices, "results")) {
-            if (Tree.flag(one, "adminAccess")) {
+        for (ObjectNode one : JsonTree.objects(devices, "results")) {
+            if (JsonTree.flag(one, "adminAccess")) {
                 return RESULTS.index(index).child("adminAccess");
             }
             index++;
@@ -85,7 +86,7 @@ public final class AdministratorDevices implements AdmissionStep {
     private boolean isMarked(String namespace) {
         return store.get(new ResourceKey(GroupResource.core("namespaces"), "", namespace))
                 .map(object -> Json.parse(object.json()).path("metadata").path("labels"))
-                .filter(labels -> Tree.text(labels, LABEL).equals("true"))
+                .filter(labels -> JsonTree.text(labels, LABEL).equals("true"))
                 .isPresent();
     }
 }

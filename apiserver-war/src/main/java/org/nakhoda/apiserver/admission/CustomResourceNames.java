@@ -4,11 +4,11 @@ import java.time.Clock;
 import java.time.temporal.ChronoUnit;
 import org.nakhoda.api.apiextensions.AcceptedNames;
 import org.nakhoda.api.apiextensions.ApiApproval;
+import org.nakhoda.api.apiextensions.CrdConditions;
 import org.nakhoda.api.apiextensions.CustomResourceDefinitionKind;
-import org.nakhoda.api.apiextensions.DefinitionConditions;
 import org.nakhoda.api.catalogue.Catalogue;
+import org.nakhoda.api.catalogue.JsonTree;
 import org.nakhoda.api.catalogue.ResourceType;
-import org.nakhoda.api.catalogue.Tree;
 import org.nakhoda.api.json.Json;
 import org.nakhoda.db.store.ClusterStore;
 import org.nakhoda.db.store.StoredObject;
@@ -47,11 +47,11 @@ public final class CustomResourceNames implements AdmissionStep {
     @Override
     public void mutate(AdmissionRequest request) {
         ObjectNode definition = request.object();
-        ObjectNode status = Tree.child(definition, "status");
+        ObjectNode status = JsonTree.child(definition, "status");
         AcceptedNames names = AcceptedNames.judge(definition, others(definition));
         status.set("acceptedNames", names.accepted());
         condition(status, "NamesAccepted", names.fault().isEmpty(), names.reason(), names.message());
-        if (!DefinitionConditions.isTrue(definition, "Established")) {
+        if (!CrdConditions.isTrue(definition, "Established")) {
             boolean accepted = names.fault().isEmpty();
             condition(
                     status,
@@ -73,7 +73,7 @@ public final class CustomResourceNames implements AdmissionStep {
     }
 
     private static void storedVersion(ObjectNode status, String stored) {
-        ArrayNode versions = Tree.list(status, "storedVersions");
+        ArrayNode versions = JsonTree.list(status, "storedVersions");
         for (JsonNode version : versions) {
             if (version.asString("").equals(stored)) {
                 return;
@@ -86,7 +86,7 @@ public final class CustomResourceNames implements AdmissionStep {
 
     /** The names that other kinds of the group have: built-in ones, and those that other definitions were given. */
     private AcceptedNames.Taken others(ObjectNode definition) {
-        String group = Tree.text(definition, "spec", "group");
+        String group = JsonTree.text(definition, "spec", "group");
         AcceptedNames.Taken taken = new AcceptedNames.Taken();
         for (ResourceType type : builtin.all()) {
             if (type.group().equals(group)) {
@@ -98,12 +98,12 @@ public final class CustomResourceNames implements AdmissionStep {
             }
         }
         String suffix = "." + group;
-        String name = Tree.text(definition, "metadata", "name");
+        String name = JsonTree.text(definition, "metadata", "name");
         for (StoredObject other :
                 store.list(CustomResourceDefinitionKind.RESOURCE, "").objects()) {
             if (other.key().name().endsWith(suffix) && !other.key().name().equals(name)) {
                 JsonNode stored = Json.parse(other.json());
-                if (Tree.text(stored, "spec", "group").equals(group)) {
+                if (JsonTree.text(stored, "spec", "group").equals(group)) {
                     taken.add(stored.path("status").path("acceptedNames"));
                 }
             }
@@ -112,7 +112,7 @@ public final class CustomResourceNames implements AdmissionStep {
     }
 
     private void condition(ObjectNode status, String type, boolean holds, String reason, String message) {
-        DefinitionConditions.set(status, type, holds, reason, message, now());
+        CrdConditions.set(status, type, holds, reason, message, now());
     }
 
     private String now() {

@@ -2,7 +2,7 @@ package org.nakhoda.apiserver.admission;
 
 import java.util.List;
 import java.util.Optional;
-import org.nakhoda.api.catalogue.Tree;
+import org.nakhoda.api.catalogue.JsonTree;
 import org.nakhoda.api.json.Json;
 import org.nakhoda.api.meta.GroupResource;
 import org.nakhoda.db.store.ClusterStore;
@@ -16,7 +16,7 @@ record DefaultClass(GroupResource resource, List<String> annotations) {
         String created = "";
         for (StoredObject stored : store.list(resource, "").objects()) {
             JsonNode metadata = Json.parse(stored.json()).path("metadata");
-            String timestamp = Tree.text(metadata, "creationTimestamp");
+            String timestamp = JsonTree.text(metadata, "creationTimestamp");
             if (isDefault(metadata.path("annotations")) && (newest.isEmpty() || timestamp.compareTo(created) > 0)) {
                 newest = stored.key().name();
                 created = timestamp;
@@ -27,6 +27,6 @@ record DefaultClass(GroupResource resource, List<String> annotations) {
 
     private boolean isDefault(JsonNode present) {
         return annotations.stream()
-                .anyMatch(annotation -> Tree.text(present, annotation).equals("true"));
+                .anyMatch(annotation -> JsonTree.text(present, annotation).equals("true"));
     }
 }

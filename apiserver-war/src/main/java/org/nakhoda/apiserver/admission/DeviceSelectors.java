@@ -2,8 +2,8 @@ package org.nakhoda.apiserver.admission;
 
 import java.util.ArrayList;
 import java.util.List;
-import org.nakhoda.api.catalogue.Tree;
-import org.nakhoda.api.cel.DeviceLanguage;
+import org.nakhoda.api.catalogue.JsonTree;
+import org.nakhoda.api.cel.DeviceCelEnvironment;
 import org.nakhoda.api.status.ApiException;
 import org.nakhoda.api.validation.FieldErrors;
 import org.nakhoda.api.validation.FieldPath;
@@ -41,10 +41,10 @@ public final class DeviceSelectors implements AdmissionStep {
         FieldErrors errors = new FieldErrors();
         for (Place place : places(request.type().kind(), spec)) {
             int index = 0;
-            for (ObjectNode selector : Tree.objects(place.selectors())) {
-                String expression = Tree.text(selector, "cel", "expression");
+            for (ObjectNode selector : JsonTree.objects(place.selectors())) {
+                String expression = JsonTree.text(selector, "cel", "expression");
                 FieldPath at = place.path().index(index++).child("cel", "expression");
-                DeviceLanguage.fault(expression).ifPresent(fault -> errors.invalid(at, expression, fault));
+                DeviceCelEnvironment.fault(expression).ifPresent(fault -> errors.invalid(at, expression, fault));
             }
         }
         if (!errors.isEmpty()) {
@@ -64,11 +64,11 @@ public final class DeviceSelectors implements AdmissionStep {
     private static List<Place> ofClaim(JsonNode spec, FieldPath path) {
         List<Place> places = new ArrayList<>();
         int index = 0;
-        for (ObjectNode request : Tree.objects(spec.path("devices"), "requests")) {
+        for (ObjectNode request : JsonTree.objects(spec.path("devices"), "requests")) {
             FieldPath at = path.child("devices", "requests").index(index++);
             places.add(new Place(request.path("exactly").path("selectors"), at.child("exactly", "selectors")));
             int alternative = 0;
-            for (ObjectNode one : Tree.objects(request, "firstAvailable")) {
+            for (ObjectNode one : JsonTree.objects(request, "firstAvailable")) {
                 FieldPath inner = at.child("firstAvailable").index(alternative++);
                 places.add(new Place(one.path("selectors"), inner.child("selectors")));
             }

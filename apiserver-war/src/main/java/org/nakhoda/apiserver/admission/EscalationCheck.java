@@ -1,7 +1,7 @@
 package org.nakhoda.apiserver.admission;
 
 import java.util.List;
-import org.nakhoda.api.catalogue.Tree;
+import org.nakhoda.api.catalogue.JsonTree;
 import org.nakhoda.api.json.Json;
 import org.nakhoda.api.meta.GroupResource;
 import org.nakhoda.api.status.ApiException;
@@ -61,7 +61,7 @@ public final class EscalationCheck implements AdmissionStep {
 
     private static ObjectNode checkedFields(ObjectNode object) {
         ObjectNode copy = object.deepCopy();
-        Tree.child(copy, "metadata")
+        JsonTree.child(copy, "metadata")
                 .remove(List.of("finalizers", "managedFields", "ownerReferences", "resourceVersion"));
         return copy;
     }

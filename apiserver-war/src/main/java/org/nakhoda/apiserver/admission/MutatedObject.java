@@ -5,7 +5,7 @@ import java.util.List;
 import org.nakhoda.api.catalogue.ResourceType;
 import org.nakhoda.api.catalogue.Strategy;
 import org.nakhoda.api.json.Json;
-import org.nakhoda.api.schema.Conformance;
+import org.nakhoda.api.schema.SchemaConformance;
 import org.nakhoda.apiserver.admission.AdmissionStep.AdmissionRequest;
 import org.nakhoda.apiserver.admission.AdmissionStep.Operation;
 import tools.jackson.databind.JsonNode;
@@ -47,7 +47,8 @@ public final class MutatedObject {
         ObjectNode result = changed;
         if (request.wholeObject()) {
             result = RequestFacts.converted(changed, seen, request.type());
-            Conformance conformance = Conformance.check(request.type().schema(), result);
+            SchemaConformance conformance =
+                    SchemaConformance.check(request.type().schema(), result);
             if (!conformance.readable()) {
                 throw new FaultyException(conformance.faultsMessage());
             }

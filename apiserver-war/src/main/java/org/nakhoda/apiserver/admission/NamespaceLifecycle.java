@@ -5,7 +5,7 @@ import org.nakhoda.api.json.Json;
 import org.nakhoda.api.meta.GroupResource;
 import org.nakhoda.api.meta.ResourceKey;
 import org.nakhoda.api.status.ApiException;
-import org.nakhoda.api.status.Cause;
+import org.nakhoda.api.status.StatusCause;
 import org.nakhoda.db.store.ClusterStore;
 import org.nakhoda.db.store.StoredObject;
 
@@ -65,7 +65,7 @@ public final class NamespaceLifecycle implements AdmissionStep {
                             request.name(),
                             "unable to create new content in namespace " + request.namespace()
                                     + " because it is being terminated")
-                    .because(new Cause(
+                    .because(new StatusCause(
                             "NamespaceTerminating",
                             "namespace " + request.namespace() + " is being terminated",
                             "metadata.namespace"));

@@ -2,12 +2,12 @@ package org.nakhoda.apiserver.admission;
 
 import java.util.ArrayList;
 import java.util.List;
-import org.nakhoda.api.catalogue.Tree;
+import org.nakhoda.api.catalogue.JsonTree;
 import org.nakhoda.api.json.Json;
 import org.nakhoda.api.meta.GroupResource;
 import org.nakhoda.api.meta.ResourceKey;
 import org.nakhoda.api.status.ApiException;
-import org.nakhoda.api.validation.Values;
+import org.nakhoda.api.validation.ValueValidation;
 import org.nakhoda.db.store.ClusterStore;
 import org.nakhoda.db.store.StoredObject;
 import tools.jackson.databind.JsonNode;
@@ -38,7 +38,7 @@ public final class NodeDeclaredFeatureValidator implements AdmissionStep {
 
     @Override
     public void validate(AdmissionRequest request) {
-        String name = Tree.text(request.object(), "spec", "nodeName");
+        String name = JsonTree.text(request.object(), "spec", "nodeName");
         List<String> missing =
                 required(request.object().path("spec"), request.old().path("spec"));
         if (name.isEmpty() || missing.isEmpty()) {
@@ -61,13 +61,13 @@ public final class NodeDeclaredFeatureValidator implements AdmissionStep {
 
     private static List<String> required(JsonNode spec, JsonNode old) {
         List<String> features = new ArrayList<>();
-        if (!Values.same(spec.path("resources"), old.path("resources"))) {
+        if (!ValueValidation.same(spec.path("resources"), old.path("resources"))) {
             features.add("InPlacePodLevelResourcesVerticalScaling");
         }
         for (int i = 0; i < old.path("initContainers").size(); i++) {
             JsonNode before = old.path("initContainers").get(i);
-            if (!Tree.text(before, "restartPolicy").equals("Always")
-                    && !Values.same(
+            if (!JsonTree.text(before, "restartPolicy").equals("Always")
+                    && !ValueValidation.same(
                             before.path("resources"),
                             spec.path("initContainers").path(i).path("resources"))) {
                 features.add("InPlacePodVerticalScalingInitContainers");

@@ -3,7 +3,7 @@ package org.nakhoda.apiserver.admission;
 import java.security.cert.CertificateParsingException;
 import java.util.List;
 import java.util.Set;
-import org.nakhoda.api.catalogue.Tree;
+import org.nakhoda.api.catalogue.JsonTree;
 import org.nakhoda.api.meta.GroupResource;
 import org.nakhoda.api.status.ApiException;
 import org.nakhoda.api.x509.CertificateRequest;
@@ -140,7 +140,7 @@ public final class NodeRestriction implements AdmissionStep {
     private static String ofSlice(AdmissionRequest request, String node) {
         boolean deleted = request.operation() == Operation.DELETE;
         JsonNode slice = deleted ? request.old() : request.object();
-        if (Tree.text(slice, "spec", "nodeName").equals(node)) {
+        if (JsonTree.text(slice, "spec", "nodeName").equals(node)) {
             return null;
         }
         return "can only " + (deleted ? "delete" : request.operation() == Operation.CREATE ? "create" : "update")
@@ -175,12 +175,12 @@ public final class NodeRestriction implements AdmissionStep {
             return null;
         }
         JsonNode spec = request.object().path("spec");
-        if (!NODE_SIGNERS.contains(Tree.text(spec, "signerName"))) {
+        if (!NODE_SIGNERS.contains(JsonTree.text(spec, "signerName"))) {
             return null;
         }
         String own = request.user().name();
         try {
-            String wanted = CertificateRequest.parse(Tree.text(spec, "request"))
+            String wanted = CertificateRequest.parse(JsonTree.text(spec, "request"))
                     .subject()
                     .commonName();
             return wanted.equals(own) ? null : "can only create a node CSR with CN=" + own;
@@ -191,7 +191,7 @@ public final class NodeRestriction implements AdmissionStep {
 
     private static String nameOf(AdmissionRequest request) {
         return request.name().isEmpty() && request.object() != null
-                ? Tree.text(request.object(), "metadata", "name")
+                ? JsonTree.text(request.object(), "metadata", "name")
                 : request.name();
     }
 

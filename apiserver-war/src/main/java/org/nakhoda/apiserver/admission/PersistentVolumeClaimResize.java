@@ -1,6 +1,6 @@
 package org.nakhoda.apiserver.admission;
 
-import org.nakhoda.api.catalogue.Tree;
+import org.nakhoda.api.catalogue.JsonTree;
 import org.nakhoda.api.json.Json;
 import org.nakhoda.api.meta.GroupResource;
 import org.nakhoda.api.meta.ResourceKey;
@@ -54,11 +54,11 @@ public final class PersistentVolumeClaimResize implements AdmissionStep {
 
     private boolean expandable(JsonNode claim) {
         String annotated =
-                Tree.text(claim.path("metadata").path("annotations"), "volume.beta.kubernetes.io/storage-class");
-        String name = annotated.isEmpty() ? Tree.text(claim, "spec", "storageClassName") : annotated;
+                JsonTree.text(claim.path("metadata").path("annotations"), "volume.beta.kubernetes.io/storage-class");
+        String name = annotated.isEmpty() ? JsonTree.text(claim, "spec", "storageClassName") : annotated;
         return !name.isEmpty()
                 && store.get(new ResourceKey(CLASSES, "", name))
-                        .filter(found -> Tree.flag(Json.parse(found.json()), "allowVolumeExpansion"))
+                        .filter(found -> JsonTree.flag(Json.parse(found.json()), "allowVolumeExpansion"))
                         .isPresent();
     }
 }

@@ -3,7 +3,7 @@ package org.nakhoda.apiserver.admission;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import org.nakhoda.api.catalogue.Tree;
+import org.nakhoda.api.catalogue.JsonTree;
 import org.nakhoda.api.json.Json;
 import org.nakhoda.api.meta.GroupResource;
 import org.nakhoda.api.meta.ResourceKey;
@@ -41,7 +41,7 @@ public final class PodResizeValidator implements AdmissionStep {
 
     @Override
     public void validate(AdmissionRequest request) {
-        String name = Tree.text(request.object(), "spec", "nodeName");
+        String name = JsonTree.text(request.object(), "spec", "nodeName");
         if (name.isEmpty() || request.object().path("spec").equals(request.old().path("spec"))) {
             return;
         }

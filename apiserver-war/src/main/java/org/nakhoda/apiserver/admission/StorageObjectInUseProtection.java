@@ -1,7 +1,7 @@
 package org.nakhoda.apiserver.admission;
 
 import java.util.Map;
-import org.nakhoda.api.catalogue.Tree;
+import org.nakhoda.api.catalogue.JsonTree;
 import org.nakhoda.api.meta.GroupResource;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ArrayNode;
@@ -31,7 +31,7 @@ public final class StorageObjectInUseProtection implements AdmissionStep {
     @Override
     public void mutate(AdmissionRequest request) {
         String finalizer = FINALIZERS.get(request.type().resource());
-        ArrayNode finalizers = Tree.list(Tree.child(request.object(), "metadata"), "finalizers");
+        ArrayNode finalizers = JsonTree.list(JsonTree.child(request.object(), "metadata"), "finalizers");
         for (JsonNode present : finalizers) {
             if (present.asString("").equals(finalizer)) {
                 return;

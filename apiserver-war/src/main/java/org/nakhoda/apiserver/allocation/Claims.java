@@ -2,7 +2,7 @@ package org.nakhoda.apiserver.allocation;
 
 import java.util.LinkedHashSet;
 import java.util.Set;
-import org.nakhoda.api.validation.Addresses;
+import org.nakhoda.api.validation.AddressValidation;
 import tools.jackson.databind.JsonNode;
 
 /**
@@ -30,7 +30,7 @@ record Claims(Set<String> addresses, Set<Integer> ports) {
 
     /** One text for each address, however it was written. */
     static String canonical(String address) {
-        return Addresses.isIpv6(address) ? Addresses.canonicalIpv6(address) : address;
+        return AddressValidation.isIpv6(address) ? AddressValidation.canonicalIpv6(address) : address;
     }
 
     private static void add(String address, Set<String> into) {

@@ -6,7 +6,7 @@ import java.util.Set;
 import org.nakhoda.api.settings.IpRange;
 import org.nakhoda.api.settings.IpRange.Family;
 import org.nakhoda.api.status.ApiException;
-import org.nakhoda.api.validation.Addresses;
+import org.nakhoda.api.validation.AddressValidation;
 import org.nakhoda.api.validation.FieldErrors;
 import org.nakhoda.apiserver.admission.AdmissionStep;
 import tools.jackson.databind.JsonNode;
@@ -139,7 +139,7 @@ public final class ServiceFamilies implements AdmissionStep {
         for (JsonNode address : spec.path("clusterIPs")) {
             String text = address.asString("");
             boolean named = index < spec.path("ipFamilies").size();
-            if (!named && Addresses.isIp(text)) {
+            if (!named && AddressValidation.isIp(text)) {
                 Family family = Family.of(text);
                 if (!families.contains(family)) {
                     errors.invalid(

@@ -12,7 +12,7 @@ import java.util.TreeSet;
 import java.util.UUID;
 import java.util.stream.Collectors;
 import org.nakhoda.api.json.Json;
-import org.nakhoda.api.validation.Addresses;
+import org.nakhoda.api.validation.AddressValidation;
 import org.nakhoda.apiserver.authn.UserInfo;
 import org.nakhoda.apiserver.request.ApiRequest;
 import org.nakhoda.apiserver.request.RequestTarget;
@@ -103,10 +103,10 @@ final class EventFields {
         String[] way = request.header("x-forwarded-for").orElse("").split(",", -1);
         List<String> sources = Arrays.stream(way, 0, way.length - 1)
                 .map(String::strip)
-                .filter(Addresses::isIp)
+                .filter(AddressValidation::isIp)
                 .collect(Collectors.toCollection(ArrayList::new));
         request.header("x-real-ip")
-                .filter(real -> Addresses.isIp(real) && !sources.contains(real))
+                .filter(real -> AddressValidation.isIp(real) && !sources.contains(real))
                 .ifPresent(sources::add);
         String peer = way[way.length - 1].strip();
         if (!peer.isEmpty() && (sources.isEmpty() || !peer.equals(sources.get(sources.size() - 1)))) {

@@ -5,7 +5,7 @@ import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Consumer;
-import org.nakhoda.api.validation.Names;
+import org.nakhoda.api.validation.NameValidation;
 
 /** Reads and checks a policy. An unknown field is a fault: a misspelt matcher would make its rule match everything. */
 final class PolicyFile {
@@ -73,7 +73,7 @@ final class PolicyFile {
     private static PolicyRule.GroupResources group(Field field) {
         field.only(OF_GROUP);
         String group = field.get("group").text();
-        if (!group.isEmpty() && !group.equals(PolicyRule.ANY) && Names.subdomain(group) != null) {
+        if (!group.isEmpty() && !group.equals(PolicyRule.ANY) && NameValidation.subdomain(group) != null) {
             field.get("group").fault("\"" + group + "\" must be an API group without a version, such as apps");
         }
         List<String> resources = field.get("resources").texts();

@@ -6,7 +6,7 @@ import java.util.Set;
 import java.util.regex.Pattern;
 import org.nakhoda.api.meta.GroupResource;
 import org.nakhoda.api.status.ApiException;
-import org.nakhoda.api.validation.Names;
+import org.nakhoda.api.validation.NameValidation;
 import org.nakhoda.apiserver.authn.UserInfo;
 import org.nakhoda.apiserver.authz.Authorizer.Attributes;
 import org.nakhoda.apiserver.authz.ImpersonationMode.Account;
@@ -113,7 +113,7 @@ public final class Impersonator {
     private static boolean isWellFormedExtra(String key, List<String> values) {
         int slash = key.indexOf('/');
         return slash > 0
-                && Names.subdomain(key.substring(0, slash)) == null
+                && NameValidation.subdomain(key.substring(0, slash)) == null
                 && EXTRA_PATH.matcher(key.substring(slash + 1)).matches()
                 && !values.isEmpty()
                 && values.stream().noneMatch(String::isEmpty);

@@ -2,10 +2,10 @@ package org.nakhoda.apiserver.customresource;
 
 import java.util.HashSet;
 import java.util.Set;
+import org.nakhoda.api.apiextensions.CelValidationRules;
+import org.nakhoda.api.apiextensions.CrdSchemas;
 import org.nakhoda.api.apiextensions.CustomResourceDefinitionKind;
-import org.nakhoda.api.apiextensions.SchemaDeclaration;
-import org.nakhoda.api.apiextensions.SchemaRules;
-import org.nakhoda.api.cel.RuleLanguage;
+import org.nakhoda.api.cel.CrdCelEnvironment;
 import org.nakhoda.api.status.ApiException;
 import org.nakhoda.api.validation.FieldErrors;
 import org.nakhoda.apiserver.admission.AdmissionStep;
@@ -29,12 +29,12 @@ public final class DefinitionRules implements AdmissionStep {
     public void validate(AdmissionRequest request) {
         Set<JsonNode> before = new HashSet<>();
         if (request.old() != null) {
-            SchemaDeclaration.of(request.old()).forEach(declared -> before.add(declared.schema()));
+            CrdSchemas.of(request.old()).forEach(declared -> before.add(declared.schema()));
         }
         FieldErrors errors = new FieldErrors();
-        for (SchemaDeclaration declared : SchemaDeclaration.of(request.object())) {
-            if (!before.contains(declared.schema()) && SchemaRules.statedIn(declared.schema())) {
-                RuleLanguage.check(declared.schema(), declared.path(), errors);
+        for (CrdSchemas declared : CrdSchemas.of(request.object())) {
+            if (!before.contains(declared.schema()) && CelValidationRules.statedIn(declared.schema())) {
+                CrdCelEnvironment.check(declared.schema(), declared.path(), errors);
             }
         }
         if (!errors.isEmpty()) {

@@ -7,11 +7,11 @@ import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.nakhoda.api.apiextensions.CelValidationRules;
+import org.nakhoda.api.apiextensions.CrdConditions;
+import org.nakhoda.api.apiextensions.CrdGeneration;
 import org.nakhoda.api.apiextensions.CustomResourceDefinitionKind;
 import org.nakhoda.api.apiextensions.CustomResources;
-import org.nakhoda.api.apiextensions.DefinitionConditions;
-import org.nakhoda.api.apiextensions.Generation;
-import org.nakhoda.api.apiextensions.SchemaRules;
 import org.nakhoda.api.apiextensions.VersionConverter;
 import org.nakhoda.api.catalogue.Catalogue;
 import org.nakhoda.api.catalogue.ResourceType;
@@ -32,14 +32,14 @@ import tools.jackson.databind.node.ObjectNode;
  */
 public final class LiveCatalogue implements Catalogue {
     private final Catalogue builtin;
-    private final SchemaRules.Language language;
+    private final CelValidationRules.Language language;
     private volatile VersionConverter.Source converters = definition -> VersionConverter.NONE;
     private volatile ClusterStore store;
     private volatile View view = new View(List.of(), Map.of(), List.of());
 
     /** A kind as far as it has been declared. */
     private record Kind(
-            JsonNode definition, Generation generation, List<ResourceType> all, List<ResourceType> served) {}
+            JsonNode definition, CrdGeneration generation, List<ResourceType> all, List<ResourceType> served) {}
 
     /** What was made of certain definitions. */
     private record View(List<StoredObject> definitions, Map<StoredObject, Kind> kinds, List<ResourceType> served) {
@@ -57,7 +57,7 @@ public final class LiveCatalogue implements Catalogue {
     }
 
     /** @param language of the rules in the schemas of definitions */
-    public LiveCatalogue(Catalogue builtin, SchemaRules.Language language) {
+    public LiveCatalogue(Catalogue builtin, CelValidationRules.Language language) {
         this.builtin = builtin;
         this.language = language;
     }
@@ -89,7 +89,7 @@ public final class LiveCatalogue implements Catalogue {
     /** The definitions of which some name belongs to another kind. */
     List<ResourceKey> withConflicts() {
         return current().kinds().entrySet().stream()
-                .filter(kind -> !DefinitionConditions.isTrue(kind.getValue().definition(), "NamesAccepted"))
+                .filter(kind -> !CrdConditions.isTrue(kind.getValue().definition(), "NamesAccepted"))
                 .map(kind -> kind.getKey().key())
                 .toList();
     }
@@ -137,7 +137,7 @@ public final class LiveCatalogue implements Catalogue {
         if (before != null && CustomResources.same(definition, before.definition())) {
             return before;
         }
-        Generation generation = new Generation(stored.revision());
+        CrdGeneration generation = new CrdGeneration(stored.revision());
         if (before != null) {
             before.generation().endsWith(generation);
         }

@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.nakhoda.api.catalogue.Catalogue;
-import org.nakhoda.api.catalogue.Exposure;
+import org.nakhoda.api.catalogue.ResourceExposure;
 import org.nakhoda.api.catalogue.ResourceType;
 import org.nakhoda.api.catalogue.Subresource;
 import org.nakhoda.api.json.Json;
@@ -91,7 +91,7 @@ final class DiscoveryDocuments {
         if (!type.categories().isEmpty()) {
             texts(node, "categories", type.categories());
         }
-        if (type.exposure() == Exposure.STORED && type.verbs().contains("create")) {
+        if (type.exposure() == ResourceExposure.STORED && type.verbs().contains("create")) {
             stored.ifPresent(as -> node.put("storageVersionHash", hash(as)));
         }
     }

@@ -5,7 +5,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import org.nakhoda.api.backup.AsOf;
+import org.nakhoda.api.backup.RestoreTarget;
 import org.nakhoda.api.catalogue.Catalogue;
 import org.nakhoda.api.catalogue.ResourceType;
 import org.nakhoda.api.json.Json;
@@ -55,7 +55,12 @@ final class Changes {
     }
 
     private record Question(
-            Subject subject, boolean tree, Set<What> sorts, Optional<AsOf> since, Optional<AsOf> before, int limit) {
+            Subject subject,
+            boolean tree,
+            Set<What> sorts,
+            Optional<RestoreTarget> since,
+            Optional<RestoreTarget> before,
+            int limit) {
         /** As far as that can be said without its documents. */
         boolean mayConcern(PastWrite write) {
             GroupResource resource = write.key().resource();
@@ -148,8 +153,9 @@ final class Changes {
         Optional<Revision> fill(WriteFilter filter) {
             Revision after = question.since.map(this::revision).orElse(Revision.NONE);
             Revision before = question.before
-                    .map(moment ->
-                            moment instanceof AsOf.Time ? revision(moment).next() : revision(moment))
+                    .map(moment -> moment instanceof RestoreTarget.Time
+                            ? revision(moment).next()
+                            : revision(moment))
                     .orElse(past.newest().next());
             // one more than a page tells whether there is another, and most often is all that it takes
             int step = question.limit + 1;
@@ -174,10 +180,10 @@ final class Changes {
         }
 
         /** A time outside of the history is its beginning or its end. */
-        private Revision revision(AsOf moment) {
-            return moment instanceof AsOf.Time time
+        private Revision revision(RestoreTarget moment) {
+            return moment instanceof RestoreTarget.Time time
                     ? past.revisionAt(time.time()).orElse(Revision.NONE)
-                    : ((AsOf.At) moment).revision();
+                    : ((RestoreTarget.At) moment).revision();
         }
 
         /** @return where the next page begins, if this one has no room for them all */

@@ -3,8 +3,8 @@ package org.nakhoda.apiserver.history;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
-import org.nakhoda.api.backup.AsOf;
-import org.nakhoda.api.backup.Origin;
+import org.nakhoda.api.backup.RestoreTarget;
+import org.nakhoda.api.backup.WriteOrigin;
 import org.nakhoda.api.catalogue.Catalogue;
 import org.nakhoda.api.json.Json;
 import org.nakhoda.api.meta.ResourceKey;
@@ -49,13 +49,13 @@ final class Differences {
         if (!subject.isOneObject()) {
             throw ApiException.badRequest("resource and name are needed: the object whose states are compared");
         }
-        Optional<AsOf> from = Moments.parameter(request, "from");
-        AsOf to = Moments.parameter(request, "to").orElse(new AsOf.Newest());
+        Optional<RestoreTarget> from = Moments.parameter(request, "from");
+        RestoreTarget to = Moments.parameter(request, "to").orElse(new RestoreTarget.Newest());
         List<State> states = reading.of(past -> {
             Sight sight = new Sight(authorizer, request.caller(), past);
             sight.require(subject.key());
             State later = state(past, sight, subject.key(), to, "to");
-            AsOf before = from.orElseGet(() -> new AsOf.At(later.write
+            RestoreTarget before = from.orElseGet(() -> new RestoreTarget.At(later.write
                     .map(write -> new Revision(write.revision().value() - 1))
                     .orElse(later.asked)));
             return List.of(state(past, sight, subject.key(), before, "from"), later);
@@ -78,7 +78,7 @@ final class Differences {
         return answer;
     }
 
-    private State state(Past past, Sight sight, ResourceKey key, AsOf moment, String parameter) {
+    private State state(Past past, Sight sight, ResourceKey key, RestoreTarget moment, String parameter) {
         Revision revision = Moments.revision(past, moment, parameter, clock);
         sight.requireThen(key, revision);
         Listing listing = past.listAt(key.resource(), key.namespace(), key.name(), revision)
@@ -106,7 +106,7 @@ final class Differences {
                 .map(StoredObject::revision)
                 .or(() -> state.write.map(PastWrite::revision))
                 .orElse(state.asked);
-        Origin origin = state.write.map(PastWrite::origin).orElse(Origin.UNKNOWN);
+        WriteOrigin origin = state.write.map(PastWrite::origin).orElse(WriteOrigin.UNKNOWN);
         return Json.object()
                 .put("revision", revision.toString())
                 .put("time", state.write.map(write -> write.time().toString()).orElse(""))

@@ -5,7 +5,7 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.time.temporal.ChronoUnit;
 import java.util.Optional;
-import org.nakhoda.api.backup.AsOf;
+import org.nakhoda.api.backup.RestoreTarget;
 import org.nakhoda.api.meta.GroupResource;
 import org.nakhoda.api.meta.Revision;
 import org.nakhoda.api.status.ApiException;
@@ -24,12 +24,12 @@ final class Moments {
      * @return empty if the parameter is absent or empty
      * @throws ApiException BAD_REQUEST
      */
-    static Optional<AsOf> parameter(ApiRequest request, String name) {
+    static Optional<RestoreTarget> parameter(ApiRequest request, String name) {
         try {
             // the plus of a zone becomes a space where it is not encoded
             return request.parameter(name)
                     .filter(text -> !text.isEmpty())
-                    .map(text -> AsOf.parse(text.replace(' ', '+')));
+                    .map(text -> RestoreTarget.parse(text.replace(' ', '+')));
         } catch (IllegalArgumentException e) {
             throw ApiException.badRequest(name + ": " + e.getMessage());
         }
@@ -39,15 +39,15 @@ final class Moments {
      * @param name of the parameter, for refusals
      * @throws ApiException BAD_REQUEST if it has not come yet, EXPIRED if it is a time before the history
      */
-    static Revision revision(Past past, AsOf moment, String name, InstantSource clock) {
-        if (moment instanceof AsOf.At at) {
+    static Revision revision(Past past, RestoreTarget moment, String name, InstantSource clock) {
+        if (moment instanceof RestoreTarget.At at) {
             if (at.revision().isAfter(past.newest())) {
                 throw ApiException.badRequest(
                         name + ": revision " + at.revision() + " lies in the future; the newest is " + past.newest());
             }
             return at.revision();
         }
-        if (moment instanceof AsOf.Time time) {
+        if (moment instanceof RestoreTarget.Time time) {
             Instant now = clock.instant();
             if (time.time().isAfter(now.plus(SKEW))) {
                 throw ApiException.badRequest(name + ": " + time.time() + " lies in the future; it is "

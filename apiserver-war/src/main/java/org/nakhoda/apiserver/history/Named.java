@@ -2,7 +2,7 @@ package org.nakhoda.apiserver.history;
 
 import java.util.List;
 import java.util.Optional;
-import org.nakhoda.api.backup.Origin;
+import org.nakhoda.api.backup.WriteOrigin;
 import org.nakhoda.api.catalogue.Catalogue;
 import org.nakhoda.api.catalogue.ResourceType;
 import tools.jackson.databind.JsonNode;
@@ -44,7 +44,7 @@ record Named(String group, String kind, String namespace, String name) {
         return apiVersion.substring(0, Math.max(0, apiVersion.indexOf('/')));
     }
 
-    /** As {@link Origin#parent}: FNV-1a of the four parts. It stands in databases and backups, and must never change. */
+    /** As {@link WriteOrigin#parent}: FNV-1a of the four parts. It stands in databases and backups, and must never change. */
     long asParent() {
         long hash = FNV_BASIS;
         for (String part : List.of(group, kind, namespace, name)) {
@@ -53,6 +53,6 @@ record Named(String group, String kind, String namespace, String name) {
             }
             hash = (hash ^ '/') * FNV_PRIME;
         }
-        return hash == Origin.NO_PARENT ? 1 : hash;
+        return hash == WriteOrigin.NO_PARENT ? 1 : hash;
     }
 }

@@ -1,7 +1,7 @@
 package org.nakhoda.apiserver.history;
 
 import java.util.List;
-import org.nakhoda.api.backup.Origin;
+import org.nakhoda.api.backup.WriteOrigin;
 import org.nakhoda.api.catalogue.Catalogue;
 import org.nakhoda.api.catalogue.ResourceType;
 import org.nakhoda.api.meta.GroupResource;
@@ -28,14 +28,14 @@ public final class Origins {
         this.manager = manager;
     }
 
-    public Origin ofChange(JsonNode old, JsonNode object) {
+    public WriteOrigin ofChange(JsonNode old, JsonNode object) {
         GroupResource resource = type.storageResource();
         boolean beats = resource.group().equals(COORDINATION) || resource.equals(NODES);
         return beats && isHeartbeat(resource, FieldChange.between(old, object)) ? routine() : of(object);
     }
 
     /** An Event ends by its age. */
-    public Origin ofDeletion(JsonNode object) {
+    public WriteOrigin ofDeletion(JsonNode object) {
         return type.storageResource().equals(EVENTS) ? routine() : of(object);
     }
 
@@ -57,12 +57,12 @@ public final class Origins {
                 && object.path("metadata").path("namespace").asString("").equals("kube-system");
     }
 
-    private Origin routine() {
-        return new Origin(user, manager, Origin.NO_PARENT, true);
+    private WriteOrigin routine() {
+        return new WriteOrigin(user, manager, WriteOrigin.NO_PARENT, true);
     }
 
     /** Of a creation, or of a change that is no heartbeat. */
-    public Origin of(JsonNode object) {
+    public WriteOrigin of(JsonNode object) {
         if (isOfLogin(object)) {
             return routine();
         }
@@ -70,10 +70,11 @@ public final class Origins {
                 ? object.path(object.has("regarding") ? "regarding" : "involvedObject")
                 : owner(object.path("metadata").path("ownerReferences"));
         if (parent.isEmpty()) {
-            return new Origin(user, manager, Origin.NO_PARENT, false);
+            return new WriteOrigin(user, manager, WriteOrigin.NO_PARENT, false);
         }
         String namespace = object.path("metadata").path("namespace").asString("");
-        return new Origin(user, manager, Named.by(parent, namespace, catalogue).asParent(), false);
+        return new WriteOrigin(
+                user, manager, Named.by(parent, namespace, catalogue).asParent(), false);
     }
 
     /** The controller, else the first. */

@@ -3,7 +3,7 @@ package org.nakhoda.apiserver.history;
 import java.time.InstantSource;
 import java.util.Optional;
 import java.util.function.Predicate;
-import org.nakhoda.api.backup.AsOf;
+import org.nakhoda.api.backup.RestoreTarget;
 import org.nakhoda.api.catalogue.ResourceType;
 import org.nakhoda.api.meta.ResourceKey;
 import org.nakhoda.api.meta.Revision;
@@ -60,7 +60,7 @@ public final class PastStates {
      * @throws ApiException BAD_REQUEST, FORBIDDEN, or EXPIRED if the history does not reach so far
      */
     public Optional<StoredObject> get(ApiRequest request, ResourceType type, String namespace, String name) {
-        AsOf moment = moment(request);
+        RestoreTarget moment = moment(request);
         return reading.of(past -> {
             Revision revision = revision(past, request, new ResourceKey(type.resource(), namespace, name), moment);
             return past
@@ -88,8 +88,9 @@ public final class PastStates {
      */
     public PastPage list(
             ApiRequest request, ResourceType type, String namespace, Paging paging, Predicate<StoredObject> selected) {
-        AsOf asked = moment(request);
-        AsOf moment = paging.continued.<AsOf>map(AsOf.At::new).orElse(asked);
+        RestoreTarget asked = moment(request);
+        RestoreTarget moment =
+                paging.continued.<RestoreTarget>map(RestoreTarget.At::new).orElse(asked);
         return reading.of(past -> {
             Revision revision = revision(past, request, new ResourceKey(type.resource(), namespace, ""), moment);
             PastPage page = new PastPage(
@@ -111,15 +112,15 @@ public final class PastStates {
         });
     }
 
-    private static AsOf moment(ApiRequest request) {
-        AsOf asked = Moments.parameter(request, PARAMETER).orElseThrow();
+    private static RestoreTarget moment(ApiRequest request) {
+        RestoreTarget asked = Moments.parameter(request, PARAMETER).orElseThrow();
         if (ReadRevision.parameter(request).filter(other -> other.value() != 0).isPresent()) {
             throw ApiException.badRequest("asOf and resourceVersion both say which state is meant: leave one out");
         }
         return asked;
     }
 
-    private Revision revision(Past past, ApiRequest request, ResourceKey key, AsOf moment) {
+    private Revision revision(Past past, ApiRequest request, ResourceKey key, RestoreTarget moment) {
         Revision revision = Moments.revision(past, moment, PARAMETER, clock);
         new Sight(authorizer, request.caller(), past).requireThen(key, revision);
         return revision;

@@ -11,9 +11,9 @@ import org.nakhoda.api.settings.Setting;
 import org.nakhoda.api.settings.Settings;
 import org.nakhoda.api.settings.SharedSettings;
 import org.nakhoda.api.status.ApiException;
-import org.nakhoda.api.status.Cause;
 import org.nakhoda.api.status.Reason;
-import org.nakhoda.api.validation.Names;
+import org.nakhoda.api.status.StatusCause;
+import org.nakhoda.api.validation.NameValidation;
 import org.nakhoda.db.masters.Masters;
 import org.nakhoda.db.masters.Masters.Admission;
 import org.nakhoda.db.masters.MastersException;
@@ -93,14 +93,16 @@ public final class MasterJoins {
     }
 
     private static Member member(String name, JsonNode spec) {
-        List<Cause> faults = new ArrayList<>();
-        if (Names.subdomain(name) != null) {
-            faults.add(new Cause(
-                    "FieldValueInvalid", "Invalid value: \"" + name + "\": " + Names.subdomain(name), "metadata.name"));
+        List<StatusCause> faults = new ArrayList<>();
+        if (NameValidation.subdomain(name) != null) {
+            faults.add(new StatusCause(
+                    "FieldValueInvalid",
+                    "Invalid value: \"" + name + "\": " + NameValidation.subdomain(name),
+                    "metadata.name"));
         }
         String address = spec.path("address").asString("");
         if (address.isEmpty()) {
-            faults.add(new Cause("FieldValueRequired", "Required value", "spec.address"));
+            faults.add(new StatusCause("FieldValueRequired", "Required value", "spec.address"));
         }
         Member member = new Member(
                 name,
@@ -115,10 +117,10 @@ public final class MasterJoins {
         return member;
     }
 
-    private static int port(JsonNode spec, String field, List<Cause> faults) {
+    private static int port(JsonNode spec, String field, List<StatusCause> faults) {
         int port = spec.path(field).asInt(0);
         if (port < 1 || port > 65535) {
-            faults.add(new Cause(
+            faults.add(new StatusCause(
                     "FieldValueInvalid",
                     "Invalid value: " + spec.path(field) + ": must be between 1 and 65535, inclusive",
                     "spec." + field));

@@ -12,7 +12,7 @@ import java.util.stream.Stream;
 import org.nakhoda.api.catalogue.ResourceType;
 import org.nakhoda.api.json.Json;
 import org.nakhoda.api.schema.BuiltinSchemas;
-import org.nakhoda.api.schema.Choices;
+import org.nakhoda.api.schema.EnumValues;
 import org.nakhoda.api.schema.Schema;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ArrayNode;
@@ -368,7 +368,7 @@ final class Definitions {
 
     /** Where a field is a list or a map, its elements are chosen. */
     private static void choices(ObjectNode field, String definition, String name) {
-        List<String> choices = Choices.of(definition, name);
+        List<String> choices = EnumValues.of(definition, name);
         if (!choices.isEmpty()) {
             JsonNode chosen = Stream.of("items", "additionalProperties")
                     .map(field::path)

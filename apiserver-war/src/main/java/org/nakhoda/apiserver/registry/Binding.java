@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Map;
 import org.nakhoda.api.catalogue.Catalogue;
 import org.nakhoda.api.catalogue.ResourceType;
-import org.nakhoda.api.core.PodUpdate;
+import org.nakhoda.api.core.PodUpdateValidation;
 import org.nakhoda.api.status.ApiException;
 import org.nakhoda.api.validation.FieldPath;
 import org.nakhoda.api.validation.MetadataValidation;
@@ -132,7 +132,7 @@ final class Binding {
         scheduled(pod);
         if (!binding.path("metadata").path("annotations").isEmpty()) {
             Validation.check(type("Binding"), call.name(), errors -> {
-                PodUpdate.annotationsOfSubresource(pod, current, errors);
+                PodUpdateValidation.annotationsOfSubresource(pod, current, errors);
                 errors.addNew(
                         pod,
                         current,

@@ -12,7 +12,7 @@ import org.nakhoda.api.json.Json;
 import org.nakhoda.api.json.Yaml;
 import org.nakhoda.api.json.YamlException;
 import org.nakhoda.api.protobuf.ProtobufDecoder;
-import org.nakhoda.api.schema.Conformance;
+import org.nakhoda.api.schema.SchemaConformance;
 import org.nakhoda.api.status.ApiException;
 import org.nakhoda.api.status.Reason;
 import org.nakhoda.apiserver.representation.Encoding;
@@ -205,9 +205,9 @@ final class Bodies {
             ObjectNode stored,
             ResourceType type,
             Function<String, ApiException> refusal) {
-        Conformance conformance = Conformance.check(type.schema(), object);
+        SchemaConformance conformance = SchemaConformance.check(type.schema(), object);
         if (!conformance.readable()
-                && !Set.copyOf(Conformance.check(type.schema(), stored.deepCopy())
+                && !Set.copyOf(SchemaConformance.check(type.schema(), stored.deepCopy())
                                 .faults())
                         .containsAll(conformance.faults())) {
             throw refusal.apply(conformance.faultsMessage());

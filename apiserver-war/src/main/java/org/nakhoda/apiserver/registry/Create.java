@@ -5,7 +5,7 @@ import java.time.Instant;
 import java.util.function.Consumer;
 import org.nakhoda.api.catalogue.Strategy;
 import org.nakhoda.api.json.Json;
-import org.nakhoda.api.schema.Conformance;
+import org.nakhoda.api.schema.SchemaConformance;
 import org.nakhoda.api.status.ApiException;
 import org.nakhoda.apiserver.admission.AdmissionStep.AdmissionRequest;
 import org.nakhoda.apiserver.admission.AdmissionStep.Operation;
@@ -112,7 +112,7 @@ final class Create {
         FieldOwnership.created(call, object);
         strategy.prepareForCreate(object, now);
         if (call.type().mergesStrategically() && object.get("status") instanceof ObjectNode status) {
-            Conformance.check(call.type().schema().properties().get("status"), status);
+            SchemaConformance.check(call.type().schema().properties().get("status"), status);
         }
         AdmissionRequest admitted = AdmissionChain.request(Operation.CREATE, call, name, object, null);
         admission.mutate(admitted);

@@ -5,7 +5,7 @@ import java.util.Locale;
 import java.util.Optional;
 import org.nakhoda.api.json.Json;
 import org.nakhoda.api.status.ApiException;
-import org.nakhoda.api.status.Cause;
+import org.nakhoda.api.status.StatusCause;
 import org.nakhoda.apiserver.request.ApiRequest;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
@@ -160,7 +160,7 @@ record DeleteOptions(
 
     private static ApiException invalid(String reason, String message) {
         return ApiException.invalid(
-                "meta.k8s.io", "DeleteOptions", "", List.of(new Cause(reason, message, "propagationPolicy")));
+                "meta.k8s.io", "DeleteOptions", "", List.of(new StatusCause(reason, message, "propagationPolicy")));
     }
 
     /** For whoever is asked about the deletion. */

@@ -5,8 +5,8 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import org.nakhoda.api.catalogue.JsonTree;
 import org.nakhoda.api.catalogue.Strategy;
-import org.nakhoda.api.catalogue.Tree;
 import org.nakhoda.api.patch.Patch;
 import org.nakhoda.api.validation.FieldErrors;
 import org.nakhoda.api.validation.FieldPath;
@@ -80,23 +80,23 @@ final class EphemeralContainers {
         FieldPath path = FieldPath.of("spec").child(LIST);
         Set<String> targets = new HashSet<>();
         for (String list : List.of("containers", "initContainers")) {
-            Tree.objects(spec, list).forEach(container -> targets.add(Tree.text(container, "name")));
+            JsonTree.objects(spec, list).forEach(container -> targets.add(JsonTree.text(container, "name")));
         }
         Map<String, ObjectNode> present = new HashMap<>();
         int index = 0;
-        for (ObjectNode container : Tree.objects(spec, LIST)) {
+        for (ObjectNode container : JsonTree.objects(spec, LIST)) {
             FieldPath at = path.index(index++);
-            present.put(Tree.text(container, "name"), container);
+            present.put(JsonTree.text(container, "name"), container);
             FORBIDDEN.stream()
-                    .filter(field -> !Tree.isEmpty(container.path(field)))
+                    .filter(field -> !JsonTree.isEmpty(container.path(field)))
                     .forEach(field -> errors.forbidden(at.child(field), "cannot be set for an Ephemeral Container"));
-            String target = Tree.text(container, "targetContainerName");
+            String target = JsonTree.text(container, "targetContainerName");
             if (!target.isEmpty() && !targets.contains(target)) {
                 errors.notFound(at.child("targetContainerName"), container.path("targetContainerName"));
             }
         }
-        for (ObjectNode container : Tree.objects(old, LIST)) {
-            String name = Tree.text(container, "name");
+        for (ObjectNode container : JsonTree.objects(old, LIST)) {
+            String name = JsonTree.text(container, "name");
             ObjectNode now = present.get(name);
             if (now == null) {
                 errors.forbidden(path, "existing ephemeral container \"" + name + "\" may not be removed");

@@ -3,14 +3,14 @@ package org.nakhoda.apiserver.registry;
 import java.time.Clock;
 import java.util.Optional;
 import org.nakhoda.api.catalogue.Catalogue;
+import org.nakhoda.api.catalogue.JsonTree;
 import org.nakhoda.api.catalogue.ResourceType;
-import org.nakhoda.api.catalogue.Tree;
 import org.nakhoda.api.json.Json;
 import org.nakhoda.api.meta.GroupResource;
 import org.nakhoda.api.selector.LabelSelector;
 import org.nakhoda.api.status.ApiException;
-import org.nakhoda.api.status.Cause;
 import org.nakhoda.api.status.Reason;
+import org.nakhoda.api.status.StatusCause;
 import org.nakhoda.apiserver.admission.AdmissionStep.Operation;
 import org.nakhoda.apiserver.admission.ObjectKind;
 import org.nakhoda.apiserver.registry.Update.Part;
@@ -71,7 +71,7 @@ final class Eviction {
         admission.ask(AdmissionChain.request(Operation.CREATE, call, ObjectKind.of(type), eviction, null));
         JsonNode sent = eviction.path("deleteOptions");
         Validation.check(type, name, errors -> {
-            if (Tree.flag(sent, IGNORE_READ_ERRORS)) {
+            if (JsonTree.flag(sent, IGNORE_READ_ERRORS)) {
                 errors.invalid(
                         "deleteOptions." + IGNORE_READ_ERRORS,
                         sent.path(IGNORE_READ_ERRORS),
@@ -111,8 +111,8 @@ final class Eviction {
     }
 
     private static ObjectNode condition(ObjectNode pod) {
-        for (ObjectNode condition : Tree.objects(pod.path("status"), "conditions")) {
-            if (Tree.text(condition, "type").equals(DISRUPTION)) {
+        for (ObjectNode condition : JsonTree.objects(pod.path("status"), "conditions")) {
+            if (JsonTree.text(condition, "type").equals(DISRUPTION)) {
                 return condition;
             }
         }
@@ -206,10 +206,10 @@ final class Eviction {
     /** Why a budget allows nothing. Where nobody could count its pods, its numbers mean nothing. */
     private static String reason(ObjectNode status) {
         ObjectNode condition = allowance(status).orElseGet(Json::object);
-        String message = Tree.text(condition, "message");
-        boolean told = Tree.text(condition, "status").equals("False") && !message.isEmpty();
+        String message = JsonTree.text(condition, "message");
+        boolean told = JsonTree.text(condition, "status").equals("False") && !message.isEmpty();
         String refusal = " does not allow evicting pods currently";
-        if (told && Tree.text(condition, "reason").equals("SyncFailed")) {
+        if (told && JsonTree.text(condition, "reason").equals("SyncFailed")) {
             return refusal + " because it failed sync: " + message;
         }
         long desired = status.path("desiredHealthy").asLong(0);
@@ -217,12 +217,12 @@ final class Eviction {
         if (healthy <= desired) {
             return " needs " + desired + " healthy pods and has " + healthy + " currently";
         }
-        return told ? refusal + " (" + Tree.text(condition, "reason") + "): " + message : refusal;
+        return told ? refusal + " (" + JsonTree.text(condition, "reason") + "): " + message : refusal;
     }
 
     private static Optional<ObjectNode> allowance(ObjectNode status) {
-        for (ObjectNode condition : Tree.objects(status, "conditions")) {
-            if (Tree.text(condition, "type").equals(ALLOWED)) {
+        for (ObjectNode condition : JsonTree.objects(status, "conditions")) {
+            if (JsonTree.text(condition, "type").equals(ALLOWED)) {
                 return Optional.of(condition);
             }
         }
@@ -233,7 +233,7 @@ final class Eviction {
     private void exhaust(ObjectNode status) {
         ObjectNode condition = allowance(status)
                 .orElseGet(() -> status.withArray("/conditions").addObject().put("type", ALLOWED));
-        if (!Tree.text(condition, "status").equals("False")) {
+        if (!JsonTree.text(condition, "status").equals("False")) {
             condition.put("lastTransitionTime", ObjectMetadata.seconds(clock.instant()));
         }
         condition
@@ -247,6 +247,6 @@ final class Eviction {
     private static ApiException refusal(String why, int seconds) {
         String message = "Cannot evict pod as it would violate the pod's disruption budget.";
         return ApiException.tryAgain(Reason.TOO_MANY_REQUESTS, message, seconds, "")
-                .because(new Cause("DisruptionBudget", why, ""));
+                .because(new StatusCause("DisruptionBudget", why, ""));
     }
 }

@@ -5,20 +5,20 @@ import java.util.List;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import org.nakhoda.api.catalogue.JsonTree;
 import org.nakhoda.api.catalogue.ResourceType;
-import org.nakhoda.api.catalogue.Tree;
-import org.nakhoda.api.fieldmanager.Applying;
-import org.nakhoda.api.fieldmanager.Applying.Applied;
-import org.nakhoda.api.fieldmanager.Applying.Conflict;
-import org.nakhoda.api.fieldmanager.Applying.Conflicts;
 import org.nakhoda.api.fieldmanager.FieldManager;
 import org.nakhoda.api.fieldmanager.FieldManager.Operation;
 import org.nakhoda.api.fieldmanager.InvalidConfigurationException;
 import org.nakhoda.api.fieldmanager.ManagedFields;
-import org.nakhoda.api.fieldmanager.Tracking;
-import org.nakhoda.api.fieldmanager.Versions;
+import org.nakhoda.api.fieldmanager.ManagerVersions;
+import org.nakhoda.api.fieldmanager.ServerSideApply;
+import org.nakhoda.api.fieldmanager.ServerSideApply.Applied;
+import org.nakhoda.api.fieldmanager.ServerSideApply.Conflict;
+import org.nakhoda.api.fieldmanager.ServerSideApply.Conflicts;
+import org.nakhoda.api.fieldmanager.UpdateTracker;
 import org.nakhoda.api.status.ApiException;
-import org.nakhoda.api.status.Cause;
+import org.nakhoda.api.status.StatusCause;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import tools.jackson.databind.JsonNode;
@@ -47,7 +47,7 @@ final class FieldOwnership {
         JsonNode status = call.type().subresources().contains("status") ? object.remove("status") : null;
         set(
                 object,
-                Tracking.created(call.type().schema(), object, manager(call, Operation.UPDATE), call.time())
+                UpdateTracker.created(call.type().schema(), object, manager(call, Operation.UPDATE), call.time())
                         .toJson());
         if (status != null) {
             object.set("status", status);
@@ -66,7 +66,7 @@ final class FieldOwnership {
         String subresource = call.target().subresource();
         JsonNode sent = subresource.isEmpty() ? ObjectMetadata.of(object).get(FIELD) : before;
         if (UNNOTED.contains(subresource)) {
-            Tree.carry(ObjectMetadata.of(old), ObjectMetadata.of(object), FIELD);
+            JsonTree.carry(ObjectMetadata.of(old), ObjectMetadata.of(object), FIELD);
             return;
         }
         if (ManagedFields.isReset(sent)) {
@@ -79,7 +79,7 @@ final class FieldOwnership {
                 : ManagedFields.parse(sent).filter(parsed -> !parsed.isEmpty()).orElse(stored);
         ManagedFields after = managed.isEmpty() ? managed : after(call, object, old, managed);
         if (after == stored) {
-            Tree.carry(ObjectMetadata.of(old), ObjectMetadata.of(object), FIELD);
+            JsonTree.carry(ObjectMetadata.of(old), ObjectMetadata.of(object), FIELD);
         } else {
             set(object, after.toJson());
         }
@@ -88,7 +88,7 @@ final class FieldOwnership {
     /** An update does not fail because who manages what cannot be told: this stays as it was then, as in Kubernetes. */
     private static ManagedFields after(Call call, ObjectNode object, ObjectNode old, ManagedFields managed) {
         try {
-            return Tracking.updated(
+            return UpdateTracker.updated(
                     call.type().schema(),
                     old,
                     object,
@@ -106,7 +106,7 @@ final class FieldOwnership {
     static ObjectNode applied(Call call, ObjectNode live, ObjectNode configuration) {
         JsonNode before = ObjectMetadata.of(live).get(FIELD);
         try {
-            Applying.Outcome outcome = applying(call).apply(live, configuration, ManagedFields.stored(before));
+            ServerSideApply.Outcome outcome = applying(call).apply(live, configuration, ManagedFields.stored(before));
             if (outcome instanceof Applied applied) {
                 set(applied.object(), applied.managed().toJson());
                 return applied.object();
@@ -126,8 +126,8 @@ final class FieldOwnership {
         }
     }
 
-    private static Applying applying(Call call) {
-        return new Applying(
+    private static ServerSideApply applying(Call call) {
+        return new ServerSideApply(
                 call.type().schema(),
                 versions(call),
                 manager(call, Operation.APPLY),
@@ -135,7 +135,7 @@ final class FieldOwnership {
                 call.time());
     }
 
-    private static Versions versions(Call call) {
+    private static ManagerVersions versions(Call call) {
         return new KindVersions(call.catalogue(), call.type());
     }
 
@@ -170,11 +170,11 @@ final class FieldOwnership {
     private static ApiException refusal(Call call, List<Conflict> found) {
         List<Conflict> conflicts =
                 found.stream().map(conflict -> told(call, conflict)).toList();
-        List<Cause> causes = new ArrayList<>();
+        List<StatusCause> causes = new ArrayList<>();
         TreeMap<String, List<String>> byManager = new TreeMap<>();
         for (Conflict conflict : conflicts) {
             String manager = conflict.manager().toString();
-            causes.add(new Cause("FieldManagerConflict", "conflict with " + manager, conflict.path()));
+            causes.add(new StatusCause("FieldManagerConflict", "conflict with " + manager, conflict.path()));
             byManager.computeIfAbsent(manager, m -> new ArrayList<>()).add(conflict.path());
         }
         String message = conflicts.size() == 1

@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Optional;
 import org.nakhoda.api.meta.Revision;
 import org.nakhoda.api.status.ApiException;
-import org.nakhoda.api.status.Cause;
+import org.nakhoda.api.status.StatusCause;
 import org.nakhoda.apiserver.request.ApiRequest;
 import org.nakhoda.apiserver.watch.ReadRevision;
 
@@ -57,7 +57,7 @@ record ListOptions(
     }
 
     private static void check(ApiRequest request, Optional<Revision> revision, String match, boolean continued) {
-        List<Cause> faults = new ArrayList<>(0);
+        List<StatusCause> faults = new ArrayList<>(0);
         if (!match.isEmpty()) {
             String field = "resourceVersionMatch";
             if (revision.isEmpty()) {
@@ -69,7 +69,7 @@ record ListOptions(
                         ReadRevision.forbidden(field, "resourceVersionMatch is forbidden when continue is provided"));
             }
             if (!match.equals("Exact") && !match.equals("NotOlderThan")) {
-                faults.add(new Cause(
+                faults.add(new StatusCause(
                         "FieldValueNotSupported",
                         "Unsupported value: \"" + match + "\": supported values: \"Exact\", \"NotOlderThan\"",
                         field));

@@ -1,7 +1,7 @@
 package org.nakhoda.apiserver.registry;
 
 import org.nakhoda.api.status.ApiException;
-import org.nakhoda.api.status.Cause;
+import org.nakhoda.api.status.StatusCause;
 import org.nakhoda.apiserver.request.ApiRequest;
 
 /** What a field manager is called: what the request says, else what the client calls itself. */
@@ -56,7 +56,7 @@ final class ManagerName {
     }
 
     static ApiException invalid(ApiRequest request, String reason, String field, String message) {
-        return WriteOptions.invalid(request, new Cause(reason, message, field));
+        return WriteOptions.invalid(request, new StatusCause(reason, message, field));
     }
 
     /** Short and of printable ASCII, as nearly all names are. */

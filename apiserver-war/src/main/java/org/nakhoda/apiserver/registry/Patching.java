@@ -8,10 +8,10 @@ import org.nakhoda.api.patch.MergePatch;
 import org.nakhoda.api.patch.Patch;
 import org.nakhoda.api.patch.PatchException;
 import org.nakhoda.api.patch.StrategicMergePatch;
-import org.nakhoda.api.schema.Conformance;
+import org.nakhoda.api.schema.SchemaConformance;
 import org.nakhoda.api.status.ApiException;
-import org.nakhoda.api.status.Cause;
 import org.nakhoda.api.status.Reason;
+import org.nakhoda.api.status.StatusCause;
 import org.nakhoda.apiserver.registry.Update.Part;
 import org.nakhoda.apiserver.representation.MediaRange;
 import org.nakhoda.apiserver.request.ApiResponse;
@@ -47,7 +47,7 @@ final class Patching {
         ObjectNode configuration = AppliedConfiguration.read(call, call.type());
         ObjectMetadata.named(configuration, call);
         FieldOwnership.appliedFirst(call, configuration);
-        Conformance.check(call.type().schema(), configuration); // which leaves out what is empty
+        SchemaConformance.check(call.type().schema(), configuration); // which leaves out what is empty
         return configuration;
     }
 
@@ -184,7 +184,7 @@ final class Patching {
                 "",
                 "",
                 "",
-                List.of(new Cause("FieldValueInvalid", "Invalid value: \"" + shown + "\": " + why, "patch")));
+                List.of(new StatusCause("FieldValueInvalid", "Invalid value: \"" + shown + "\": " + why, "patch")));
     }
 
     private static ApiException refusal(PatchException e) {

@@ -1,7 +1,7 @@
 package org.nakhoda.apiserver.registry;
 
+import org.nakhoda.api.catalogue.JsonTree;
 import org.nakhoda.api.catalogue.ResourceType;
-import org.nakhoda.api.catalogue.Tree;
 import org.nakhoda.api.json.Json;
 import org.nakhoda.api.scheduling.PodSchedulingKind;
 import org.nakhoda.api.status.ApiException;
@@ -44,7 +44,7 @@ public final class PodDecisions implements SubresourceHandler {
                 .orElseThrow(() -> ApiException.notFound(call.resource(), call.name()))
                 .json();
         if (target.verb().equals("get")) {
-            return get(call, Tree.text(Json.parse(pod), "metadata", "uid"));
+            return get(call, JsonTree.text(Json.parse(pod), "metadata", "uid"));
         }
         ObjectNode sent = Bodies.object(call, kind);
         String uid = ObjectMetadata.text(sent, "uid");
@@ -54,7 +54,7 @@ public final class PodDecisions implements SubresourceHandler {
                     "send the pod's metadata.uid, and in decisions one of at most " + LARGEST + " bytes");
         }
         if (!call.options().dryRun()) {
-            recent.add(key(call, uid), Tree.text(sent.path("decisions").path(0), "time"), decision);
+            recent.add(key(call, uid), JsonTree.text(sent.path("decisions").path(0), "time"), decision);
         }
         return Responses.success(call, 200, "");
     }

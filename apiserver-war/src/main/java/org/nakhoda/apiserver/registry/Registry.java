@@ -9,7 +9,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import org.nakhoda.api.catalogue.Catalogue;
-import org.nakhoda.api.catalogue.Exposure;
+import org.nakhoda.api.catalogue.ResourceExposure;
 import org.nakhoda.api.catalogue.ResourceType;
 import org.nakhoda.api.catalogue.Subresource;
 import org.nakhoda.api.meta.GroupResource;
@@ -111,7 +111,7 @@ public final class Registry implements ResourceRequests {
     public ApiResponse handle(ApiRequest request, RequestTarget target) {
         ResourceType type = catalogue
                 .byResource(target.group(), target.version(), target.resource())
-                .filter(found -> found.exposure() != Exposure.SUBRESOURCE)
+                .filter(found -> found.exposure() != ResourceExposure.SUBRESOURCE)
                 .orElseThrow(Refusals::noSuchPath);
         requireRoute(request, target, type);
         Optional<SubresourceHandler> handler = handler(type, target.subresource());
@@ -239,7 +239,7 @@ public final class Registry implements ResourceRequests {
             case "list" -> read(call, guard -> list.handle(call));
             case "watch" ->
                 read(call, guard -> Responses.warned(call, watches.handle(call.request(), target, call.type(), guard)));
-            case "create" -> call.type().exposure() == Exposure.REQUEST ? request(call) : create.handle(call);
+            case "create" -> call.type().exposure() == ResourceExposure.REQUEST ? request(call) : create.handle(call);
             case "update" -> replace.handle(call, Part.MAIN);
             case "patch" -> patch.handle(call, Part.MAIN);
             case "delete" -> delete.handle(call);

@@ -2,7 +2,7 @@ package org.nakhoda.apiserver.registry;
 
 import java.util.List;
 import org.nakhoda.api.status.ApiException;
-import org.nakhoda.api.status.Cause;
+import org.nakhoda.api.status.StatusCause;
 import org.nakhoda.apiserver.registry.Update.Part;
 import org.nakhoda.apiserver.request.ApiResponse;
 import tools.jackson.databind.node.ObjectNode;
@@ -49,7 +49,7 @@ final class Replacing {
                     call.type().group(),
                     call.resource().resource(),
                     call.name(),
-                    List.of(new Cause(
+                    List.of(new StatusCause(
                             "FieldValueInvalid",
                             "Invalid value: 0: must be specified for an update",
                             "metadata.resourceVersion")));

@@ -1,7 +1,7 @@
 package org.nakhoda.apiserver.registry;
 
 import org.nakhoda.api.catalogue.Strategy;
-import org.nakhoda.api.core.PodResize;
+import org.nakhoda.api.core.PodResizeValidation;
 import org.nakhoda.api.patch.Patch;
 import org.nakhoda.apiserver.request.ApiResponse;
 import org.nakhoda.apiserver.request.Refusals;
@@ -48,7 +48,7 @@ final class Resizing {
         strategy.prepareForUpdate(pod, current);
         Validation.check(call.type(), call.name(), errors -> {
             errors.addNew(pod, current, strategy::validate);
-            PodResize.validate(pod, current, errors);
+            PodResizeValidation.validate(pod, current, errors);
         });
         return pod;
     }

@@ -4,9 +4,9 @@ import java.util.Arrays;
 import java.util.Map;
 import java.util.TreeMap;
 import org.nakhoda.api.catalogue.Catalogue;
+import org.nakhoda.api.catalogue.JsonTree;
 import org.nakhoda.api.catalogue.ResourceType;
 import org.nakhoda.api.catalogue.ScalePaths;
-import org.nakhoda.api.catalogue.Tree;
 import org.nakhoda.api.json.Json;
 import org.nakhoda.api.patch.Patch;
 import org.nakhoda.api.selector.LabelSelector;
@@ -100,7 +100,7 @@ final class Scaling {
                     ObjectNode scale = change.apply(current);
                     ObjectMetadata.addressed(scale, call);
                     ObjectNode object = current.deepCopy();
-                    Tree.carry(ObjectMetadata.of(scale), ObjectMetadata.of(object), "uid");
+                    JsonTree.carry(ObjectMetadata.of(scale), ObjectMetadata.of(object), "uid");
                     String revision = ObjectMetadata.text(scale, "resourceVersion");
                     if (revision.isEmpty() || call.target().verb().equals("patch")) {
                         ObjectMetadata.of(object).remove("resourceVersion");

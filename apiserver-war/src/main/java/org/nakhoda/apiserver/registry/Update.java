@@ -10,7 +10,7 @@ import org.nakhoda.api.catalogue.Strategy;
 import org.nakhoda.api.json.Json;
 import org.nakhoda.api.meta.ResourceKey;
 import org.nakhoda.api.meta.Revision;
-import org.nakhoda.api.schema.Conformance;
+import org.nakhoda.api.schema.SchemaConformance;
 import org.nakhoda.api.status.ApiException;
 import org.nakhoda.apiserver.admission.AdmissionStep.AdmissionRequest;
 import org.nakhoda.apiserver.admission.AdmissionStep.Operation;
@@ -123,7 +123,7 @@ final class Update {
     private static ObjectNode stored(Call call, StoredObject current) {
         ObjectNode object = StoredShape.tree(call.type(), current.json());
         if (call.type().mergesStrategically()) {
-            Conformance.check(call.type().schema(), object);
+            SchemaConformance.check(call.type().schema(), object);
         }
         return object;
     }

@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.Locale;
 import org.nakhoda.api.json.Json;
 import org.nakhoda.api.status.ApiException;
-import org.nakhoda.api.status.Cause;
+import org.nakhoda.api.status.StatusCause;
 import org.nakhoda.apiserver.admission.AdmissionStep.Operation;
 import org.nakhoda.apiserver.request.ApiRequest;
 import tools.jackson.databind.node.ObjectNode;
@@ -78,14 +78,14 @@ record WriteOptions(boolean dryRun, FieldValidation fieldValidation, String fiel
     private static ApiException unsupported(ApiRequest request, String field, String value, String supported) {
         return invalid(
                 request,
-                new Cause(
+                new StatusCause(
                         "FieldValueNotSupported",
                         "Unsupported value: \"" + value + "\": supported values: " + supported,
                         field));
     }
 
     /** A faulty parameter, under the name that Kubernetes has for the options of the request's verb. */
-    static ApiException invalid(ApiRequest request, Cause fault) {
+    static ApiException invalid(ApiRequest request, StatusCause fault) {
         String options =
                 switch (request.method()) {
                     case "POST" -> "CreateOptions";

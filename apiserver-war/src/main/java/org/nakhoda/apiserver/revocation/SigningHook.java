@@ -8,7 +8,7 @@ import java.time.temporal.ChronoUnit;
 import java.util.Optional;
 import java.util.Set;
 import org.nakhoda.api.catalogue.Columns;
-import org.nakhoda.api.catalogue.Tree;
+import org.nakhoda.api.catalogue.JsonTree;
 import org.nakhoda.api.meta.GroupResource;
 import org.nakhoda.api.revocation.IssuedCertificate;
 import org.nakhoda.api.revocation.Revocation;
@@ -48,9 +48,9 @@ public final class SigningHook implements WriteHook {
         return request.type().resource().equals(REQUESTS)
                 && request.old() != null
                 && request.object() != null
-                && SIGNERS.contains(Tree.text(request.old(), "spec", "signerName"))
-                && Tree.text(request.old(), "status", "certificate").isEmpty()
-                && !Tree.text(request.object(), "status", "certificate").isEmpty();
+                && SIGNERS.contains(JsonTree.text(request.old(), "spec", "signerName"))
+                && JsonTree.text(request.old(), "status", "certificate").isEmpty()
+                && !JsonTree.text(request.object(), "status", "certificate").isEmpty();
     }
 
     @Override
@@ -73,8 +73,9 @@ public final class SigningHook implements WriteHook {
     /** Empty for a certificate that authenticates nobody. */
     private Optional<IssuedCertificate> entry(ObjectNode csr) {
         try {
-            X509Certificate certificate = Pem.certificate(Pem.ofField(Tree.text(csr, "status", "certificate")));
-            return Optional.of(IssuedCertificate.of(certificate, clock.instant(), Tree.text(csr, "spec", "username")))
+            X509Certificate certificate = Pem.certificate(Pem.ofField(JsonTree.text(csr, "status", "certificate")));
+            return Optional.of(
+                            IssuedCertificate.of(certificate, clock.instant(), JsonTree.text(csr, "spec", "username")))
                     .filter(issued -> !issued.user().isEmpty());
         } catch (CertificateException e) {
             return Optional.empty();
@@ -82,7 +83,7 @@ public final class SigningHook implements WriteHook {
     }
 
     private boolean isRenewalOfRevoked(IssuedCertificate issued, ObjectNode csr) {
-        Instant requested = Columns.instant(Tree.text(csr, "metadata", "creationTimestamp"));
+        Instant requested = Columns.instant(JsonTree.text(csr, "metadata", "creationTimestamp"));
         return issued.isRenewal()
                 && records.revocation(Revocation.nameOfUser(issued.user()))
                         .filter(revocation -> revocation.coversRenewalAt(requested))
@@ -91,9 +92,9 @@ public final class SigningHook implements WriteHook {
 
     private void fail(ObjectNode csr) {
         String now = clock.instant().truncatedTo(ChronoUnit.SECONDS).toString();
-        ObjectNode status = Tree.child(csr, "status");
+        ObjectNode status = JsonTree.child(csr, "status");
         status.remove("certificate");
-        Tree.list(status, "conditions")
+        JsonTree.list(status, "conditions")
                 .addObject()
                 .put("type", "Failed")
                 .put("status", "True")

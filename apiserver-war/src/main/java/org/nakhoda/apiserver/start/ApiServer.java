@@ -16,7 +16,7 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 import org.nakhoda.api.catalogue.BuiltinCatalogue;
 import org.nakhoda.api.catalogue.Catalogue;
-import org.nakhoda.api.cel.RuleLanguage;
+import org.nakhoda.api.cel.CrdCelEnvironment;
 import org.nakhoda.api.net.IpAddress;
 import org.nakhoda.api.settings.Settings;
 import org.nakhoda.apiserver.admission.AdmissionStep;
@@ -297,7 +297,7 @@ public final class ApiServer implements Api, AutoCloseable {
         ExtensionClient.allowNames();
         // before the store, so that a fault in its files is told at once
         AuditLog audit = AuditLog.of(settings.audit(), executor, Clock.systemUTC());
-        LiveCatalogue catalogue = new LiveCatalogue(BuiltinCatalogue.instance(), new RuleLanguage());
+        LiveCatalogue catalogue = new LiveCatalogue(BuiltinCatalogue.instance(), new CrdCelEnvironment());
         ClusterStore store = opener.apply(new Encoding(catalogue));
         ExtensionClient converters = new ExtensionClient(executor, ExtensionClient.CONNECT_TIMEOUT);
         catalogue.watch(store, new ConversionWebhooks(converters, new ServiceEndpoints(store)));

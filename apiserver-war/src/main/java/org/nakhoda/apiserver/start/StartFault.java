@@ -1,8 +1,8 @@
 package org.nakhoda.apiserver.start;
 
 import org.nakhoda.api.status.ApiException;
-import org.nakhoda.api.status.Cause;
 import org.nakhoda.api.status.Reason;
+import org.nakhoda.api.status.StatusCause;
 import org.nakhoda.db.store.StoreException;
 
 /**
@@ -34,6 +34,6 @@ record StartFault(String message, boolean lasting) {
 
     ApiException refusal() {
         ApiException refusal = ApiException.of(Reason.SERVICE_UNAVAILABLE, message);
-        return lasting ? refusal.because(new Cause(NEEDS_REPAIR, message, "")) : refusal;
+        return lasting ? refusal.because(new StatusCause(NEEDS_REPAIR, message, "")) : refusal;
     }
 }

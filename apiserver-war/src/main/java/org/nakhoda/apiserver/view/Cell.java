@@ -7,7 +7,7 @@ import java.util.regex.Pattern;
 import org.nakhoda.api.catalogue.Column;
 import org.nakhoda.api.catalogue.Columns;
 import org.nakhoda.api.catalogue.HumanDuration;
-import org.nakhoda.api.catalogue.Tree;
+import org.nakhoda.api.catalogue.JsonTree;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.NullNode;
 import tools.jackson.databind.node.ObjectNode;
@@ -62,7 +62,7 @@ record Cell(JsonNode value, Instant since, String after) {
     }
 
     private static String text(Column column, ObjectNode object, Instant time) {
-        return Tree.scalar(fixed(column.cell().of(object, time)).value);
+        return JsonTree.scalar(fixed(column.cell().of(object, time)).value);
     }
 
     /** Of an age such as {@code 2d3h}; -1 if the text is none. */

@@ -9,7 +9,7 @@ import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.nakhoda.api.catalogue.Columns;
-import org.nakhoda.api.catalogue.Tree;
+import org.nakhoda.api.catalogue.JsonTree;
 import org.nakhoda.api.quantity.Quantity;
 
 /**
@@ -41,7 +41,7 @@ record CellOrder(Sort sort, double amount, double second, String text) implement
     }
 
     private static boolean isSurelyAnAge(Cell cell) {
-        String text = Tree.scalar(cell.value());
+        String text = JsonTree.scalar(cell.value());
         return cell.since() != null
                 ? text.isEmpty()
                 : beginsAsNumber(text)
@@ -56,7 +56,7 @@ record CellOrder(Sort sort, double amount, double second, String text) implement
         if (cell.since() != null && cell.value().asString().isEmpty()) {
             return amount(Duration.between(cell.since(), now).toSeconds(), 0);
         }
-        String text = Tree.scalar(cell.at(now));
+        String text = JsonTree.scalar(cell.at(now));
         if (NOTHING.contains(text)) {
             return new CellOrder(Sort.NOTHING, 0, 0, "");
         }

@@ -7,7 +7,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import org.nakhoda.api.catalogue.Tree;
+import org.nakhoda.api.catalogue.JsonTree;
 import org.nakhoda.api.json.Json;
 import org.nakhoda.api.metrics.MetricsKinds;
 import org.nakhoda.api.status.ApiException;
@@ -83,12 +83,12 @@ final class Errands {
         if (answer != null && response.status() == 200 && answer.isObject()) {
             return answer;
         }
-        if (answer != null && Tree.text(answer, "kind").equals("Status")) {
+        if (answer != null && JsonTree.text(answer, "kind").equals("Status")) {
             throw ApiException.passedOn(
                     response.status(),
-                    Tree.text(answer, "reason"),
-                    Tree.text(answer, "message"),
-                    Tree.childOrNull(answer, "details"));
+                    JsonTree.text(answer, "reason"),
+                    JsonTree.text(answer, "message"),
+                    JsonTree.childOrNull(answer, "details"));
         }
         throw unavailable("answers with status " + response.status() + " and no list");
     }

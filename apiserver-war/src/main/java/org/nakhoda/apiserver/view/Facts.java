@@ -5,7 +5,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import org.nakhoda.api.catalogue.Tree;
+import org.nakhoda.api.catalogue.JsonTree;
 import org.nakhoda.api.meta.GroupResource;
 import org.nakhoda.api.pod.PodResources;
 import org.nakhoda.api.quantity.ResourceList;
@@ -50,7 +50,7 @@ record Facts(
         }
         return new Facts(
                 Verdicts.of(resource, object),
-                Tree.text(object, "metadata", "creationTimestamp"),
+                JsonTree.text(object, "metadata", "creationTimestamp"),
                 owners(object),
                 finished,
                 amounts.has("cpu") ? amounts.get("cpu").milliValue() : 0,
@@ -77,8 +77,8 @@ record Facts(
 
     private static List<Named> owners(JsonNode object) {
         List<Named> owners = new ArrayList<>();
-        for (ObjectNode owner : Tree.objects(object.path("metadata"), "ownerReferences")) {
-            owners.add(Tree.flag(owner, "controller") ? 0 : owners.size(), Named.of(owner));
+        for (ObjectNode owner : JsonTree.objects(object.path("metadata"), "ownerReferences")) {
+            owners.add(JsonTree.flag(owner, "controller") ? 0 : owners.size(), Named.of(owner));
         }
         return List.copyOf(owners);
     }
@@ -90,15 +90,15 @@ record Facts(
         JsonNode spec = (Kinds.WORKLOADS.contains(resource) ? template(object) : object).path("spec");
         JsonNode status = object.path("status");
         List<String> terms = new ArrayList<>();
-        spec.path("containers").forEach(container -> terms.add(Tree.text(container, "image")));
-        spec.path("initContainers").forEach(container -> terms.add(Tree.text(container, "image")));
-        spec.path("clusterIPs").forEach(address -> terms.add(Tree.scalar(address)));
-        spec.path("externalIPs").forEach(address -> terms.add(Tree.scalar(address)));
-        spec.path("rules").forEach(rule -> terms.add(Tree.text(rule, "host")));
-        terms.add(Tree.text(status, "podIP"));
-        status.path("podIPs").forEach(address -> terms.add(Tree.text(address, "ip")));
-        status.path("addresses").forEach(address -> terms.add(Tree.text(address, "address")));
-        status.path("loadBalancer").path("ingress").forEach(address -> terms.add(Tree.text(address, "ip")));
+        spec.path("containers").forEach(container -> terms.add(JsonTree.text(container, "image")));
+        spec.path("initContainers").forEach(container -> terms.add(JsonTree.text(container, "image")));
+        spec.path("clusterIPs").forEach(address -> terms.add(JsonTree.scalar(address)));
+        spec.path("externalIPs").forEach(address -> terms.add(JsonTree.scalar(address)));
+        spec.path("rules").forEach(rule -> terms.add(JsonTree.text(rule, "host")));
+        terms.add(JsonTree.text(status, "podIP"));
+        status.path("podIPs").forEach(address -> terms.add(JsonTree.text(address, "ip")));
+        status.path("addresses").forEach(address -> terms.add(JsonTree.text(address, "address")));
+        status.path("loadBalancer").path("ingress").forEach(address -> terms.add(JsonTree.text(address, "ip")));
         return terms.stream()
                 .filter(term -> !term.isEmpty())
                 .map(term -> term.toLowerCase(Locale.ROOT))
@@ -121,7 +121,7 @@ record Facts(
 
     static Map<String, String> texts(JsonNode map) {
         Map<String, String> texts = new HashMap<>();
-        map.properties().forEach(entry -> texts.put(entry.getKey(), Tree.scalar(entry.getValue())));
+        map.properties().forEach(entry -> texts.put(entry.getKey(), JsonTree.scalar(entry.getValue())));
         return Map.copyOf(texts);
     }
 

@@ -4,7 +4,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import org.nakhoda.api.catalogue.Catalogue;
-import org.nakhoda.api.catalogue.Exposure;
+import org.nakhoda.api.catalogue.ResourceExposure;
 import org.nakhoda.api.catalogue.ResourceType;
 import org.nakhoda.api.meta.GroupResource;
 
@@ -40,7 +40,7 @@ final class Kinds {
 
     /** Whether the store has the objects. What is made when somebody asks, such as masters and metrics, cannot be watched. */
     static boolean isStored(ResourceType type) {
-        return type.exposure() == Exposure.STORED && type.verbs().contains("watch");
+        return type.exposure() == ResourceExposure.STORED && type.verbs().contains("watch");
     }
 
     /** Each resource of the store in one version that is served, without Events and without other shapes of the same objects. */

@@ -5,7 +5,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
-import org.nakhoda.api.catalogue.Tree;
+import org.nakhoda.api.catalogue.JsonTree;
 import org.nakhoda.api.core.PodReferences;
 import org.nakhoda.api.meta.GroupResource;
 import org.nakhoda.api.meta.ResourceKey;
@@ -21,7 +21,7 @@ record Link(GroupResource resource, String namespace, String name, boolean optio
 
     /** What an object of this resource names. */
     static List<Link> of(GroupResource resource, JsonNode object) {
-        String namespace = Tree.text(object, "metadata", "namespace");
+        String namespace = JsonTree.text(object, "metadata", "namespace");
         JsonNode spec = object.path("spec");
         List<Link> links = new ArrayList<>();
         if (resource.equals(Kinds.PODS)) {
@@ -31,14 +31,15 @@ record Link(GroupResource resource, String namespace, String name, boolean optio
             // the claims of ephemeral volumes are named after pods, and a template has no name
             links.removeIf(link -> link.name.startsWith("-"));
         } else if (resource.equals(Kinds.CLAIMS)) {
-            links.add(needed(Kinds.VOLUMES, "", Tree.text(spec, "volumeName")));
+            links.add(needed(Kinds.VOLUMES, "", JsonTree.text(spec, "volumeName")));
         } else if (resource.equals(Kinds.VOLUMES)) {
             JsonNode claim = spec.path("claimRef");
-            links.add(new Link(Kinds.CLAIMS, Tree.text(claim, "namespace"), Tree.text(claim, "name"), true));
+            links.add(new Link(Kinds.CLAIMS, JsonTree.text(claim, "namespace"), JsonTree.text(claim, "name"), true));
         } else if (resource.equals(Kinds.INGRESSES)) {
             spec.findValues("service")
-                    .forEach(service -> links.add(needed(Kinds.SERVICES, namespace, Tree.text(service, "name"))));
-            spec.path("tls").forEach(tls -> links.add(needed(Kinds.SECRETS, namespace, Tree.text(tls, "secretName"))));
+                    .forEach(service -> links.add(needed(Kinds.SERVICES, namespace, JsonTree.text(service, "name"))));
+            spec.path("tls")
+                    .forEach(tls -> links.add(needed(Kinds.SECRETS, namespace, JsonTree.text(tls, "secretName"))));
         }
         return links.stream().filter(link -> !link.name.isEmpty()).distinct().toList();
     }
@@ -48,8 +49,8 @@ record Link(GroupResource resource, String namespace, String name, boolean optio
         PodReferences references = PodReferences.of(pod);
         Set<String> optional = new HashSet<>();
         for (JsonNode source : spec.findParents("optional")) {
-            if (Tree.flag(source, "optional")) {
-                optional.add(Tree.text(source, source.has("secretName") ? "secretName" : "name"));
+            if (JsonTree.flag(source, "optional")) {
+                optional.add(JsonTree.text(source, source.has("secretName") ? "secretName" : "name"));
             }
         }
         new TreeSet<>(references.claims()).forEach(name -> links.add(needed(Kinds.CLAIMS, namespace, name)));
@@ -57,9 +58,9 @@ record Link(GroupResource resource, String namespace, String name, boolean optio
                 .forEach(name -> links.add(new Link(Kinds.CONFIG_MAPS, namespace, name, optional.contains(name))));
         new TreeSet<>(references.secrets())
                 .forEach(name -> links.add(new Link(Kinds.SECRETS, namespace, name, optional.contains(name))));
-        String account = Tree.text(spec, "serviceAccountName");
+        String account = JsonTree.text(spec, "serviceAccountName");
         links.add(needed(Kinds.ACCOUNTS, namespace, account.isEmpty() ? "default" : account));
-        links.add(needed(Kinds.NODES, "", Tree.text(spec, "nodeName")));
+        links.add(needed(Kinds.NODES, "", JsonTree.text(spec, "nodeName")));
     }
 
     private static Link needed(GroupResource resource, String namespace, String name) {

@@ -1,7 +1,7 @@
 package org.nakhoda.apiserver.view;
 
+import org.nakhoda.api.catalogue.JsonTree;
 import org.nakhoda.api.catalogue.ResourceType;
-import org.nakhoda.api.catalogue.Tree;
 import tools.jackson.databind.JsonNode;
 
 /**
@@ -12,12 +12,12 @@ import tools.jackson.databind.JsonNode;
 record Named(String group, String kind, String name, String uid) {
 
     static Named of(JsonNode reference) {
-        String apiVersion = Tree.text(reference, "apiVersion");
+        String apiVersion = JsonTree.text(reference, "apiVersion");
         return new Named(
                 apiVersion.substring(0, Math.max(0, apiVersion.indexOf('/'))),
-                Tree.text(reference, "kind"),
-                Tree.text(reference, "name"),
-                Tree.text(reference, "uid"));
+                JsonTree.text(reference, "kind"),
+                JsonTree.text(reference, "name"),
+                JsonTree.text(reference, "uid"));
     }
 
     boolean isOf(ResourceType type) {

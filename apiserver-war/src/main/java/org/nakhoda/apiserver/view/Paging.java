@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.nakhoda.api.catalogue.Tree;
+import org.nakhoda.api.catalogue.JsonTree;
 import org.nakhoda.api.json.Json;
 import org.nakhoda.api.status.ApiException;
 import tools.jackson.databind.JsonNode;
@@ -75,8 +75,9 @@ record Paging(List<String> words, Set<Health> healths, String sort, boolean desc
     /** Rows that are equal in the column stay in the order of their names, so that pages do not overlap. */
     private Stream<Row> sorted(List<Row> rows, JsonNode columns, Instant now) {
         rows.sort(BY_NAME);
-        List<String> names =
-                columns.valueStream().map(column -> Tree.text(column, "name")).toList();
+        List<String> names = columns.valueStream()
+                .map(column -> JsonTree.text(column, "name"))
+                .toList();
         int column = IntStream.range(0, names.size())
                 .filter(at -> names.get(at).equalsIgnoreCase(sort))
                 .findFirst()

@@ -2,7 +2,7 @@ package org.nakhoda.apiserver.view;
 
 import java.util.Optional;
 import java.util.Set;
-import org.nakhoda.api.catalogue.Tree;
+import org.nakhoda.api.catalogue.JsonTree;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -14,15 +14,15 @@ final class PodHealth {
     private PodHealth() {}
 
     static boolean finished(JsonNode pod) {
-        String phase = Tree.text(pod, "status", "phase");
+        String phase = JsonTree.text(pod, "status", "phase");
         return phase.equals("Succeeded") || phase.equals("Failed");
     }
 
     static Verdict of(JsonNode pod) {
         JsonNode status = pod.path("status");
         Stated stated = Stated.in(pod);
-        String phase = Tree.text(status, "phase");
-        String unready = Tree.text(stated.get("Ready"), "lastTransitionTime");
+        String phase = JsonTree.text(status, "phase");
+        String unready = JsonTree.text(stated.get("Ready"), "lastTransitionTime");
         if (phase.equals("Succeeded")) {
             return new Verdict(Health.IDLE, "Completed");
         }
@@ -48,21 +48,21 @@ final class PodHealth {
     }
 
     private static Optional<Verdict> faultAmong(JsonNode containers) {
-        for (ObjectNode container : Tree.objects(containers)) {
+        for (ObjectNode container : JsonTree.objects(containers)) {
             JsonNode state = container.path("state");
-            if (!STARTING.contains(Tree.text(state, "waiting", "reason"))) {
+            if (!STARTING.contains(JsonTree.text(state, "waiting", "reason"))) {
                 return Optional.of(Verdict.by(Health.FAILING, state.path("waiting"), ""));
             }
             // one that has crashed is not well again before it is ready
-            boolean trying = state.has("running") && !Tree.flag(container, "ready");
+            boolean trying = state.has("running") && !JsonTree.flag(container, "ready");
             JsonNode end = (trying ? container.path("lastState") : state).path("terminated");
-            long code = Tree.number(end, "exitCode", 0);
+            long code = JsonTree.number(end, "exitCode", 0);
             if (code != 0) {
-                String reason = Tree.text(end, "reason");
+                String reason = JsonTree.text(end, "reason");
                 return Optional.of(new Verdict(
                         Health.FAILING,
                         reason.isEmpty() ? "Error" : reason,
-                        "container " + Tree.text(container, "name") + " ended with exit code " + code,
+                        "container " + JsonTree.text(container, "name") + " ended with exit code " + code,
                         ""));
             }
         }
@@ -77,8 +77,10 @@ final class PodHealth {
             }
             return new Verdict(Health.BUSY, containers.isEmpty() ? "Pending" : "ContainerCreating");
         }
-        long ready =
-                containers.valueStream().filter(one -> Tree.flag(one, "ready")).count();
+        long ready = containers
+                .valueStream()
+                .filter(one -> JsonTree.flag(one, "ready"))
+                .count();
         int all = pod.path("spec").path("containers").size();
         return ready < all ? Verdict.partlyReady(ready, all) : stated.verdict(Health.BUSY, "Ready");
     }

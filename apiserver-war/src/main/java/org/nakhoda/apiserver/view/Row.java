@@ -3,7 +3,7 @@ package org.nakhoda.apiserver.view;
 import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
-import org.nakhoda.api.catalogue.Tree;
+import org.nakhoda.api.catalogue.JsonTree;
 import org.nakhoda.api.json.Json;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ArrayNode;
@@ -18,11 +18,11 @@ record Row(String namespace, String name, String uid, String created, Verdict ve
 
     static Row of(JsonNode object, Verdict verdict, List<Cell> cells) {
         JsonNode metadata = object.path("metadata");
-        String namespace = Tree.text(metadata, "namespace");
-        String name = Tree.text(metadata, "name");
+        String namespace = JsonTree.text(metadata, "namespace");
+        String name = JsonTree.text(metadata, "name");
         StringBuilder text = new StringBuilder(namespace).append('/').append(name);
         for (Cell cell : cells) {
-            String shown = Tree.scalar(cell.value());
+            String shown = JsonTree.scalar(cell.value());
             if (!shown.equals(name)) {
                 text.append(' ').append(shown);
             }
@@ -30,12 +30,12 @@ record Row(String namespace, String name, String uid, String created, Verdict ve
         metadata.path("labels")
                 .properties()
                 .forEach(label ->
-                        text.append(' ').append(label.getKey()).append('=').append(Tree.scalar(label.getValue())));
+                        text.append(' ').append(label.getKey()).append('=').append(JsonTree.scalar(label.getValue())));
         return new Row(
                 namespace,
                 name,
-                Tree.text(metadata, "uid"),
-                Tree.text(metadata, "creationTimestamp"),
+                JsonTree.text(metadata, "uid"),
+                JsonTree.text(metadata, "creationTimestamp"),
                 verdict,
                 cells,
                 text.toString().toLowerCase(Locale.ROOT));

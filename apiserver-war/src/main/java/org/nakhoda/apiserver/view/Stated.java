@@ -2,7 +2,7 @@ package org.nakhoda.apiserver.view;
 
 import java.util.Arrays;
 import java.util.Optional;
-import org.nakhoda.api.catalogue.Tree;
+import org.nakhoda.api.catalogue.JsonTree;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.MissingNode;
 import tools.jackson.databind.node.ObjectNode;
@@ -16,8 +16,8 @@ record Stated(JsonNode conditions) {
 
     /** Missing if there is none of that type. */
     JsonNode get(String type) {
-        for (ObjectNode condition : Tree.objects(conditions)) {
-            if (Tree.text(condition, "type").equals(type)) {
+        for (ObjectNode condition : JsonTree.objects(conditions)) {
+            if (JsonTree.text(condition, "type").equals(type)) {
                 return condition;
             }
         }
@@ -25,11 +25,11 @@ record Stated(JsonNode conditions) {
     }
 
     boolean isTrue(String type) {
-        return Tree.text(get(type), "status").equals("True");
+        return JsonTree.text(get(type), "status").equals("True");
     }
 
     boolean isFalse(String type) {
-        return Tree.text(get(type), "status").equals("False");
+        return JsonTree.text(get(type), "status").equals("False");
     }
 
     Optional<String> firstTrue(String... types) {

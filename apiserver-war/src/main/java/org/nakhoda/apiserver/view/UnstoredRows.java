@@ -6,8 +6,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
 import org.nakhoda.api.catalogue.Catalogue;
+import org.nakhoda.api.catalogue.JsonTree;
 import org.nakhoda.api.catalogue.ResourceType;
-import org.nakhoda.api.catalogue.Tree;
 import org.nakhoda.api.json.Json;
 import org.nakhoda.api.meta.GroupResource;
 import org.nakhoda.api.status.ApiException;
@@ -51,7 +51,7 @@ final class UnstoredRows {
                     rows.add(row(resource, row, columns.size()));
                 }
             } else {
-                Tree.objects(list, "items")
+                JsonTree.objects(list, "items")
                         .forEach(item -> rows.add(Sheet.row(resource, Sheet.PLAIN, item, look.now())));
             }
         }
@@ -68,8 +68,8 @@ final class UnstoredRows {
                 .map(ResourceType::namespaced)
                 .or(() -> discovered(asked, version)
                         .valueStream()
-                        .filter(served -> Tree.text(served, "name").equals(resource.resource()))
-                        .map(served -> Tree.flag(served, "namespaced"))
+                        .filter(served -> JsonTree.text(served, "name").equals(resource.resource()))
+                        .map(served -> JsonTree.flag(served, "namespaced"))
                         .findFirst())
                 .orElseThrow(() -> ApiException.of(
                         Reason.NOT_FOUND,

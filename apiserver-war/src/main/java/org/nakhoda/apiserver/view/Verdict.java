@@ -1,6 +1,6 @@
 package org.nakhoda.apiserver.view;
 
-import org.nakhoda.api.catalogue.Tree;
+import org.nakhoda.api.catalogue.JsonTree;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -22,12 +22,12 @@ record Verdict(Health health, String reason, String message, String since) {
 
     /** In the words of a condition, or of a container's state. */
     static Verdict by(Health health, JsonNode condition, String unlessItSays) {
-        String reason = Tree.text(condition, "reason");
+        String reason = JsonTree.text(condition, "reason");
         return new Verdict(
                 health,
                 reason.isEmpty() ? unlessItSays : reason,
-                Tree.text(condition, "message"),
-                Tree.text(condition, "lastTransitionTime"));
+                JsonTree.text(condition, "message"),
+                JsonTree.text(condition, "lastTransitionTime"));
     }
 
     static Verdict partlyReady(long ready, long wanted) {

@@ -3,7 +3,7 @@ package org.nakhoda.apiserver.view;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.nakhoda.api.catalogue.Columns;
-import org.nakhoda.api.catalogue.Tree;
+import org.nakhoda.api.catalogue.JsonTree;
 import org.nakhoda.api.meta.GroupResource;
 import tools.jackson.databind.JsonNode;
 
@@ -14,7 +14,7 @@ final class Verdicts {
     private Verdicts() {}
 
     static Verdict of(GroupResource resource, JsonNode object) {
-        String deleted = Tree.text(object, "metadata", "deletionTimestamp");
+        String deleted = JsonTree.text(object, "metadata", "deletionTimestamp");
         if (!deleted.isEmpty()) {
             String finalizers = Columns.joined(object.path("metadata").path("finalizers"));
             return new Verdict(
@@ -55,31 +55,31 @@ final class Verdicts {
         return stated.firstTrue("MemoryPressure", "DiskPressure", "PIDPressure", "NetworkUnavailable")
                 .map(type -> stated.verdict(Health.FAILING, type).called(type))
                 .orElse(
-                        Tree.flag(node.path("spec"), "unschedulable")
+                        JsonTree.flag(node.path("spec"), "unschedulable")
                                 ? new Verdict(Health.IDLE, "Cordoned")
                                 : Verdict.OK);
     }
 
     private static Verdict volume(JsonNode status) {
-        String phase = Tree.text(status, "phase");
+        String phase = JsonTree.text(status, "phase");
         return switch (phase) {
             case "Bound" -> Verdict.OK;
             case "Available", "Released" -> new Verdict(Health.IDLE, phase);
-            case "Lost", "Failed" -> new Verdict(Health.FAILING, phase, Tree.text(status, "message"), "");
+            case "Lost", "Failed" -> new Verdict(Health.FAILING, phase, JsonTree.text(status, "message"), "");
             default -> PENDING;
         };
     }
 
     private static Verdict service(JsonNode service) {
-        if (!Tree.text(service, "spec", "type").equals("LoadBalancer")) {
+        if (!JsonTree.text(service, "spec", "type").equals("LoadBalancer")) {
             return Verdict.NONE;
         }
         return service.at("/status/loadBalancer/ingress").isEmpty() ? PENDING : Verdict.OK;
     }
 
     private static Verdict event(JsonNode event) {
-        return Tree.text(event, "type").equals("Warning")
-                ? new Verdict(Health.FAILING, Tree.text(event, "reason"))
+        return JsonTree.text(event, "type").equals("Warning")
+                ? new Verdict(Health.FAILING, JsonTree.text(event, "reason"))
                 : Verdict.OK;
     }
 
@@ -87,13 +87,13 @@ final class Verdicts {
         if (stated.isFalse("AbleToScale")) {
             return stated.verdict(Health.FAILING, "AbleToScale");
         }
-        boolean off = Tree.text(stated.get("ScalingActive"), "reason").equals("ScalingDisabled");
+        boolean off = JsonTree.text(stated.get("ScalingActive"), "reason").equals("ScalingDisabled");
         return off ? stated.verdict(Health.IDLE, "ScalingActive") : byCondition(stated, "ScalingActive");
     }
 
     private static Verdict budget(JsonNode status) {
-        long healthy = Tree.number(status, "currentHealthy", 0);
-        long needed = Tree.number(status, "desiredHealthy", 0);
+        long healthy = JsonTree.number(status, "currentHealthy", 0);
+        long needed = JsonTree.number(status, "desiredHealthy", 0);
         return healthy < needed ? new Verdict(Health.FAILING, healthy + "/" + needed + " healthy") : Verdict.OK;
     }
 
@@ -104,11 +104,11 @@ final class Verdicts {
     }
 
     private static Verdict master(JsonNode status) {
-        String trouble = Tree.text(status, "trouble");
+        String trouble = JsonTree.text(status, "trouble");
         if (!trouble.isEmpty()) {
             return new Verdict(Health.FAILING, "Trouble", trouble, "");
         }
-        return Tree.text(status, "role").equals("Learner") ? new Verdict(Health.BUSY, "Learner") : Verdict.OK;
+        return JsonTree.text(status, "role").equals("Learner") ? new Verdict(Health.BUSY, "Learner") : Verdict.OK;
     }
 
     /** By the conditions that Kubernetes' API conventions suggest, and that operators mostly keep to. */
@@ -116,7 +116,7 @@ final class Verdicts {
         Optional<String> main = Stream.of("Ready", "Available")
                 .filter(type -> !stated.get(type).isMissingNode())
                 .findFirst();
-        if (main.isPresent() && Tree.flag(object.path("spec"), "suspend")) {
+        if (main.isPresent() && JsonTree.flag(object.path("spec"), "suspend")) {
             return new Verdict(Health.IDLE, "Suspended");
         }
         Optional<String> bad = stated.firstTrue("Stalled", "Failed", "Degraded");
@@ -126,7 +126,7 @@ final class Verdicts {
         if (main.isEmpty()) {
             return Verdict.NONE;
         }
-        long generation = Tree.number(object.path("metadata"), "generation", 0);
+        long generation = JsonTree.number(object.path("metadata"), "generation", 0);
         JsonNode observed = stated.get(main.get()).has("observedGeneration")
                 ? stated.get(main.get()).path("observedGeneration")
                 : object.path("status").path("observedGeneration");

@@ -3,7 +3,7 @@ package org.nakhoda.apiserver.view;
 import java.time.Instant;
 import java.util.Optional;
 import org.nakhoda.api.catalogue.Columns;
-import org.nakhoda.api.catalogue.Tree;
+import org.nakhoda.api.catalogue.JsonTree;
 import tools.jackson.databind.JsonNode;
 
 /** The health of what makes pods, by its own status. {@link Look#verdict} adds what its pods say. */
@@ -20,7 +20,7 @@ final class WorkloadHealth {
         }
         JsonNode status = deployment.path("status");
         Verdict verdict = ofReplicas(deployment, count(status, "updatedReplicas") < count(status, "replicas"));
-        boolean held = Tree.flag(deployment.path("spec"), "paused")
+        boolean held = JsonTree.flag(deployment.path("spec"), "paused")
                 && (verdict.health() == Health.OK || verdict.equals(ROLLING));
         return held ? new Verdict(Health.IDLE, "Paused") : verdict;
     }
@@ -43,7 +43,7 @@ final class WorkloadHealth {
             return stated.verdict(Health.FAILING, "ReplicaFailure");
         }
         JsonNode status = workload.path("status");
-        long wanted = Tree.number(workload.path("spec"), "replicas", 1);
+        long wanted = JsonTree.number(workload.path("spec"), "replicas", 1);
         long there = count(status, "replicas");
         long ready = count(status, "readyReplicas");
         if (wanted == 0 && there == 0) {
@@ -86,7 +86,7 @@ final class WorkloadHealth {
         if (stated.firstTrue("Complete", "SuccessCriteriaMet").isPresent()) {
             return new Verdict(Health.IDLE, "Completed");
         }
-        if (Tree.flag(job.path("spec"), "suspend")) {
+        if (JsonTree.flag(job.path("spec"), "suspend")) {
             return SUSPENDED;
         }
         long active = count(status, "active");
@@ -97,12 +97,12 @@ final class WorkloadHealth {
     }
 
     static Verdict ofCronJob(JsonNode cron) {
-        if (Tree.flag(cron.path("spec"), "suspend")) {
+        if (JsonTree.flag(cron.path("spec"), "suspend")) {
             return SUSPENDED;
         }
         JsonNode status = cron.path("status");
-        Instant began = Columns.instant(Tree.text(status, "lastScheduleTime"));
-        Instant succeeded = Columns.instant(Tree.text(status, "lastSuccessfulTime"));
+        Instant began = Columns.instant(JsonTree.text(status, "lastScheduleTime"));
+        Instant succeeded = Columns.instant(JsonTree.text(status, "lastSuccessfulTime"));
         if (began != null && status.path("active").isEmpty() && (succeeded == null || succeeded.isBefore(began))) {
             return new Verdict(Health.FAILING, "LastRunFailed").dated(began.toString());
         }
@@ -110,7 +110,7 @@ final class WorkloadHealth {
     }
 
     private static boolean rolls(JsonNode set) {
-        return !Tree.text(set.path("spec"), "updateStrategy", "type").equals("OnDelete");
+        return !JsonTree.text(set.path("spec"), "updateStrategy", "type").equals("OnDelete");
     }
 
     private static boolean isObserved(JsonNode workload) {
@@ -118,6 +118,6 @@ final class WorkloadHealth {
     }
 
     private static long count(JsonNode parent, String field) {
-        return Tree.number(parent, field, 0);
+        return JsonTree.number(parent, field, 0);
     }
 }

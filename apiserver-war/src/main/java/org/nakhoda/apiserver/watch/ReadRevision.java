@@ -4,8 +4,8 @@ import java.util.List;
 import java.util.Optional;
 import org.nakhoda.api.meta.Revision;
 import org.nakhoda.api.status.ApiException;
-import org.nakhoda.api.status.Cause;
 import org.nakhoda.api.status.Reason;
+import org.nakhoda.api.status.StatusCause;
 import org.nakhoda.apiserver.request.ApiRequest;
 
 /** How fresh, or how old, what is read must be: {@code resourceVersion} and {@code resourceVersionMatch}. */
@@ -55,11 +55,11 @@ public final class ReadRevision {
     }
 
     /** A parameter of lists and watches that may not be there. */
-    public static Cause forbidden(String parameter, String why) {
-        return new Cause("FieldValueForbidden", "Forbidden: " + why, parameter);
+    public static StatusCause forbidden(String parameter, String why) {
+        return new StatusCause("FieldValueForbidden", "Forbidden: " + why, parameter);
     }
 
-    public static ApiException invalid(List<Cause> faults) {
+    public static ApiException invalid(List<StatusCause> faults) {
         return ApiException.invalid("meta.k8s.io", "ListOptions", "", faults);
     }
 }

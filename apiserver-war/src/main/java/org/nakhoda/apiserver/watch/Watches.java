@@ -11,8 +11,8 @@ import org.nakhoda.api.catalogue.ResourceType;
 import org.nakhoda.api.meta.GroupResource;
 import org.nakhoda.api.meta.Revision;
 import org.nakhoda.api.status.ApiException;
-import org.nakhoda.api.status.Cause;
 import org.nakhoda.api.status.Reason;
+import org.nakhoda.api.status.StatusCause;
 import org.nakhoda.apiserver.representation.EventWriter;
 import org.nakhoda.apiserver.representation.Representation;
 import org.nakhoda.apiserver.representation.StoredShape;
@@ -111,7 +111,7 @@ public final class Watches {
         boolean fromNow = asked.isEmpty() || asked.get().value() == 0;
         boolean sent = request.query().containsKey("sendInitialEvents");
         String match = request.parameter("resourceVersionMatch").orElse("");
-        List<Cause> faults = new ArrayList<>(0);
+        List<StatusCause> faults = new ArrayList<>(0);
         if (sent && !match.equals("NotOlderThan")) {
             faults.add(ReadRevision.forbidden(
                     "resourceVersionMatch", "sendInitialEvents requires setting resourceVersionMatch to NotOlderThan"));

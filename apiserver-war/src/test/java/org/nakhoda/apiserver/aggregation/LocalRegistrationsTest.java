@@ -6,9 +6,9 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.nakhoda.api.apiextensions.CelValidationRules;
+import org.nakhoda.api.apiextensions.CrdGeneration;
 import org.nakhoda.api.apiextensions.CustomResources;
-import org.nakhoda.api.apiextensions.Generation;
-import org.nakhoda.api.apiextensions.SchemaRules;
 import org.nakhoda.api.apiextensions.VersionConverter;
 import org.nakhoda.api.catalogue.BuiltinCatalogue;
 import org.nakhoda.api.catalogue.ResourceType;
@@ -30,9 +30,9 @@ class LocalRegistrationsTest {
                             + " status: {acceptedNames: {plural: ships, singular: ship, kind: Ship, listKind: ShipList},"
                             + " conditions: [{type: NamesAccepted, status: 'True'},"
                             + " {type: Established, status: 'True'}]}}"),
-                    schema -> SchemaRules.NONE,
+                    schema -> CelValidationRules.NONE,
                     VersionConverter.NONE,
-                    new Generation(Revision.NONE))
+                    new CrdGeneration(Revision.NONE))
             .get(0);
 
     private static List<ResourceType> withCustom() {

@@ -11,7 +11,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.locks.LockSupport;
-import org.nakhoda.api.backup.Origin;
+import org.nakhoda.api.backup.WriteOrigin;
 import org.nakhoda.api.json.Json;
 import org.nakhoda.api.meta.GroupResource;
 import org.nakhoda.api.meta.ResourceKey;
@@ -37,7 +37,7 @@ import tools.jackson.databind.JsonNode;
  */
 public class MemoryStore implements ClusterStore {
     /** Of the last write of each object. */
-    public final Map<ResourceKey, Origin> origins = new ConcurrentHashMap<>();
+    public final Map<ResourceKey, WriteOrigin> origins = new ConcurrentHashMap<>();
 
     /** Shared by all stores of one cluster. */
     private final Object lock;

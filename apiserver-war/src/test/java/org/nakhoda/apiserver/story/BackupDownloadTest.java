@@ -11,10 +11,10 @@ import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import org.nakhoda.api.backup.AsOf;
 import org.nakhoda.api.backup.BackupReader;
 import org.nakhoda.api.backup.BackupRecord;
 import org.nakhoda.api.backup.RestorePoints;
+import org.nakhoda.api.backup.RestoreTarget;
 import org.nakhoda.apiserver.authn.UserInfo;
 
 /** The backup that a browser saves by a plain link. */
@@ -48,7 +48,7 @@ class BackupDownloadTest {
                         names.add(object.key().name());
                     }
                 }
-                assertThat(points.resolve(new AsOf.Newest()))
+                assertThat(points.resolve(new RestoreTarget.Newest()))
                         .isEqualTo(reader.header().revision());
                 assertThat(names).contains(namespace);
             }

@@ -9,7 +9,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import org.nakhoda.api.backup.Origin;
+import org.nakhoda.api.backup.WriteOrigin;
 import org.nakhoda.api.json.Json;
 import org.nakhoda.api.protobuf.ProtobufDecoder;
 import org.nakhoda.apiserver.authn.Authenticator.Credentials;
@@ -96,7 +96,8 @@ class ForwardedWritesTest {
                         "{\"metadata\":{\"name\":\"m\"}}".getBytes(java.nio.charset.StandardCharsets.UTF_8))
                 .expect(201);
 
-        assertThat(leader.store.origins.values()).contains(new Origin("jane", "pen", Origin.NO_PARENT, false));
+        assertThat(leader.store.origins.values())
+                .contains(new WriteOrigin("jane", "pen", WriteOrigin.NO_PARENT, false));
     }
 
     @Test

@@ -12,7 +12,7 @@ import java.time.InstantSource;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
-import org.nakhoda.api.validation.Names;
+import org.nakhoda.api.validation.NameValidation;
 import org.nakhoda.api.x509.CertificateRequest;
 import org.nakhoda.client.certificate.NodeNameGroup;
 import org.nakhoda.client.informer.Informer;
@@ -97,7 +97,7 @@ public final class NodeClientApproval implements Reconciler<ObjectName> {
 
     /** @return why a sender in these groups may not become this node; empty if it may */
     private Optional<String> objection(String node, List<String> groups) {
-        if (Names.subdomain(node) != null) {
+        if (NameValidation.subdomain(node) != null) {
             return Optional.of("the node name is not a valid DNS subdomain");
         }
         boolean boundToNode = groups.contains(NodeNameGroup.of(node));

@@ -11,7 +11,7 @@ import java.util.Set;
 import java.util.stream.Stream;
 import org.nakhoda.api.net.IpAddress;
 import org.nakhoda.api.net.IpPrefix;
-import org.nakhoda.api.validation.Names;
+import org.nakhoda.api.validation.NameValidation;
 import org.nakhoda.api.x509.AlternativeNames;
 
 /**
@@ -25,7 +25,7 @@ record ServingNames(Collection<Node> nodes, List<ApiLocations.Master> masters, L
     /** @return why the node may not have one of the names; empty if it may have all */
     Optional<String> objection(String node, AlternativeNames wanted) {
         for (String name : wanted.dns()) {
-            if (Names.subdomain(name.toLowerCase(Locale.ROOT)) != null) {
+            if (NameValidation.subdomain(name.toLowerCase(Locale.ROOT)) != null) {
                 return Optional.of("a requested DNS name is not a plain host name");
             }
         }

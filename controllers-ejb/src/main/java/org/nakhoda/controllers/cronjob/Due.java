@@ -7,7 +7,7 @@ import java.time.ZoneId;
 import java.time.ZoneOffset;
 import java.time.ZonedDateTime;
 import java.util.Optional;
-import org.nakhoda.api.batch.Timetable;
+import org.nakhoda.api.batch.CronTimetable;
 import org.nakhoda.client.meta.Timestamps;
 
 /**
@@ -40,7 +40,7 @@ record Due(Optional<ZonedDateTime> last, int missed, Optional<ZonedDateTime> nex
     static Due of(CronJob cronJob, Instant now) throws Unfit {
         ZoneId zone = zone(cronJob);
         String schedule = cronJob.getSpec().getSchedule();
-        Timetable times = times(schedule);
+        CronTimetable times = times(schedule);
         ZonedDateTime present = now.atZone(zone);
         ZonedDateTime since = since(cronJob, now).atZone(zone);
         if (times.next(since).isEmpty()) {
@@ -79,12 +79,12 @@ record Due(Optional<ZonedDateTime> last, int missed, Optional<ZonedDateTime> nex
         }
     }
 
-    private static Timetable times(String schedule) throws Unfit {
+    private static CronTimetable times(String schedule) throws Unfit {
         if (schedule.contains("TZ=")) {
             throw new Unfit("UnsupportedSchedule", "CRON_TZ or TZ used in schedule " + schedule + " is not supported");
         }
         try {
-            return Timetable.of(schedule);
+            return CronTimetable.of(schedule);
         } catch (IllegalArgumentException e) {
             throw new Unfit("UnparseableSchedule", "unparseable schedule: \"" + schedule + "\" : " + e.getMessage());
         }

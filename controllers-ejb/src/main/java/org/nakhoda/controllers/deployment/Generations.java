@@ -9,8 +9,8 @@ import java.util.List;
 import java.util.Optional;
 import org.nakhoda.api.json.Json;
 import org.nakhoda.api.schema.BuiltinSchemas;
-import org.nakhoda.api.schema.Conformance;
 import org.nakhoda.api.schema.Schema;
+import org.nakhoda.api.schema.SchemaConformance;
 import org.nakhoda.controllers.pod.TemplateHash;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -43,7 +43,7 @@ record Generations(Optional<ReplicaSet> current, List<ReplicaSet> old) {
         if (bare.path("metadata").get("labels") instanceof ObjectNode labels) {
             labels.remove(TemplateHash.LABEL);
         }
-        Conformance.check(TEMPLATE, bare);
+        SchemaConformance.check(TEMPLATE, bare);
         return bare;
     }
 

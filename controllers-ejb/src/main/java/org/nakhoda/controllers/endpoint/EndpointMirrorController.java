@@ -20,7 +20,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Stream;
-import org.nakhoda.api.validation.Addresses;
+import org.nakhoda.api.validation.AddressValidation;
 import org.nakhoda.client.event.EventRecorder;
 import org.nakhoda.client.informer.Informer;
 import org.nakhoda.client.informer.Lister;
@@ -189,7 +189,7 @@ public final class EndpointMirrorController implements Reconciler<ObjectName> {
 
     private static Endpoint mirrored(EndpointAddress address, boolean ready) {
         return new EndpointBuilder()
-                .withAddresses(Addresses.canonical(address.getIp()))
+                .withAddresses(AddressValidation.canonical(address.getIp()))
                 .withNewConditions()
                 .withReady(ready)
                 .endConditions()

@@ -13,7 +13,7 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.stream.Stream;
 import org.nakhoda.api.selector.LabelSelector;
-import org.nakhoda.api.validation.Addresses;
+import org.nakhoda.api.validation.AddressValidation;
 import org.nakhoda.client.informer.Lister;
 import org.nakhoda.client.queue.ObjectName;
 import org.nakhoda.controllers.pod.PodFacts;
@@ -70,7 +70,7 @@ final class ServicePods {
                         pod.getStatus().getPodIPs().stream().map(PodIP::getIp),
                         Stream.ofNullable(pod.getStatus().getPodIP()))
                 .filter(ip -> ip != null && !ip.isEmpty())
-                .map(Addresses::canonical)
+                .map(AddressValidation::canonical)
                 .filter(ip -> ip.contains(":") == ipv6)
                 .findFirst();
     }

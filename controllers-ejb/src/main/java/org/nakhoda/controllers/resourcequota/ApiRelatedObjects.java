@@ -6,7 +6,7 @@ import java.util.Map;
 import java.util.Optional;
 import org.nakhoda.api.meta.GroupResource;
 import org.nakhoda.api.quota.RelatedObjects;
-import org.nakhoda.api.validation.Names;
+import org.nakhoda.api.validation.NameValidation;
 import org.nakhoda.client.write.RawObjects;
 import tools.jackson.databind.JsonNode;
 
@@ -22,7 +22,7 @@ final class ApiRelatedObjects implements RelatedObjects {
     @Override
     public Optional<JsonNode> get(GroupResource resource, String namespace, String name) {
         // an owner reference can name anything, also what no field selector can express
-        if (Names.subdomain(name) != null) {
+        if (NameValidation.subdomain(name) != null) {
             return Optional.empty();
         }
         return items(path(resource, namespace) + "?fieldSelector=metadata.name%3D" + name).stream()

@@ -11,8 +11,8 @@ import java.util.Map;
 import org.nakhoda.api.json.Json;
 import org.nakhoda.api.quantity.Quantity;
 import org.nakhoda.api.quantity.ResourceList;
-import org.nakhoda.api.quota.Measures;
 import org.nakhoda.api.quota.Quota;
+import org.nakhoda.api.quota.QuotaEvaluators;
 import org.nakhoda.client.queue.ObjectName;
 import org.nakhoda.client.reconcile.ControllerRunner;
 import org.nakhoda.client.reconcile.Reconciler;
@@ -78,8 +78,8 @@ public final class ResourceQuotaController implements Reconciler<ObjectName>, Au
             client.resource(present).dryRun(true).updateStatus();
             write(present, quota.withUsed(used(quota, key, resources)));
         }
-        boolean all =
-                resources.size() == Measures.concerned(quota.hard().names()).size();
+        boolean all = resources.size()
+                == QuotaEvaluators.concerned(quota.hard().names()).size();
         return Result.after(all ? RECOUNT : LOOK_FOR_KINDS);
     }
 

@@ -12,9 +12,9 @@ import java.util.concurrent.atomic.AtomicReference;
 import org.nakhoda.api.meta.GroupResource;
 import org.nakhoda.api.quantity.Quantity;
 import org.nakhoda.api.quantity.ResourceList;
-import org.nakhoda.api.quota.Measure;
-import org.nakhoda.api.quota.Measures;
 import org.nakhoda.api.quota.Quota;
+import org.nakhoda.api.quota.QuotaEvaluator;
+import org.nakhoda.api.quota.QuotaEvaluators;
 import org.nakhoda.api.quota.RelatedObjects;
 import org.nakhoda.client.write.RawObjects;
 import org.nakhoda.controllers.discovery.Discovery;
@@ -34,7 +34,7 @@ final class UsageCount {
 
     /** The resources that a quota counts and the API serves. */
     List<ServedResource> served(Quota quota) {
-        Set<GroupResource> concerned = Measures.concerned(quota.hard().names());
+        Set<GroupResource> concerned = QuotaEvaluators.concerned(quota.hard().names());
         List<ServedResource> served = find(concerned);
         if (served.size() < concerned.size()) {
             discovery = Discovery.of(client);
@@ -62,24 +62,24 @@ final class UsageCount {
         ResourceList used = ResourceList.EMPTY;
         for (ServedResource resource : resources) {
             GroupResource name = new GroupResource(resource.group(), resource.plural());
-            Measure measure = Measures.of(name, related);
+            QuotaEvaluator measure = QuotaEvaluators.of(name, related);
             quota.hard().names().stream().filter(measure::counts).forEach(bound -> zeros.put(bound, Quantity.ZERO));
             used = used.plus(
-                    Measures.plain(name)
+                    QuotaEvaluators.plain(name)
                             ? counted(quota, measure, resource.collectionPath(namespace), now)
                             : measured(quota, measure, resource.collectionPath(namespace), now));
         }
         return ResourceList.of(zeros).plus(used);
     }
 
-    private ResourceList measured(Quota quota, Measure measure, String path, Instant now) {
+    private ResourceList measured(Quota quota, QuotaEvaluator measure, String path, Instant now) {
         AtomicReference<ResourceList> used = new AtomicReference<>(ResourceList.EMPTY);
         objects.each(path, object -> used.set(used.get().plus(quota.usage(measure, object, now))));
         return used.get();
     }
 
     /** Objects that count one each need not be read to be counted. */
-    private ResourceList counted(Quota quota, Measure measure, String path, Instant now) {
+    private ResourceList counted(Quota quota, QuotaEvaluator measure, String path, Instant now) {
         Optional<JsonNode> list = objects.get(path + "?limit=1");
         if (list.isEmpty() || list.get().path("items").isEmpty()) {
             return ResourceList.EMPTY;

@@ -8,10 +8,10 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.Optional;
-import org.nakhoda.api.backup.AsOf;
 import org.nakhoda.api.backup.BackupReader;
 import org.nakhoda.api.backup.BackupRecord;
 import org.nakhoda.api.backup.RestorePoints;
+import org.nakhoda.api.backup.RestoreTarget;
 import org.nakhoda.api.meta.Revision;
 import org.nakhoda.db.encryption.Encryption;
 import org.nakhoda.db.encryption.EncryptionRow;
@@ -81,7 +81,7 @@ final class BackupImport {
      *
      * @throws org.nakhoda.api.backup.BackupException if the backup cannot be used
      */
-    Imported run(InputStream compressed, AsOf asked) throws IOException, SQLException {
+    Imported run(InputStream compressed, RestoreTarget asked) throws IOException, SQLException {
         BackupReader reader = BackupReader.compressed(compressed);
         encryption.configuration().require(reader.header().encryptionKeys(), "the backup");
         RestorePoints points = new RestorePoints(reader.header());

@@ -9,9 +9,9 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.Optional;
-import org.nakhoda.api.backup.AsOf;
 import org.nakhoda.api.backup.BackupReader;
 import org.nakhoda.api.backup.BackupRecord;
+import org.nakhoda.api.backup.RestoreTarget;
 import org.nakhoda.db.encryption.Encryption;
 import org.nakhoda.db.postgres.DatabaseServer;
 import org.nakhoda.db.schema.SchemaMigration;
@@ -103,8 +103,8 @@ public final class Restoration {
         }
     }
 
-    private AsOf asked() throws IOException {
-        return Files.exists(asOf) ? AsOf.parse(Files.readString(asOf).strip()) : new AsOf.Newest();
+    private RestoreTarget asked() throws IOException {
+        return Files.exists(asOf) ? RestoreTarget.parse(Files.readString(asOf).strip()) : new RestoreTarget.Newest();
     }
 
     private String sha256() throws IOException {

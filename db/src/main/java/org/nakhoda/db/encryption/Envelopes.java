@@ -11,9 +11,9 @@ import javax.crypto.AEADBadTagException;
 import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
 import org.apache.ratis.thirdparty.com.google.protobuf.InvalidProtocolBufferException;
 import org.nakhoda.api.encryption.EncryptionKey;
+import org.nakhoda.api.encryption.EncryptionProvider;
 import org.nakhoda.api.encryption.KeyId;
 import org.nakhoda.api.encryption.KmsPlugin;
-import org.nakhoda.api.encryption.Provider;
 import org.nakhoda.api.meta.ResourceKey;
 import org.nakhoda.db.encryption.KmsClient.Wrapped;
 
@@ -82,7 +82,7 @@ final class Envelopes {
             if (secret.length != SECRET_BYTES) {
                 throw new KmsException(plugin, "does not give back what it has encrypted");
             }
-            return new EncryptionKey(Provider.AESGCM, plugin.name(), secret);
+            return new EncryptionKey(EncryptionProvider.AESGCM, plugin.name(), secret);
         });
     }
 }

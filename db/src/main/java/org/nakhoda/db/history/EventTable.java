@@ -5,7 +5,7 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.Objects;
-import org.nakhoda.api.backup.Origin;
+import org.nakhoda.api.backup.WriteOrigin;
 import org.nakhoda.db.schema.SchemaMigration;
 
 /**
@@ -33,8 +33,8 @@ public final class EventTable {
     }
 
     /** @param first the number of the first column of {@link #ORIGIN} */
-    public static Origin origin(ResultSet row, int first) throws SQLException {
-        return new Origin(
+    public static WriteOrigin origin(ResultSet row, int first) throws SQLException {
+        return new WriteOrigin(
                 Objects.requireNonNullElse(row.getString(first), ""),
                 Objects.requireNonNullElse(row.getString(first + 1), ""),
                 row.getLong(first + 2),

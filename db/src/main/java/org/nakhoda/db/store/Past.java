@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
-import org.nakhoda.api.backup.Origin;
+import org.nakhoda.api.backup.WriteOrigin;
 import org.nakhoda.api.meta.GroupResource;
 import org.nakhoda.api.meta.ResourceKey;
 import org.nakhoda.api.meta.Revision;
@@ -69,7 +69,7 @@ public interface Past extends AutoCloseable {
     /** The documents around one of the {@link #parts}, in their order; a write that has been compacted since is missing. */
     List<Versions> versions(List<PastWrite> writes);
 
-    /** The objects that were ever written with one of these as their {@link Origin#parent}; stops after {@code max} or more. */
+    /** The objects that were ever written with one of these as their {@link WriteOrigin#parent}; stops after {@code max} or more. */
     Set<ResourceKey> children(Set<Long> parents, int max);
 
     @Override

@@ -1,7 +1,7 @@
 package org.nakhoda.db.store;
 
 import java.time.Instant;
-import org.nakhoda.api.backup.Origin;
+import org.nakhoda.api.backup.WriteOrigin;
 import org.nakhoda.api.meta.ResourceKey;
 import org.nakhoda.api.meta.Revision;
 
@@ -18,4 +18,4 @@ public record PastWrite(
         ResourceKey key,
         String uid,
         Revision previous,
-        Origin origin) {}
+        WriteOrigin origin) {}

@@ -1,6 +1,6 @@
 package org.nakhoda.db.store;
 
-import org.nakhoda.api.backup.Origin;
+import org.nakhoda.api.backup.WriteOrigin;
 import org.nakhoda.api.meta.ResourceKey;
 import org.nakhoda.api.meta.Revision;
 
@@ -8,7 +8,7 @@ import org.nakhoda.api.meta.Revision;
 public sealed interface Write {
     ResourceKey key();
 
-    Origin origin();
+    WriteOrigin origin();
 
     Document document();
 
@@ -26,32 +26,32 @@ public sealed interface Write {
     }
 
     /** Holds if no object has this key. */
-    record Create(ResourceKey key, Document document, Origin origin, Priority priority) implements Write {
-        public Create(ResourceKey key, Document document, Origin origin) {
+    record Create(ResourceKey key, Document document, WriteOrigin origin, Priority priority) implements Write {
+        public Create(ResourceKey key, Document document, WriteOrigin origin) {
             this(key, document, origin, Priority.NORMAL);
         }
 
         public Create(ResourceKey key, Document document) {
-            this(key, document, Origin.UNKNOWN);
+            this(key, document, WriteOrigin.UNKNOWN);
         }
     }
 
     /** Holds if the object's revision is {@code expected}. */
-    record Update(ResourceKey key, Revision expected, Document document, Origin origin, Priority priority)
+    record Update(ResourceKey key, Revision expected, Document document, WriteOrigin origin, Priority priority)
             implements Write {
-        public Update(ResourceKey key, Revision expected, Document document, Origin origin) {
+        public Update(ResourceKey key, Revision expected, Document document, WriteOrigin origin) {
             this(key, expected, document, origin, Priority.NORMAL);
         }
 
         public Update(ResourceKey key, Revision expected, Document document) {
-            this(key, expected, document, Origin.UNKNOWN);
+            this(key, expected, document, WriteOrigin.UNKNOWN);
         }
     }
 
     /** Holds if the object's revision is {@code expected}; {@code lastState} is what watchers see as deleted. */
-    record Delete(ResourceKey key, Revision expected, Document lastState, Origin origin) implements Write {
+    record Delete(ResourceKey key, Revision expected, Document lastState, WriteOrigin origin) implements Write {
         public Delete(ResourceKey key, Revision expected, Document lastState) {
-            this(key, expected, lastState, Origin.UNKNOWN);
+            this(key, expected, lastState, WriteOrigin.UNKNOWN);
         }
 
         @Override

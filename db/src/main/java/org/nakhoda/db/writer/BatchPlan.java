@@ -4,7 +4,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import org.nakhoda.api.backup.Origin;
+import org.nakhoda.api.backup.WriteOrigin;
 import org.nakhoda.api.meta.ResourceKey;
 import org.nakhoda.api.meta.Revision;
 import org.nakhoda.db.memory.ClusterState;
@@ -22,12 +22,12 @@ import org.nakhoda.db.store.Write;
  * @param events those of the writes whose preconditions hold, in revision order
  * @param origins one for each event
  */
-record BatchPlan(List<Outcome> outcomes, List<StoreEvent> events, List<Origin> origins) {
+record BatchPlan(List<Outcome> outcomes, List<StoreEvent> events, List<WriteOrigin> origins) {
     /** @param first the first revision to give */
     static BatchPlan of(List<Pending> batch, ClusterState state, Revision first) {
         Planner planner = new Planner(state, first);
         List<Outcome> outcomes = new ArrayList<>(batch.size());
-        List<Origin> origins = new ArrayList<>(batch.size());
+        List<WriteOrigin> origins = new ArrayList<>(batch.size());
         for (Pending pending : batch) {
             Outcome outcome = planner.plan(pending.write());
             outcomes.add(outcome);

@@ -10,7 +10,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import org.nakhoda.api.backup.Origin;
+import org.nakhoda.api.backup.WriteOrigin;
 import org.nakhoda.api.meta.ResourceKey;
 import org.nakhoda.api.meta.Revision;
 import org.nakhoda.db.encryption.Encryption;
@@ -101,7 +101,11 @@ final class CommitStatement implements AutoCloseable {
      * @throws SQLWarningException if the server had something to say about the commit: it may not be replicated
      */
     boolean execute(
-            long epoch, Optional<Preceding> preceding, long recentFrom, List<StoreEvent> events, List<Origin> origins)
+            long epoch,
+            Optional<Preceding> preceding,
+            long recentFrom,
+            List<StoreEvent> events,
+            List<WriteOrigin> origins)
             throws SQLException {
         Optional<String> table = preceding.map(Preceding::table);
         if (!table.equals(precedingTable)) {
@@ -182,14 +186,14 @@ final class CommitStatement implements AutoCloseable {
         setArray(12, "bytea", documents);
     }
 
-    private void bind(List<Origin> origins) throws SQLException {
+    private void bind(List<WriteOrigin> origins) throws SQLException {
         int count = origins.size();
         String[] users = new String[count];
         String[] managers = new String[count];
         long[] parents = new long[count];
         boolean[] routine = new boolean[count];
         for (int i = 0; i < count; i++) {
-            Origin origin = origins.get(i);
+            WriteOrigin origin = origins.get(i);
             users[i] = origin.user();
             managers[i] = origin.manager();
             parents[i] = origin.parent();

@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.OptionalLong;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
-import org.nakhoda.api.backup.Origin;
+import org.nakhoda.api.backup.WriteOrigin;
 import org.nakhoda.api.meta.Revision;
 import org.nakhoda.db.history.StateLoader;
 import org.nakhoda.db.store.Rollback;
@@ -98,7 +98,7 @@ public final class DatabaseReconciler {
         int count = 0;
         Revision last = stored;
         for (List<StoreEvent> batch = batchAfter(last); !batch.isEmpty(); batch = batchAfter(last)) {
-            if (!journal.commit(epoch, last, batch, Collections.nCopies(batch.size(), Origin.UNKNOWN))) {
+            if (!journal.commit(epoch, last, batch, Collections.nCopies(batch.size(), WriteOrigin.UNKNOWN))) {
                 throw new SQLException("the database changed again while missing changes were being written to it");
             }
             last = batch.get(batch.size() - 1).revision();

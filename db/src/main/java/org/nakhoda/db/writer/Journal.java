@@ -10,7 +10,7 @@ import java.util.Map;
 import java.util.Optional;
 import javax.sql.DataSource;
 import org.hibernate.StatelessSession;
-import org.nakhoda.api.backup.Origin;
+import org.nakhoda.api.backup.WriteOrigin;
 import org.nakhoda.api.meta.ResourceKey;
 import org.nakhoda.api.meta.Revision;
 import org.nakhoda.db.encryption.Encryption;
@@ -129,7 +129,7 @@ public final class Journal implements AutoCloseable {
      * @param after the revision of the change that precedes these events
      * @return false if the database is in another epoch, or is external and lacks that change; nothing is written then
      */
-    boolean commit(long epoch, Revision after, List<StoreEvent> events, List<Origin> origins) throws SQLException {
+    boolean commit(long epoch, Revision after, List<StoreEvent> events, List<WriteOrigin> origins) throws SQLException {
         for (StoreEvent event : events) {
             partitions.prepareFor(connection, event.revision().next());
         }

@@ -8,7 +8,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import org.nakhoda.api.cel.ExpressionFault;
+import org.nakhoda.api.cel.ExpressionException;
 import org.nakhoda.scheduler.snapshot.NodeInfo;
 
 /** Finds devices on a node for all of a pod's claims that have none yet, or finds that there are none. */
@@ -52,8 +52,8 @@ public final class Allocator {
         return requests.stream().anyMatch(request -> request.alternatives().size() > 1);
     }
 
-    /** @throws ExpressionFault if a selector fails on a device of the node */
-    public Optional<Allocation> on(NodeInfo node) throws ExpressionFault {
+    /** @throws ExpressionException if a selector fails on a device of the node */
+    public Optional<Allocation> on(NodeInfo node) throws ExpressionException {
         Search search = new Search(node);
         return search.from(0) ? Optional.of(new Allocation(claims, search.picks, node.name())) : Optional.empty();
     }
@@ -81,7 +81,7 @@ public final class Allocator {
         }
 
         /** Whether the requests from this one on can be satisfied beside the picks so far. */
-        boolean from(int index) throws ExpressionFault {
+        boolean from(int index) throws ExpressionException {
             if (index == requests.size()) {
                 return true;
             }
@@ -98,7 +98,8 @@ public final class Allocator {
         }
 
         /** Who wants all has to take those that are not free, too, and fails by them. */
-        private List<Candidate> candidates(ResourceClaim claim, Demand demand, int alternative) throws ExpressionFault {
+        private List<Candidate> candidates(ResourceClaim claim, Demand demand, int alternative)
+                throws ExpressionException {
             List<Candidate> fit = new ArrayList<>();
             for (Reached one : reached) {
                 Optional<Pick> pick = demand.holding(claim, one.offer())
@@ -111,7 +112,7 @@ public final class Allocator {
             return fit;
         }
 
-        private boolean pick(int index, List<Candidate> fit, long missing) throws ExpressionFault {
+        private boolean pick(int index, List<Candidate> fit, long missing) throws ExpressionException {
             if (missing == 0) {
                 return from(index + 1);
             }

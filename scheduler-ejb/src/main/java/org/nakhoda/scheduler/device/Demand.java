@@ -14,7 +14,7 @@ import java.util.NoSuchElementException;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.UUID;
-import org.nakhoda.api.cel.ExpressionFault;
+import org.nakhoda.api.cel.ExpressionException;
 import org.nakhoda.api.quantity.Quantity;
 import org.nakhoda.api.quantity.ResourceList;
 import org.nakhoda.client.pod.Amounts;
@@ -75,7 +75,7 @@ record Demand(String name, ExactDeviceRequest wanted, DeviceClass deviceClass) {
         return requests.isEmpty() || requests.stream().anyMatch(one -> name.equals(one) || name.startsWith(one + "/"));
     }
 
-    boolean selects(Offer offer) throws ExpressionFault {
+    boolean selects(Offer offer) throws ExpressionException {
         for (List<DeviceSelector> selectors : List.of(deviceClass.getSpec().getSelectors(), wanted.getSelectors())) {
             for (DeviceSelector selector : selectors) {
                 if (!offer.isSelectedBy(selector.getCel().getExpression())) {

@@ -12,8 +12,8 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
-import org.nakhoda.api.cel.DeviceLanguage;
-import org.nakhoda.api.cel.ExpressionFault;
+import org.nakhoda.api.cel.DeviceCelEnvironment;
+import org.nakhoda.api.cel.ExpressionException;
 import org.nakhoda.api.quantity.Quantity;
 import org.nakhoda.api.quantity.ResourceList;
 import org.nakhoda.client.pod.Amounts;
@@ -68,10 +68,10 @@ final class Offer {
                         .anyMatch(term -> NodeChoice.matches(term, node.name(), node.labels()));
     }
 
-    boolean isSelectedBy(String expression) throws ExpressionFault {
+    boolean isSelectedBy(String expression) throws ExpressionException {
         Boolean known = verdicts.get(expression);
         if (known == null) {
-            known = DeviceLanguage.selects(expression, description());
+            known = DeviceCelEnvironment.selects(expression, description());
             if (verdicts.size() >= MOST_VERDICTS) {
                 verdicts.clear();
             }
@@ -80,8 +80,8 @@ final class Offer {
         return known;
     }
 
-    private DeviceLanguage.Description description() throws ExpressionFault {
-        DeviceLanguage.Description description = new DeviceLanguage.Description(id.driver(), isShared());
+    private DeviceCelEnvironment.Description description() throws ExpressionException {
+        DeviceCelEnvironment.Description description = new DeviceCelEnvironment.Description(id.driver(), isShared());
         for (Map.Entry<String, DeviceAttribute> one : device.getAttributes().entrySet()) {
             DeviceAttribute value = one.getValue();
             if (value.getVersion() != null) {

@@ -16,7 +16,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
-import org.nakhoda.api.catalogue.Tree;
+import org.nakhoda.api.catalogue.JsonTree;
 import org.nakhoda.api.json.Json;
 import org.nakhoda.api.scheduling.WhatIfKind;
 import org.nakhoda.client.informer.ExtractInformer;
@@ -71,7 +71,7 @@ public final class WhatIfs implements AutoCloseable {
                 try {
                     questions.all().forEach(this::seeTo);
                     answered.retainAll(questions.all().stream()
-                            .map(one -> Tree.text(one, "metadata", "uid"))
+                            .map(one -> JsonTree.text(one, "metadata", "uid"))
                             .toList());
                 } finally {
                     looking.set(false);
@@ -81,16 +81,16 @@ public final class WhatIfs implements AutoCloseable {
     }
 
     private void seeTo(JsonNode question) {
-        String uid = Tree.text(question, "metadata", "uid");
-        String path = WhatIfKind.PATH + "/" + Tree.text(question, "metadata", "name");
+        String uid = JsonTree.text(question, "metadata", "uid");
+        String path = WhatIfKind.PATH + "/" + JsonTree.text(question, "metadata", "name");
         try {
-            if (Tree.text(question, "status", "phase").isEmpty() && !answered.contains(uid)) {
+            if (JsonTree.text(question, "status", "phase").isEmpty() && !answered.contains(uid)) {
                 ObjectNode patch = Json.object();
                 patch.putObject("metadata").put("uid", uid);
                 objects.mergePatch(path + "/status", patch.set("status", answer(question.path("spec"))));
                 answered.add(uid);
             } else if (!question.path("metadata").has("deletionTimestamp")
-                    && Instant.parse(Tree.text(question, "metadata", "creationTimestamp"))
+                    && Instant.parse(JsonTree.text(question, "metadata", "creationTimestamp"))
                             .plus(KEPT)
                             .isBefore(clock.instant())) {
                 Deletion.plain().at(path, uid, client);
@@ -105,11 +105,11 @@ public final class WhatIfs implements AutoCloseable {
         try {
             Simulation simulation = simulations.get();
             if (spec.has("drain")) {
-                simulation.drain(Tree.text(spec, "drain"));
+                simulation.drain(JsonTree.text(spec, "drain"));
             } else if (spec.has("addNodeLike")) {
-                simulation.addNodeLike(Tree.text(spec, "addNodeLike"));
+                simulation.addNodeLike(JsonTree.text(spec, "addNodeLike"));
             } else if (spec.has("removeZone")) {
-                simulation.removeZone(Tree.text(spec, "removeZone"));
+                simulation.removeZone(JsonTree.text(spec, "removeZone"));
             } else {
                 scaling.apply(spec.path("scale"), simulation);
             }

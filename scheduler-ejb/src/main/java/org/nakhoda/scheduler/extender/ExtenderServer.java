@@ -17,7 +17,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
-import org.nakhoda.api.catalogue.Tree;
+import org.nakhoda.api.catalogue.JsonTree;
 import org.nakhoda.api.json.Json;
 import org.nakhoda.api.schedulerconfig.ExtenderConfiguration;
 import org.nakhoda.client.connect.BoundedBody;
@@ -39,7 +39,7 @@ final class ExtenderServer {
         this.configuration = configuration;
         JsonNode tls = configuration.tls();
         Config keys = new ConfigBuilder(Config.empty())
-                .withTrustCerts(Tree.flag(tls, "insecure"))
+                .withTrustCerts(JsonTree.flag(tls, "insecure"))
                 .withCaCertFile(tls.path("caFile").asString(null))
                 .withCaCertData(tls.path("caData").asString(null))
                 .withClientCertFile(tls.path("certFile").asString(null))

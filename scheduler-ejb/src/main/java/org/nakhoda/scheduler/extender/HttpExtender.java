@@ -11,7 +11,7 @@ import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.Collectors;
-import org.nakhoda.api.catalogue.Tree;
+import org.nakhoda.api.catalogue.JsonTree;
 import org.nakhoda.api.json.Json;
 import org.nakhoda.api.schedulerconfig.ExtenderConfiguration;
 import org.nakhoda.scheduler.framework.Extender;
@@ -95,7 +95,9 @@ public final class HttpExtender implements Extender {
                 .ifPresent(answer -> {
                     Set<String> kept = new HashSet<>();
                     field(answer, "NodeNames").forEach(name -> kept.add(name.asString("")));
-                    field(answer, "Nodes").path("items").forEach(node -> kept.add(Tree.text(node, "metadata", "name")));
+                    field(answer, "Nodes")
+                            .path("items")
+                            .forEach(node -> kept.add(JsonTree.text(node, "metadata", "name")));
                     feasible.stream()
                             .map(NodeInfo::name)
                             .filter(name -> !kept.contains(name))

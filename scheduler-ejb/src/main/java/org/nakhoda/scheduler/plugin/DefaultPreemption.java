@@ -14,7 +14,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Predicate;
-import org.nakhoda.api.schedulerconfig.Arguments;
+import org.nakhoda.api.schedulerconfig.PluginArguments;
 import org.nakhoda.client.queue.ObjectName;
 import org.nakhoda.scheduler.framework.Attempt;
 import org.nakhoda.scheduler.framework.Decision.Rejection;
@@ -44,13 +44,13 @@ public final class DefaultPreemption implements PostFilterPlugin {
             .thenComparing(one -> one.victims().get(0).started(), Comparator.reverseOrder())
             .thenComparing(Preemption::node);
 
-    private final Arguments.Preemption arguments;
+    private final PluginArguments.Preemption arguments;
     private final Function<String, List<PodDisruptionBudget>> budgets;
     private final List<Extender> extenders;
 
     /** @param budgets those of a namespace */
     public DefaultPreemption(
-            Arguments.Preemption arguments,
+            PluginArguments.Preemption arguments,
             Function<String, List<PodDisruptionBudget>> budgets,
             List<Extender> extenders) {
         this.arguments = arguments;

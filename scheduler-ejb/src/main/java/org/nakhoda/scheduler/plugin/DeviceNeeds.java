@@ -16,7 +16,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
-import org.nakhoda.api.cel.ExpressionFault;
+import org.nakhoda.api.cel.ExpressionException;
 import org.nakhoda.client.meta.Owners;
 import org.nakhoda.client.queue.ObjectName;
 import org.nakhoda.scheduler.device.Allocation;
@@ -127,7 +127,7 @@ final class DeviceNeeds implements FilterPlugin.NodeFilter {
         }
         try {
             return on(node).open().on(node).isPresent() ? Feasibility.FITS : NO_DEVICES;
-        } catch (ExpressionFault e) {
+        } catch (ExpressionException e) {
             return Feasibility.unresolvable("CEL runtime error: " + e.getMessage());
         }
     }
@@ -159,7 +159,7 @@ final class DeviceNeeds implements FilterPlugin.NodeFilter {
     Optional<Allocation> allocation(NodeInfo node) {
         try {
             return on(node).open().on(node);
-        } catch (ExpressionFault e) {
+        } catch (ExpressionException e) {
             return Optional.empty();
         }
     }

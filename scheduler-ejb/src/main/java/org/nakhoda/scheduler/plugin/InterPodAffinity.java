@@ -11,7 +11,7 @@ import java.util.function.Function;
 import java.util.function.ToIntFunction;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.nakhoda.api.schedulerconfig.Arguments;
+import org.nakhoda.api.schedulerconfig.PluginArguments;
 import org.nakhoda.scheduler.framework.ClusterEvent;
 import org.nakhoda.scheduler.framework.Feasibility;
 import org.nakhoda.scheduler.framework.FilterPlugin;
@@ -31,9 +31,9 @@ public final class InterPodAffinity implements FilterPlugin, ScorePlugin {
     private static final Feasibility SHUNNED =
             Feasibility.rejected("node(s) didn't satisfy existing pods anti-affinity rules");
 
-    private final Arguments.PodAffinity arguments;
+    private final PluginArguments.PodAffinity arguments;
 
-    public InterPodAffinity(Arguments.PodAffinity arguments) {
+    public InterPodAffinity(PluginArguments.PodAffinity arguments) {
         this.arguments = arguments;
     }
 

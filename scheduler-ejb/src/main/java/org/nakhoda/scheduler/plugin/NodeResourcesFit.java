@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import org.nakhoda.api.schedulerconfig.Arguments;
+import org.nakhoda.api.schedulerconfig.PluginArguments;
 import org.nakhoda.scheduler.device.DeviceCache;
 import org.nakhoda.scheduler.framework.ClusterEvent;
 import org.nakhoda.scheduler.framework.Feasibility;
@@ -20,11 +20,11 @@ import org.nakhoda.scheduler.snapshot.Snapshot;
 
 /** The pod's requests fit beside those of the node's pods; nodes score by what is left over, or by what is used. */
 public final class NodeResourcesFit implements FilterPlugin, ScorePlugin {
-    private final Arguments.Fit arguments;
+    private final PluginArguments.Fit arguments;
     private final DeviceCache devices;
 
     /** @param devices where a node lacks an extended resource that they serve, {@link DynamicResources} judges */
-    public NodeResourcesFit(Arguments.Fit arguments, DeviceCache devices) {
+    public NodeResourcesFit(PluginArguments.Fit arguments, DeviceCache devices) {
         this.arguments = arguments;
         this.devices = devices;
     }
@@ -115,7 +115,7 @@ public final class NodeResourcesFit implements FilterPlugin, ScorePlugin {
     public Optional<long[]> score(PodInfo pod, List<NodeInfo> feasible, Snapshot snapshot) {
         long[] sums = new long[feasible.size()];
         long[] weights = new long[feasible.size()];
-        boolean shaped = arguments.strategy() == Arguments.Strategy.REQUESTED_TO_CAPACITY_RATIO;
+        boolean shaped = arguments.strategy() == PluginArguments.Strategy.REQUESTED_TO_CAPACITY_RATIO;
         arguments.weights().forEach((resource, weight) -> {
             long wanted = pod.scored().of(resource);
             if (wanted == 0 && Resources.isExtended(resource)) {

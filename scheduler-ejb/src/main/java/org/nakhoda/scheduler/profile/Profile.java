@@ -8,9 +8,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Collectors;
-import org.nakhoda.api.schedulerconfig.Arguments;
 import org.nakhoda.api.schedulerconfig.DefaultPlugin;
 import org.nakhoda.api.schedulerconfig.ExtensionPoint;
+import org.nakhoda.api.schedulerconfig.PluginArguments;
 import org.nakhoda.api.schedulerconfig.ProfileConfiguration;
 import org.nakhoda.client.connect.Serialization;
 import org.nakhoda.scheduler.framework.BindingPlugin;
@@ -82,7 +82,7 @@ public record Profile(
     }
 
     /** Empty for what needs no plugin: the queue has one order, and a pod that names its node never comes to it. */
-    private static Optional<Plugin> make(DefaultPlugin plugin, Arguments arguments, Surroundings around) {
+    private static Optional<Plugin> make(DefaultPlugin plugin, PluginArguments arguments, Surroundings around) {
         return Optional.ofNullable(
                 switch (plugin) {
                     case PRIORITY_SORT, NODE_NAME -> null;

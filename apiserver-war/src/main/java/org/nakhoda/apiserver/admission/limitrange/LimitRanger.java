@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
-import org.nakhoda.api.catalogue.Tree;
+import org.nakhoda.api.catalogue.JsonTree;
 import org.nakhoda.api.json.Json;
 import org.nakhoda.api.meta.GroupResource;
 import org.nakhoda.api.pod.PodResources;
@@ -64,15 +64,15 @@ public final class LimitRanger implements AdmissionStep {
         }
         for (StoredObject range : store.list(RANGES, request.namespace()).objects()) {
             List<String> changes = new ArrayList<>();
-            for (ObjectNode limit : Tree.objects(Json.parse(range.json()).path("spec"), "limits")) {
-                if (Tree.text(limit, "type").equals("Container")) {
+            for (ObjectNode limit : JsonTree.objects(Json.parse(range.json()).path("spec"), "limits")) {
+                if (JsonTree.text(limit, "type").equals("Container")) {
                     fill(request.object().path("spec"), limit, changes);
                 }
             }
             if (!changes.isEmpty()) {
-                Tree.child(Tree.child(request.object(), "metadata"), "annotations")
+                JsonTree.child(JsonTree.child(request.object(), "metadata"), "annotations")
                         .put(ANNOTATION, "LimitRanger plugin set: " + String.join("; ", changes));
-                Tree.child(request.object(), "status")
+                JsonTree.child(request.object(), "status")
                         .put(
                                 "qosClass",
                                 PodResources.ofSpec(request.object().path("spec"))
@@ -87,9 +87,9 @@ public final class LimitRanger implements AdmissionStep {
         ResourceList limits = ResourceList.of(limit.path("default"));
         for (String list : List.of("containers", "initContainers")) {
             String which = list.equals("containers") ? " for container " : " for init container ";
-            for (ObjectNode container : Tree.objects(spec, list)) {
-                ObjectNode resources = Tree.child(container, "resources");
-                String name = which + Tree.text(container, "name");
+            for (ObjectNode container : JsonTree.objects(spec, list)) {
+                ObjectNode resources = JsonTree.child(container, "resources");
+                String name = which + JsonTree.text(container, "name");
                 filled(resources, "requests", requests, " request" + name, changes);
                 filled(resources, "limits", limits, " limit" + name, changes);
             }
@@ -100,7 +100,7 @@ public final class LimitRanger implements AdmissionStep {
             ObjectNode resources, String field, ResourceList defaults, String what, List<String> changes) {
         Set<String> set = new TreeSet<>();
         for (Map.Entry<String, Quantity> amount : defaults.asMap().entrySet()) {
-            ObjectNode target = Tree.child(resources, field);
+            ObjectNode target = JsonTree.child(resources, field);
             if (!target.has(amount.getKey())) {
                 target.put(amount.getKey(), amount.getValue().toString());
                 set.add(amount.getKey());
@@ -115,7 +115,7 @@ public final class LimitRanger implements AdmissionStep {
     public void validate(AdmissionRequest request) {
         for (StoredObject range : store.list(RANGES, request.namespace()).objects()) {
             List<String> faults = new ArrayList<>();
-            for (ObjectNode limit : Tree.objects(Json.parse(range.json()).path("spec"), "limits")) {
+            for (ObjectNode limit : JsonTree.objects(Json.parse(range.json()).path("spec"), "limits")) {
                 check(request, Bounds.of(limit), faults);
             }
             if (!faults.isEmpty()) {
@@ -134,7 +134,7 @@ public final class LimitRanger implements AdmissionStep {
             case "Container" -> {
                 if (pod) {
                     for (String list : List.of("containers", "initContainers")) {
-                        Tree.objects(spec, list)
+                        JsonTree.objects(spec, list)
                                 .forEach(container -> check(container.path("resources"), bounds, faults));
                     }
                 }

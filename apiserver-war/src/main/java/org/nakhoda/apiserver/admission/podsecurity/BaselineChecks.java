@@ -12,7 +12,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Predicate;
-import org.nakhoda.api.catalogue.Tree;
+import org.nakhoda.api.catalogue.JsonTree;
 import org.nakhoda.apiserver.admission.podsecurity.Violations.Violation;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
@@ -85,7 +85,7 @@ final class BaselineChecks {
     private static Optional<Violation> hostNamespaces(PodUnderTest pod) {
         List<String> shared = new ArrayList<>();
         for (String field : List.of("hostNetwork", "hostPID", "hostIPC")) {
-            if (Tree.flag(pod.spec(), field)) {
+            if (JsonTree.flag(pod.spec(), field)) {
                 shared.add(field + "=true");
             }
         }
@@ -96,9 +96,9 @@ final class BaselineChecks {
 
     private static Optional<Violation> hostPathVolumes(PodUnderTest pod) {
         List<String> volumes = new ArrayList<>();
-        for (ObjectNode volume : Tree.objects(pod.spec(), "volumes")) {
+        for (ObjectNode volume : JsonTree.objects(pod.spec(), "volumes")) {
             if (volume.path("hostPath").isObject()) {
-                volumes.add(Tree.text(volume, "name"));
+                volumes.add(JsonTree.text(volume, "name"));
             }
         }
         return volumes.isEmpty()
@@ -138,10 +138,10 @@ final class BaselineChecks {
                     lifecycle.path("postStart"),
                     lifecycle.path("preStop"))) {
                 for (String kind : List.of("httpGet", "tcpSocket")) {
-                    String host = Tree.text(handler, kind, "host");
+                    String host = JsonTree.text(handler, kind, "host");
                     if (!host.isEmpty()) {
                         hosts.add(host);
-                        containers.add(Tree.text(container, "name"));
+                        containers.add(JsonTree.text(container, "name"));
                     }
                 }
             }
@@ -155,7 +155,8 @@ final class BaselineChecks {
     }
 
     private static Optional<Violation> privileged(PodUnderTest pod) {
-        List<String> containers = pod.containersThat(container -> Tree.flag(securityContext(container), "privileged"));
+        List<String> containers =
+                pod.containersThat(container -> JsonTree.flag(securityContext(container), "privileged"));
         return containers.isEmpty()
                 ? Optional.empty()
                 : Optional.of(new Violation(
@@ -165,7 +166,7 @@ final class BaselineChecks {
     static Optional<Violation> procMount(PodUnderTest pod) {
         Set<String> types = new TreeSet<>();
         List<String> containers = pod.containersThat(container -> {
-            String type = Tree.text(securityContext(container), "procMount");
+            String type = JsonTree.text(securityContext(container), "procMount");
             boolean bad = !type.isEmpty() && !type.equals("Default");
             if (bad) {
                 types.add(type);
@@ -182,7 +183,7 @@ final class BaselineChecks {
     private static Optional<Violation> sysctls(PodUnderTest pod, int minor) {
         List<String> forbidden = new ArrayList<>();
         for (JsonNode sysctl : pod.securityContext().path("sysctls")) {
-            String name = Tree.text(sysctl, "name");
+            String name = JsonTree.text(sysctl, "name");
             if (sysctlSince(name) > minor) {
                 forbidden.add(name);
             }
@@ -221,6 +222,6 @@ final class BaselineChecks {
     }
 
     private static boolean hostProcess(JsonNode context) {
-        return Tree.flag(context.path("windowsOptions"), "hostProcess");
+        return JsonTree.flag(context.path("windowsOptions"), "hostProcess");
     }
 }

@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
-import org.nakhoda.api.status.Cause;
+import org.nakhoda.api.status.StatusCause;
 import org.nakhoda.api.validation.FieldErrors;
 import org.nakhoda.api.validation.FieldPath;
 import tools.jackson.databind.node.JsonNodeFactory;
@@ -14,7 +14,7 @@ import tools.jackson.databind.node.JsonNodeFactory;
  * What a namespace's labels say: what is refused, what is noted for auditors, what the writer is warned of. A label that
  * cannot be read refuses most and warns of nothing.
  */
-record NamespacePolicy(LevelVersion enforce, LevelVersion audit, LevelVersion warn, List<Cause> faults) {
+record NamespacePolicy(LevelVersion enforce, LevelVersion audit, LevelVersion warn, List<StatusCause> faults) {
     static final NamespacePolicy NONE =
             new NamespacePolicy(LevelVersion.PRIVILEGED, LevelVersion.PRIVILEGED, LevelVersion.PRIVILEGED, List.of());
 
@@ -33,7 +33,7 @@ record NamespacePolicy(LevelVersion enforce, LevelVersion audit, LevelVersion wa
         if (none) {
             return NONE;
         }
-        List<Cause> faults = new ArrayList<>();
+        List<StatusCause> faults = new ArrayList<>();
         LevelVersion enforce = mode(labels, "enforce", Level.RESTRICTED, faults);
         boolean readable = faults.isEmpty();
         LevelVersion audit = mode(labels, "audit", Level.PRIVILEGED, faults);
@@ -41,7 +41,8 @@ record NamespacePolicy(LevelVersion enforce, LevelVersion audit, LevelVersion wa
         return new NamespacePolicy(enforce, audit, readable ? followed(labels, "warn", warn, enforce) : warn, faults);
     }
 
-    private static LevelVersion mode(Map<String, String> labels, String mode, Level ifUnreadable, List<Cause> faults) {
+    private static LevelVersion mode(
+            Map<String, String> labels, String mode, Level ifUnreadable, List<StatusCause> faults) {
         LevelVersion found = LevelVersion.PRIVILEGED;
         String level = labels.get(PREFIX + mode);
         if (level != null) {
@@ -62,7 +63,7 @@ record NamespacePolicy(LevelVersion enforce, LevelVersion audit, LevelVersion wa
         return found;
     }
 
-    private static void fault(String label, String value, String why, List<Cause> faults) {
+    private static void fault(String label, String value, String why, List<StatusCause> faults) {
         FieldErrors errors = new FieldErrors();
         errors.invalid(LABELS.key(label), JsonNodeFactory.instance.stringNode(value), why);
         faults.addAll(errors.causes());

@@ -7,7 +7,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-import org.nakhoda.api.catalogue.Tree;
+import org.nakhoda.api.catalogue.JsonTree;
 import org.nakhoda.api.json.Json;
 import org.nakhoda.api.meta.GroupResource;
 import org.nakhoda.api.meta.ResourceKey;
@@ -166,9 +166,9 @@ public final class PodSecurity implements AdmissionStep {
             if (images.size() > pod.path("spec").path(list).size()) {
                 return true;
             }
-            for (ObjectNode container : Tree.objects(pod.path("spec"), list)) {
-                String name = Tree.text(container, "name");
-                if (!Objects.equals(images.get(name), Tree.text(container, "image"))
+            for (ObjectNode container : JsonTree.objects(pod.path("spec"), list)) {
+                String name = JsonTree.text(container, "name");
+                if (!Objects.equals(images.get(name), JsonTree.text(container, "image"))
                         || !same(annotations, before, SECCOMP_OF_CONTAINER + name)) {
                     return true;
                 }
@@ -183,8 +183,8 @@ public final class PodSecurity implements AdmissionStep {
 
     private static Map<String, String> images(JsonNode containers) {
         Map<String, String> images = new HashMap<>();
-        for (ObjectNode container : Tree.objects(containers)) {
-            images.put(Tree.text(container, "name"), Tree.text(container, "image"));
+        for (ObjectNode container : JsonTree.objects(containers)) {
+            images.put(JsonTree.text(container, "name"), JsonTree.text(container, "image"));
         }
         return images;
     }

@@ -5,7 +5,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
-import org.nakhoda.api.catalogue.Tree;
+import org.nakhoda.api.catalogue.JsonTree;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -16,7 +16,7 @@ record PodUnderTest(JsonNode metadata, JsonNode spec, List<ObjectNode> container
     static PodUnderTest of(JsonNode pod) {
         List<ObjectNode> containers = new ArrayList<>();
         for (String list : LISTS) {
-            Tree.objects(pod.path("spec"), list).forEach(containers::add);
+            JsonTree.objects(pod.path("spec"), list).forEach(containers::add);
         }
         return new PodUnderTest(pod.path("metadata"), pod.path("spec"), containers);
     }
@@ -30,7 +30,7 @@ record PodUnderTest(JsonNode metadata, JsonNode spec, List<ObjectNode> container
     }
 
     boolean windows() {
-        return Tree.text(spec, "os", "name").equals("windows");
+        return JsonTree.text(spec, "os", "name").equals("windows");
     }
 
     /** Whether root in the pod is nobody on the node. */
@@ -41,7 +41,7 @@ record PodUnderTest(JsonNode metadata, JsonNode spec, List<ObjectNode> container
     List<String> containersThat(Predicate<ObjectNode> test) {
         return containers.stream()
                 .filter(test)
-                .map(container -> Tree.text(container, "name"))
+                .map(container -> JsonTree.text(container, "name"))
                 .toList();
     }
 

@@ -12,7 +12,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
-import org.nakhoda.api.catalogue.Tree;
+import org.nakhoda.api.catalogue.JsonTree;
 import org.nakhoda.apiserver.admission.podsecurity.Violations.Violation;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
@@ -88,10 +88,10 @@ final class RestrictedChecks {
     private static Optional<Violation> volumes(PodUnderTest pod) {
         List<String> names = new ArrayList<>();
         Set<String> types = new TreeSet<>();
-        for (ObjectNode volume : Tree.objects(pod.spec(), "volumes")) {
+        for (ObjectNode volume : JsonTree.objects(pod.spec(), "volumes")) {
             String type = type(volume);
             if (!VOLUMES.contains(type)) {
-                names.add(Tree.text(volume, "name"));
+                names.add(JsonTree.text(volume, "name"));
                 types.add(type);
             }
         }
@@ -148,6 +148,6 @@ final class RestrictedChecks {
     }
 
     private static boolean root(JsonNode context) {
-        return Tree.number(context, "runAsUser", 1) == 0;
+        return JsonTree.number(context, "runAsUser", 1) == 0;
     }
 }

@@ -4,7 +4,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
-import org.nakhoda.api.catalogue.Tree;
+import org.nakhoda.api.catalogue.JsonTree;
 import org.nakhoda.api.json.Json;
 import org.nakhoda.apiserver.admission.MatchCriteria;
 import org.nakhoda.db.store.StoredObject;
@@ -45,7 +45,7 @@ record Binding(String name, String policy, Optional<MatchCriteria> criteria, Jso
         JsonNode match = spec.path("matchResources");
         return new Binding(
                 stored.key().name(),
-                Tree.text(spec, "policyName"),
+                JsonTree.text(spec, "policyName"),
                 match.isObject() ? Optional.of(MatchCriteria.ofPolicy(match)) : Optional.empty(),
                 spec.path("paramRef"),
                 List.copyOf(actions));

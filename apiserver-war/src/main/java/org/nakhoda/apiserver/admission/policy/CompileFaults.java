@@ -1,6 +1,6 @@
 package org.nakhoda.apiserver.admission.policy;
 
-import org.nakhoda.api.cel.ExpressionFault;
+import org.nakhoda.api.cel.ExpressionException;
 import org.nakhoda.api.validation.FieldErrors;
 import org.nakhoda.api.validation.FieldPath;
 
@@ -10,7 +10,7 @@ interface CompileFaults {
     /** What is stored is used as far as it can be: an expression at fault says so when it is asked for its value. */
     CompileFaults UNTOLD = (path, text, fault) -> {};
 
-    void at(FieldPath path, String text, ExpressionFault fault);
+    void at(FieldPath path, String text, ExpressionException fault);
 
     static CompileFaults into(FieldErrors errors) {
         return (path, text, fault) -> errors.invalid(path, text, fault.getMessage());

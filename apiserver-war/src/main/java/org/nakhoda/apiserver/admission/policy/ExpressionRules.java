@@ -1,6 +1,6 @@
 package org.nakhoda.apiserver.admission.policy;
 
-import org.nakhoda.api.catalogue.Tree;
+import org.nakhoda.api.catalogue.JsonTree;
 import org.nakhoda.api.meta.GroupResource;
 import org.nakhoda.api.status.ApiException;
 import org.nakhoda.api.validation.FieldErrors;
@@ -55,7 +55,7 @@ public final class ExpressionRules implements AdmissionStep {
 
     private static void webhooks(AdmissionRequest request, CompileFaults faults) {
         int index = 0;
-        for (ObjectNode webhook : Tree.objects(request.object(), "webhooks")) {
+        for (ObjectNode webhook : JsonTree.objects(request.object(), "webhooks")) {
             FieldPath path = FieldPath.of("webhooks").index(index++);
             if (!webhook.path("matchConditions").equals(before(request.old(), webhook))) {
                 MatchConditions.ofWebhook(webhook, path, faults);
@@ -65,8 +65,8 @@ public final class ExpressionRules implements AdmissionStep {
 
     private static JsonNode before(ObjectNode old, ObjectNode webhook) {
         if (old != null) {
-            for (ObjectNode candidate : Tree.objects(old, "webhooks")) {
-                if (Tree.text(candidate, "name").equals(Tree.text(webhook, "name"))) {
+            for (ObjectNode candidate : JsonTree.objects(old, "webhooks")) {
+                if (JsonTree.text(candidate, "name").equals(JsonTree.text(webhook, "name"))) {
                     return candidate.path("matchConditions");
                 }
             }

@@ -5,12 +5,12 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import org.nakhoda.api.catalogue.Tree;
-import org.nakhoda.api.cel.Activation;
+import org.nakhoda.api.catalogue.JsonTree;
+import org.nakhoda.api.cel.AdmissionCelEnvironment.Dialect;
+import org.nakhoda.api.cel.AdmissionCelEnvironment.Result;
 import org.nakhoda.api.cel.AdmissionExpression;
-import org.nakhoda.api.cel.AdmissionLanguage.Dialect;
-import org.nakhoda.api.cel.AdmissionLanguage.Result;
-import org.nakhoda.api.cel.ExpressionFault;
+import org.nakhoda.api.cel.ExpressionException;
+import org.nakhoda.api.cel.PolicyActivation;
 import org.nakhoda.api.validation.FieldPath;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
@@ -54,27 +54,27 @@ record Judgement(
         Map<String, AdmissionExpression> variables = compiler.variables(spec, SPEC);
         List<Validation> validations = new ArrayList<>();
         int index = 0;
-        for (ObjectNode stated : Tree.objects(spec, "validations")) {
+        for (ObjectNode stated : JsonTree.objects(spec, "validations")) {
             FieldPath path = SPEC.child("validations").index(index++);
             AdmissionExpression expression = compiler.compile(stated, "expression", Result.BOOL, path);
             Optional<AdmissionExpression> message =
-                    Tree.text(stated, "messageExpression").isBlank()
+                    JsonTree.text(stated, "messageExpression").isBlank()
                             ? Optional.empty()
                             : Optional.of(compiler.compile(stated, "messageExpression", Result.STRING, false, path));
             validations.add(new Validation(expression, message, stated));
         }
         List<Annotation> annotations = new ArrayList<>();
         index = 0;
-        for (ObjectNode stated : Tree.objects(spec, "auditAnnotations")) {
+        for (ObjectNode stated : JsonTree.objects(spec, "auditAnnotations")) {
             FieldPath path = SPEC.child("auditAnnotations").index(index++);
             annotations.add(new Annotation(
-                    Tree.text(stated, "key"),
+                    JsonTree.text(stated, "key"),
                     compiler.compile(stated, "valueExpression", Result.STRING_OR_NULL, path)));
         }
         return new Judgement(conditions, variables, List.copyOf(validations), List.copyOf(annotations));
     }
 
-    Outcome judge(Activation activation, boolean ignoresFailure) {
+    Outcome judge(PolicyActivation activation, boolean ignoresFailure) {
         if (!conditions.isEmpty()) {
             ConditionsMatch matched = conditions.judge(activation, ignoresFailure);
             if (matched instanceof ConditionsMatch.Failed failed) {
@@ -91,7 +91,7 @@ record Judgement(
                     objections.add(new Objection(
                             i, message(validations.get(i), activation), reason(validations.get(i)), false));
                 }
-            } catch (ExpressionFault e) {
+            } catch (ExpressionException e) {
                 if (!ignoresFailure) {
                     objections.add(fault(i, e.getMessage()));
                 }
@@ -105,11 +105,11 @@ record Judgement(
     }
 
     private static String reason(Validation validation) {
-        String reason = Tree.text(validation.stated(), "reason");
+        String reason = JsonTree.text(validation.stated(), "reason");
         return reason.isEmpty() ? "Invalid" : reason;
     }
 
-    private static String message(Validation validation, Activation activation) {
+    private static String message(Validation validation, PolicyActivation activation) {
         if (validation.message().isPresent()) {
             try {
                 String computed =
@@ -117,17 +117,18 @@ record Judgement(
                 if (!computed.isEmpty() && computed.indexOf('\n') < 0 && computed.length() <= LONGEST_MESSAGE) {
                     return computed;
                 }
-            } catch (ExpressionFault e) {
+            } catch (ExpressionException e) {
                 // a message that cannot be computed is worded as if there were none
             }
         }
-        String stated = Tree.text(validation.stated(), "message").strip();
+        String stated = JsonTree.text(validation.stated(), "message").strip();
         return stated.isEmpty()
                 ? "failed expression: " + validation.expression().text().strip()
                 : stated;
     }
 
-    private Map<String, String> annotate(Activation activation, boolean ignoresFailure, List<Objection> objections) {
+    private Map<String, String> annotate(
+            PolicyActivation activation, boolean ignoresFailure, List<Objection> objections) {
         if (annotations.isEmpty()) {
             return Map.of();
         }
@@ -140,7 +141,7 @@ record Judgement(
                             annotation.key(),
                             value.length() > LONGEST_ANNOTATION ? value.substring(0, LONGEST_ANNOTATION) : value);
                 }
-            } catch (ExpressionFault e) {
+            } catch (ExpressionException e) {
                 if (!ignoresFailure) {
                     objections.add(fault(validations.size(), e.getMessage()));
                 }

@@ -2,13 +2,13 @@ package org.nakhoda.apiserver.admission.policy;
 
 import java.util.ArrayList;
 import java.util.List;
-import org.nakhoda.api.catalogue.Tree;
-import org.nakhoda.api.cel.Activation;
+import org.nakhoda.api.catalogue.JsonTree;
+import org.nakhoda.api.cel.AdmissionCelEnvironment;
+import org.nakhoda.api.cel.AdmissionCelEnvironment.Dialect;
+import org.nakhoda.api.cel.AdmissionCelEnvironment.Result;
 import org.nakhoda.api.cel.AdmissionExpression;
-import org.nakhoda.api.cel.AdmissionLanguage;
-import org.nakhoda.api.cel.AdmissionLanguage.Dialect;
-import org.nakhoda.api.cel.AdmissionLanguage.Result;
-import org.nakhoda.api.cel.ExpressionFault;
+import org.nakhoda.api.cel.ExpressionException;
+import org.nakhoda.api.cel.PolicyActivation;
 import org.nakhoda.api.validation.FieldPath;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
@@ -27,13 +27,13 @@ public record MatchConditions(List<AdmissionExpression> conditions) {
         if (webhook.path(FIELD).isEmpty()) {
             return NONE;
         }
-        return of(webhook, new PolicyCompiler(new AdmissionLanguage(Dialect.JUDGING, false), faults), path);
+        return of(webhook, new PolicyCompiler(new AdmissionCelEnvironment(Dialect.JUDGING, false), faults), path);
     }
 
     static MatchConditions of(JsonNode parent, PolicyCompiler compiler, FieldPath path) {
         List<AdmissionExpression> conditions = new ArrayList<>();
         int index = 0;
-        for (ObjectNode condition : Tree.objects(parent, FIELD)) {
+        for (ObjectNode condition : JsonTree.objects(parent, FIELD)) {
             conditions.add(compiler.compile(
                     condition, "expression", Result.BOOL, path.child(FIELD).index(index++)));
         }
@@ -45,14 +45,14 @@ public record MatchConditions(List<AdmissionExpression> conditions) {
     }
 
     /** One that does not hold outweighs others that cannot be told. */
-    public ConditionsMatch judge(Activation activation, boolean ignoresFailure) {
+    public ConditionsMatch judge(PolicyActivation activation, boolean ignoresFailure) {
         List<String> faults = new ArrayList<>(0);
         for (AdmissionExpression condition : conditions) {
             try {
                 if (!condition.holds(activation)) {
                     return new ConditionsMatch.Unconcerned();
                 }
-            } catch (ExpressionFault e) {
+            } catch (ExpressionException e) {
                 faults.add(e.getMessage());
             }
         }

@@ -5,9 +5,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.nakhoda.api.catalogue.Catalogue;
+import org.nakhoda.api.catalogue.JsonTree;
 import org.nakhoda.api.catalogue.ResourceType;
-import org.nakhoda.api.catalogue.Tree;
-import org.nakhoda.api.cel.Activation;
+import org.nakhoda.api.cel.PolicyActivation;
 import org.nakhoda.apiserver.admission.AdmissionObserver;
 import org.nakhoda.apiserver.admission.AdmissionStep;
 import org.nakhoda.apiserver.admission.MutatedObject;
@@ -148,13 +148,13 @@ public final class MutatingAdmissionPolicy implements AdmissionStep {
             for (Mutation mutation : mutations.list()) {
                 mutate(mutation, seen, activation(mutations, seen, params));
             }
-            if (Tree.text(policy.spec(), "reinvocationPolicy").equals("IfNeeded")) {
+            if (JsonTree.text(policy.spec(), "reinvocationPolicy").equals("IfNeeded")) {
                 calls.repeatable(key);
             }
         }
 
         /** Each mutation sees what those before it made. */
-        private Activation activation(Mutations mutations, ResourceType seen, JsonNode params) {
+        private PolicyActivation activation(Mutations mutations, ResourceType seen, JsonNode params) {
             if (namespace == null) {
                 namespace = PolicyInput.namespace(request, store);
             }
@@ -163,7 +163,7 @@ public final class MutatingAdmissionPolicy implements AdmissionStep {
                     .with(params, mutations.variables());
         }
 
-        private void mutate(Mutation mutation, ResourceType seen, Activation activation) throws MutationFault {
+        private void mutate(Mutation mutation, ResourceType seen, PolicyActivation activation) throws MutationFault {
             ObjectNode object = RequestFacts.seen(request, request.object(), seen);
             ObjectNode changed = mutation.apply(object, request.wholeObject() ? seen.schema() : null, activation);
             try {

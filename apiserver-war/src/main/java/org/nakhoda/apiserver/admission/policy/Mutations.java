@@ -3,18 +3,18 @@ package org.nakhoda.apiserver.admission.policy;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import org.nakhoda.api.catalogue.Tree;
-import org.nakhoda.api.cel.Activation;
+import org.nakhoda.api.catalogue.JsonTree;
+import org.nakhoda.api.cel.AdmissionCelEnvironment.Dialect;
+import org.nakhoda.api.cel.AdmissionCelEnvironment.Result;
 import org.nakhoda.api.cel.AdmissionExpression;
-import org.nakhoda.api.cel.AdmissionLanguage.Dialect;
-import org.nakhoda.api.cel.AdmissionLanguage.Result;
-import org.nakhoda.api.cel.ExpressionFault;
+import org.nakhoda.api.cel.ExpressionException;
+import org.nakhoda.api.cel.PolicyActivation;
 import org.nakhoda.api.fieldmanager.InvalidConfigurationException;
 import org.nakhoda.api.fieldmanager.StructuralMerge;
 import org.nakhoda.api.patch.JsonPatch;
 import org.nakhoda.api.patch.PatchException;
-import org.nakhoda.api.schema.Conformance;
 import org.nakhoda.api.schema.Schema;
+import org.nakhoda.api.schema.SchemaConformance;
 import org.nakhoda.api.validation.FieldPath;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
@@ -39,11 +39,11 @@ record Mutations(MatchConditions conditions, Map<String, AdmissionExpression> va
          * @param schema of the object's kind; null if it is not known
          * @return the changed object, not conforming to its kind yet
          */
-        ObjectNode apply(ObjectNode object, Schema schema, Activation activation) throws MutationFault {
+        ObjectNode apply(ObjectNode object, Schema schema, PolicyActivation activation) throws MutationFault {
             JsonNode made;
             try {
                 made = expression.json(activation);
-            } catch (ExpressionFault e) {
+            } catch (ExpressionException e) {
                 throw new MutationFault(e.getMessage());
             }
             return merges ? merged(object, schema, made) : patched(object, made);
@@ -60,9 +60,9 @@ record Mutations(MatchConditions conditions, Map<String, AdmissionExpression> va
         Map<String, AdmissionExpression> variables = compiler.variables(spec, SPEC);
         List<Mutation> mutations = new ArrayList<>();
         int index = 0;
-        for (ObjectNode stated : Tree.objects(spec, "mutations")) {
+        for (ObjectNode stated : JsonTree.objects(spec, "mutations")) {
             FieldPath path = SPEC.child("mutations").index(index++);
-            boolean merges = Tree.text(stated, "patchType").equals("ApplyConfiguration");
+            boolean merges = JsonTree.text(stated, "patchType").equals("ApplyConfiguration");
             String field = merges ? "applyConfiguration" : "jsonPatch";
             if (stated.path(field).isObject()) {
                 Result result = merges ? Result.OBJECT : Result.JSON_PATCH;
@@ -78,7 +78,7 @@ record Mutations(MatchConditions conditions, Map<String, AdmissionExpression> va
             throw new MutationFault("unsupported return type from ApplyConfiguration expression");
         }
         if (schema != null) {
-            Conformance conformance = Conformance.check(schema, configuration);
+            SchemaConformance conformance = SchemaConformance.check(schema, configuration);
             if (!conformance.unknownFields().isEmpty()) {
                 throw new MutationFault("error applying patch: failed to convert patch object to typed object: ."
                         + conformance.unknownFields().get(0) + ": field not declared in schema");

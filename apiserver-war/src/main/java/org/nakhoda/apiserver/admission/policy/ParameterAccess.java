@@ -3,8 +3,8 @@ package org.nakhoda.apiserver.admission.policy;
 import java.util.Optional;
 import java.util.Set;
 import org.nakhoda.api.catalogue.Catalogue;
+import org.nakhoda.api.catalogue.JsonTree;
 import org.nakhoda.api.catalogue.ResourceType;
-import org.nakhoda.api.catalogue.Tree;
 import org.nakhoda.api.json.Json;
 import org.nakhoda.api.meta.GroupResource;
 import org.nakhoda.api.meta.ResourceKey;
@@ -61,7 +61,8 @@ public final class ParameterAccess implements AdmissionStep {
                         request,
                         "user " + request.user().name()
                                 + " must have \"get\" permission on all objects of the referenced paramKind (kind="
-                                + Tree.text(kind, "kind") + ", apiVersion=" + Tree.text(kind, "apiVersion") + ")");
+                                + JsonTree.text(kind, "kind") + ", apiVersion=" + JsonTree.text(kind, "apiVersion")
+                                + ")");
             }
         } else if (spec.path("paramRef").isObject()
                 && !(spec.path("paramRef").equals(before.path("paramRef"))
@@ -73,14 +74,14 @@ public final class ParameterAccess implements AdmissionStep {
     private void binding(AdmissionRequest request, JsonNode spec) {
         String policies = request.type().resource().resource().replace("policybindings", "policies");
         JsonNode kind = store.get(
-                        new ResourceKey(new GroupResource(GROUP, policies), "", Tree.text(spec, "policyName")))
+                        new ResourceKey(new GroupResource(GROUP, policies), "", JsonTree.text(spec, "policyName")))
                 .map(policy -> Json.parse(policy.json()).path("spec").path("paramKind"))
                 .filter(JsonNode::isObject)
                 .orElse(ANY_KIND);
         JsonNode reference = spec.path("paramRef");
-        String name = Tree.text(reference, "name");
+        String name = JsonTree.text(reference, "name");
         String verb = name.isEmpty() ? "list" : "get";
-        if (!mayRead(request, kind, Tree.text(reference, "namespace"), name, verb)) {
+        if (!mayRead(request, kind, JsonTree.text(reference, "namespace"), name, verb)) {
             throw refused(
                     request,
                     "user " + request.user().name() + " does not have \"" + verb
@@ -89,11 +90,11 @@ public final class ParameterAccess implements AdmissionStep {
     }
 
     private boolean mayRead(AdmissionRequest request, JsonNode kind, String namespace, String name, String verb) {
-        String apiVersion = Tree.text(kind, "apiVersion");
+        String apiVersion = JsonTree.text(kind, "apiVersion");
         int slash = apiVersion.indexOf('/');
         String group = slash < 0 ? "" : apiVersion.substring(0, slash);
         String version = apiVersion.substring(slash + 1);
-        Optional<ResourceType> type = catalogue.byKind(group, version, Tree.text(kind, "kind"));
+        Optional<ResourceType> type = catalogue.byKind(group, version, JsonTree.text(kind, "kind"));
         String resource = type.map(known -> known.resource().resource()).orElse("*");
         return authorizer
                 .authorize(

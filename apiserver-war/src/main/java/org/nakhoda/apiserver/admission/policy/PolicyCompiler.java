@@ -2,22 +2,22 @@ package org.nakhoda.apiserver.admission.policy;
 
 import java.util.LinkedHashMap;
 import java.util.Map;
-import org.nakhoda.api.catalogue.Tree;
+import org.nakhoda.api.catalogue.JsonTree;
+import org.nakhoda.api.cel.AdmissionCelEnvironment;
+import org.nakhoda.api.cel.AdmissionCelEnvironment.Dialect;
+import org.nakhoda.api.cel.AdmissionCelEnvironment.Result;
 import org.nakhoda.api.cel.AdmissionExpression;
-import org.nakhoda.api.cel.AdmissionLanguage;
-import org.nakhoda.api.cel.AdmissionLanguage.Dialect;
-import org.nakhoda.api.cel.AdmissionLanguage.Result;
-import org.nakhoda.api.cel.ExpressionFault;
+import org.nakhoda.api.cel.ExpressionException;
 import org.nakhoda.api.validation.FieldPath;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /** Compiles the expressions of one policy, in the order in which they stand. */
 final class PolicyCompiler {
-    private final AdmissionLanguage language;
+    private final AdmissionCelEnvironment language;
     private final CompileFaults faults;
 
-    PolicyCompiler(AdmissionLanguage language, CompileFaults faults) {
+    PolicyCompiler(AdmissionCelEnvironment language, CompileFaults faults) {
         this.language = language;
         this.faults = faults;
     }
@@ -25,7 +25,7 @@ final class PolicyCompiler {
     /** For a policy: its expressions see parameters if it says of which kind they are. */
     static PolicyCompiler of(JsonNode spec, Dialect dialect, CompileFaults faults) {
         return new PolicyCompiler(
-                new AdmissionLanguage(dialect, spec.path("paramKind").isObject()), faults);
+                new AdmissionCelEnvironment(dialect, spec.path("paramKind").isObject()), faults);
     }
 
     AdmissionExpression compile(JsonNode parent, String field, Result result, FieldPath path) {
@@ -33,10 +33,10 @@ final class PolicyCompiler {
     }
 
     AdmissionExpression compile(JsonNode parent, String field, Result result, boolean authorizer, FieldPath path) {
-        String text = Tree.text(parent, field);
+        String text = JsonTree.text(parent, field);
         try {
             return language.compile(text, result, authorizer);
-        } catch (ExpressionFault e) {
+        } catch (ExpressionException e) {
             faults.at(path.child(field), text, e);
             return AdmissionExpression.faulty(text, e);
         }
@@ -46,8 +46,8 @@ final class PolicyCompiler {
     Map<String, AdmissionExpression> variables(JsonNode spec, FieldPath path) {
         Map<String, AdmissionExpression> variables = new LinkedHashMap<>();
         int index = 0;
-        for (ObjectNode variable : Tree.objects(spec, "variables")) {
-            String name = Tree.text(variable, "name");
+        for (ObjectNode variable : JsonTree.objects(spec, "variables")) {
+            String name = JsonTree.text(variable, "name");
             AdmissionExpression expression = compile(
                     variable, "expression", Result.ANY, path.child("variables").index(index++));
             language.declare(name, expression);

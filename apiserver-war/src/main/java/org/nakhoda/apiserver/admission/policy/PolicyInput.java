@@ -1,7 +1,7 @@
 package org.nakhoda.apiserver.admission.policy;
 
 import org.nakhoda.api.catalogue.ResourceType;
-import org.nakhoda.api.cel.Activation;
+import org.nakhoda.api.cel.PolicyActivation;
 import org.nakhoda.api.json.Json;
 import org.nakhoda.api.meta.GroupResource;
 import org.nakhoda.api.meta.ResourceKey;
@@ -16,13 +16,13 @@ import tools.jackson.databind.JsonNode;
  *
  * @param seen the version
  */
-public record PolicyInput(ResourceType seen, Activation.Objects objects) {
+public record PolicyInput(ResourceType seen, PolicyActivation.Objects objects) {
     private static final GroupResource NAMESPACES = GroupResource.core("namespaces");
 
     /** @param namespace the namespace's object; null for none */
     public static PolicyInput of(
             AdmissionRequest request, ResourceType seen, JsonNode namespace, Authorizer authorizer) {
-        Activation.Objects objects = new Activation.Objects(
+        PolicyActivation.Objects objects = new PolicyActivation.Objects(
                         RequestFacts.seen(request, request.object(), seen),
                         RequestFacts.seen(request, request.old(), seen),
                         RequestFacts.of(request, seen),

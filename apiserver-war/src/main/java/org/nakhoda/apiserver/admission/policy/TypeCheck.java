@@ -6,11 +6,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.nakhoda.api.catalogue.Catalogue;
+import org.nakhoda.api.catalogue.JsonTree;
 import org.nakhoda.api.catalogue.ResourceType;
-import org.nakhoda.api.catalogue.Tree;
-import org.nakhoda.api.cel.AdmissionLanguage;
-import org.nakhoda.api.cel.AdmissionLanguage.Result;
-import org.nakhoda.api.cel.ExpressionFault;
+import org.nakhoda.api.cel.AdmissionCelEnvironment;
+import org.nakhoda.api.cel.AdmissionCelEnvironment.Result;
+import org.nakhoda.api.cel.ExpressionException;
 import org.nakhoda.api.json.Json;
 import org.nakhoda.api.schema.Schema;
 import org.nakhoda.apiserver.admission.ObjectKind;
@@ -33,16 +33,16 @@ final class TypeCheck {
 
     /** What stands in the policy's {@code status.typeChecking}. */
     ObjectNode of(JsonNode spec) {
-        Map<ResourceType, AdmissionLanguage> languages = new LinkedHashMap<>();
+        Map<ResourceType, AdmissionCelEnvironment> languages = new LinkedHashMap<>();
         for (ResourceType type : kinds(spec.path("matchConstraints"))) {
             languages.put(type, language(spec, type));
         }
         ArrayNode warnings = Json.array();
         int index = 0;
-        for (ObjectNode validation : Tree.objects(spec, "validations")) {
+        for (ObjectNode validation : JsonTree.objects(spec, "validations")) {
             String path = "spec.validations[" + index++ + "].";
             for (String field : List.of("expression", "messageExpression")) {
-                String text = Tree.text(validation, field);
+                String text = JsonTree.text(validation, field);
                 if (!text.isBlank()) {
                     warn(path + field, text, languages, warnings);
                 }
@@ -56,7 +56,7 @@ final class TypeCheck {
     }
 
     private static void warn(
-            String field, String text, Map<ResourceType, AdmissionLanguage> languages, ArrayNode warnings) {
+            String field, String text, Map<ResourceType, AdmissionCelEnvironment> languages, ArrayNode warnings) {
         List<String> found = new ArrayList<>();
         languages.forEach((type, language) ->
                 language.issues(text).ifPresent(issues -> found.add(ObjectKind.of(type) + ": " + issues)));
@@ -65,14 +65,14 @@ final class TypeCheck {
         }
     }
 
-    private AdmissionLanguage language(JsonNode spec, ResourceType type) {
-        AdmissionLanguage language = AdmissionLanguage.about(
+    private AdmissionCelEnvironment language(JsonNode spec, ResourceType type) {
+        AdmissionCelEnvironment language = AdmissionCelEnvironment.about(
                 type.schema(), spec.path("paramKind").isObject(), paramSchema(spec.path("paramKind")));
-        for (ObjectNode variable : Tree.objects(spec, "variables")) {
-            String name = Tree.text(variable, "name");
+        for (ObjectNode variable : JsonTree.objects(spec, "variables")) {
+            String name = JsonTree.text(variable, "name");
             try {
-                language.declare(name, language.compile(Tree.text(variable, "expression"), Result.ANY, true));
-            } catch (ExpressionFault e) {
+                language.declare(name, language.compile(JsonTree.text(variable, "expression"), Result.ANY, true));
+            } catch (ExpressionException e) {
                 language.declare(name);
             }
         }
@@ -80,19 +80,19 @@ final class TypeCheck {
     }
 
     private Optional<Schema> paramSchema(JsonNode kind) {
-        String apiVersion = Tree.text(kind, "apiVersion");
+        String apiVersion = JsonTree.text(kind, "apiVersion");
         int slash = apiVersion.indexOf('/');
         return catalogue
                 .byKind(
                         slash < 0 ? "" : apiVersion.substring(0, slash),
                         apiVersion.substring(slash + 1),
-                        Tree.text(kind, "kind"))
+                        JsonTree.text(kind, "kind"))
                 .map(ResourceType::schema);
     }
 
     private List<ResourceType> kinds(JsonNode match) {
         List<ResourceType> kinds = new ArrayList<>();
-        for (ObjectNode rule : Tree.objects(match, "resourceRules")) {
+        for (ObjectNode rule : JsonTree.objects(match, "resourceRules")) {
             for (JsonNode group : rule.path("apiGroups")) {
                 for (JsonNode version : rule.path("apiVersions")) {
                     for (JsonNode resource : rule.path("resources")) {

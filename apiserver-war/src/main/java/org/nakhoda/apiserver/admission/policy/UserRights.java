@@ -2,13 +2,13 @@ package org.nakhoda.apiserver.admission.policy;
 
 import java.util.Map;
 import java.util.Set;
-import org.nakhoda.api.cel.Rights;
+import org.nakhoda.api.cel.CelAuthorizer;
 import org.nakhoda.apiserver.authn.UserInfo;
 import org.nakhoda.apiserver.authz.Authorizer;
 import org.nakhoda.apiserver.authz.Authorizer.Attributes;
 
 /** The authorizer's answers about one user, for expressions. */
-record UserRights(Authorizer authorizer, UserInfo user) implements Rights {
+record UserRights(Authorizer authorizer, UserInfo user) implements CelAuthorizer {
     @Override
     public Answer onPath(String verb, String path) {
         return ask(new Attributes(user, verb, "", "", "", "", "", "", false, path));
@@ -26,7 +26,7 @@ record UserRights(Authorizer authorizer, UserInfo user) implements Rights {
     }
 
     @Override
-    public Rights ofServiceAccount(String namespace, String name) {
+    public CelAuthorizer ofServiceAccount(String namespace, String name) {
         String group = UserInfo.GROUP_SERVICE_ACCOUNTS;
         return new UserRights(
                 authorizer,

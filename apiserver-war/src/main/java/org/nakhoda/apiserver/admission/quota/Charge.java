@@ -8,9 +8,9 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 import org.nakhoda.api.quantity.ResourceList;
-import org.nakhoda.api.quota.Measure;
-import org.nakhoda.api.quota.Measures;
 import org.nakhoda.api.quota.Quota;
+import org.nakhoda.api.quota.QuotaEvaluator;
+import org.nakhoda.api.quota.QuotaEvaluators;
 import org.nakhoda.api.quota.RelatedObjects;
 import org.nakhoda.apiserver.admission.AdmissionStep.AdmissionRequest;
 import tools.jackson.databind.JsonNode;
@@ -18,7 +18,7 @@ import tools.jackson.databind.JsonNode;
 /** What one write adds to the quotas of its namespace, and to which of them it has been added by now. */
 final class Charge {
     private final AdmissionRequest request;
-    private final Measure measure;
+    private final QuotaEvaluator measure;
     private final Instant now;
     private final ResourceList usage;
     private final Map<String, ResourceList> booked = new HashMap<>();
@@ -38,7 +38,7 @@ final class Charge {
     Charge(AdmissionRequest request, RelatedObjects related, Instant now) {
         this.request = request;
         this.now = now;
-        this.measure = Measures.of(request.type().resource(), related);
+        this.measure = QuotaEvaluators.of(request.type().resource(), related);
         this.usage = measure.usage(request.object(), now);
     }
 

@@ -5,9 +5,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import org.nakhoda.api.backup.Origin;
+import org.nakhoda.api.backup.WriteOrigin;
+import org.nakhoda.api.catalogue.JsonTree;
 import org.nakhoda.api.catalogue.ResourceType;
-import org.nakhoda.api.catalogue.Tree;
 import org.nakhoda.api.json.Json;
 import org.nakhoda.api.meta.GroupResource;
 import org.nakhoda.api.meta.ResourceKey;
@@ -23,7 +23,8 @@ import tools.jackson.databind.node.ObjectNode;
 
 /** The quotas of a namespace, and the objects that usage depends on, as they are stored. */
 final class QuotaObjects implements RelatedObjects {
-    private static final Origin ORIGIN = new Origin("system:apiserver", "resource-quota", Origin.NO_PARENT, false);
+    private static final WriteOrigin ORIGIN =
+            new WriteOrigin("system:apiserver", "resource-quota", WriteOrigin.NO_PARENT, false);
 
     static final GroupResource RESOURCE = GroupResource.core("resourcequotas");
 
@@ -54,7 +55,7 @@ final class QuotaObjects implements RelatedObjects {
     /** Writes what is used by now, unless somebody else has written the quota since it was read. */
     CompletableFuture<Outcome> write(Read read, Quota quota) {
         ObjectNode changed = read.tree.deepCopy();
-        Tree.child(changed, "status").set("used", quota.used().toJson());
+        JsonTree.child(changed, "status").set("used", quota.used().toJson());
         return store.commit(new Write.Update(
                 read.stored.key(),
                 read.stored.revision(),

@@ -4,7 +4,7 @@ import java.time.Clock;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentMap;
 import org.nakhoda.api.catalogue.Catalogue;
-import org.nakhoda.api.quota.Measures;
+import org.nakhoda.api.quota.QuotaEvaluators;
 import org.nakhoda.api.status.ApiException;
 import org.nakhoda.apiserver.admission.AdmissionStep.AdmissionRequest;
 import org.nakhoda.apiserver.admission.AdmissionStep.Operation;
@@ -46,7 +46,7 @@ public final class ResourceQuotaAdmission implements WriteHook {
             case CREATE ->
                 request.type().namespaced()
                         && request.subresource().isEmpty()
-                        && Measures.counted(request.type().resource())
+                        && QuotaEvaluators.counted(request.type().resource())
                         && objects.any(request.namespace());
             case UPDATE -> recounts(request) || grows(request) && objects.any(request.namespace());
             default -> false;
@@ -61,7 +61,8 @@ public final class ResourceQuotaAdmission implements WriteHook {
     }
 
     private static boolean grows(AdmissionRequest request) {
-        return Measures.changes(request.type().resource(), request.subresource(), request.object(), request.old());
+        return QuotaEvaluators.changes(
+                request.type().resource(), request.subresource(), request.object(), request.old());
     }
 
     @Override

@@ -2,8 +2,8 @@ package org.nakhoda.api.admissionregistration;
 
 import org.nakhoda.api.catalogue.Column;
 import org.nakhoda.api.catalogue.Columns;
+import org.nakhoda.api.catalogue.JsonTree;
 import org.nakhoda.api.catalogue.ResourceType;
-import org.nakhoda.api.catalogue.Tree;
 import org.nakhoda.api.schema.BuiltinSchemas;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
@@ -64,13 +64,13 @@ public final class AdmissionPolicyKinds {
 
     private static String paramKind(ObjectNode policy) {
         JsonNode kind = policy.path("spec").path("paramKind");
-        return kind.isObject() ? Tree.text(kind, "apiVersion") + "/" + Tree.text(kind, "kind") : "<unset>";
+        return kind.isObject() ? JsonTree.text(kind, "apiVersion") + "/" + JsonTree.text(kind, "kind") : "<unset>";
     }
 
     private static Column[] bindingColumns() {
         return new Column[] {
             Columns.NAME,
-            Columns.text("PolicyName", "The policy that it binds", o -> Tree.text(o, "spec", "policyName")),
+            Columns.text("PolicyName", "The policy that it binds", o -> JsonTree.text(o, "spec", "policyName")),
             Columns.text("ParamRef", "Where its parameters are", AdmissionPolicyKinds::paramRef),
             Columns.AGE
         };
@@ -81,8 +81,8 @@ public final class AdmissionPolicyKinds {
         if (!reference.isObject()) {
             return "<unset>";
         }
-        String namespace = Tree.text(reference, "namespace");
-        String name = Tree.text(reference, "name");
+        String namespace = JsonTree.text(reference, "namespace");
+        String name = JsonTree.text(reference, "name");
         String shown = name.isEmpty() ? Columns.selector(reference.path("selector")) : name;
         return namespace.isEmpty() ? shown : namespace + "/" + shown;
     }

@@ -1,10 +1,10 @@
 package org.nakhoda.api.admissionregistration;
 
 import java.util.List;
-import org.nakhoda.api.catalogue.Tree;
+import org.nakhoda.api.catalogue.JsonTree;
 import org.nakhoda.api.validation.FieldErrors;
 import org.nakhoda.api.validation.FieldPath;
-import org.nakhoda.api.validation.Values;
+import org.nakhoda.api.validation.ValueValidation;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -16,23 +16,23 @@ final class MutatingPolicyStrategy extends PolicyStrategy {
 
     @Override
     void specRules(ObjectNode policy, JsonNode spec, FieldErrors errors) {
-        if (Values.required(spec, "reinvocationPolicy", SPEC, errors)) {
-            Values.oneOf(spec, "reinvocationPolicy", List.of("IfNeeded", "Never"), SPEC, errors);
+        if (ValueValidation.required(spec, "reinvocationPolicy", SPEC, errors)) {
+            ValueValidation.oneOf(spec, "reinvocationPolicy", List.of("IfNeeded", "Never"), SPEC, errors);
         }
-        if (Tree.isEmpty(spec.path("mutations"))) {
+        if (JsonTree.isEmpty(spec.path("mutations"))) {
             errors.required(SPEC.child("mutations"), "mutations must contain at least one item");
         }
         int index = 0;
-        for (ObjectNode mutation : Tree.objects(spec, "mutations")) {
+        for (ObjectNode mutation : JsonTree.objects(spec, "mutations")) {
             mutation(mutation, SPEC.child("mutations").index(index++), errors);
         }
     }
 
     private static void mutation(ObjectNode mutation, FieldPath path, FieldErrors errors) {
-        if (!Values.required(mutation, "patchType", path, errors)) {
+        if (!ValueValidation.required(mutation, "patchType", path, errors)) {
             return;
         }
-        String type = Tree.text(mutation, "patchType");
+        String type = JsonTree.text(mutation, "patchType");
         switch (type) {
             case "ApplyConfiguration" -> only(mutation, "applyConfiguration", "jsonPatch", type, path, errors);
             case "JSONPatch" -> only(mutation, "jsonPatch", "applyConfiguration", type, path, errors);
@@ -50,7 +50,7 @@ final class MutatingPolicyStrategy extends PolicyStrategy {
             errors.invalid(path.child(other), mutation.path(other), "must not be specified when patchType is " + type);
         }
         if (mutation.has(own)) {
-            Expressions.required(mutation.path(own), "expression", path.child(own), errors);
+            NamedExpressionValidation.required(mutation.path(own), "expression", path.child(own), errors);
         } else {
             errors.required(path.child(own), "must be specified when patchType is " + type);
         }

@@ -3,14 +3,14 @@ package org.nakhoda.api.admissionregistration;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import org.nakhoda.api.catalogue.JsonTree;
 import org.nakhoda.api.catalogue.ObjectStrategy;
 import org.nakhoda.api.catalogue.Scope;
-import org.nakhoda.api.catalogue.Tree;
 import org.nakhoda.api.core.SelectorValidation;
 import org.nakhoda.api.validation.FieldErrors;
 import org.nakhoda.api.validation.FieldPath;
-import org.nakhoda.api.validation.Names;
-import org.nakhoda.api.validation.Values;
+import org.nakhoda.api.validation.NameValidation;
+import org.nakhoda.api.validation.ValueValidation;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -21,21 +21,21 @@ final class PolicyBindingStrategy extends ObjectStrategy {
     private final boolean validating;
 
     PolicyBindingStrategy(boolean validating) {
-        super(Scope.CLUSTER, Shape.SPEC, Names::subdomain);
+        super(Scope.CLUSTER, Shape.SPEC, NameValidation::subdomain);
         this.validating = validating;
     }
 
     @Override
     public void setDefaults(ObjectNode binding) {
-        MatchRules.setPolicyDefaults(binding.path("spec").path("matchResources"));
+        MatchRulesValidation.setPolicyDefaults(binding.path("spec").path("matchResources"));
     }
 
     @Override
     public void validate(ObjectNode binding, FieldErrors errors) {
         super.validate(binding, errors);
         JsonNode spec = binding.path("spec");
-        if (Values.required(spec, "policyName", SPEC, errors)) {
-            String fault = Names.subdomain(Tree.text(spec, "policyName"));
+        if (ValueValidation.required(spec, "policyName", SPEC, errors)) {
+            String fault = NameValidation.subdomain(JsonTree.text(spec, "policyName"));
             if (fault != null) {
                 errors.invalid(SPEC.child("policyName"), spec.path("policyName"), fault);
             }
@@ -43,14 +43,14 @@ final class PolicyBindingStrategy extends ObjectStrategy {
         if (spec.path("paramRef").isObject()) {
             parameters(spec.path("paramRef"), SPEC.child("paramRef"), errors);
         }
-        MatchRules.validatePolicy(spec.path("matchResources"), SPEC.child("matchResources"), errors);
+        MatchRulesValidation.validatePolicy(spec.path("matchResources"), SPEC.child("matchResources"), errors);
         if (validating) {
             actions(spec.path("validationActions"), errors);
         }
     }
 
     private static void parameters(JsonNode reference, FieldPath path, FieldErrors errors) {
-        boolean named = !Tree.text(reference, "name").isEmpty();
+        boolean named = !JsonTree.text(reference, "name").isEmpty();
         boolean selected = reference.path("selector").isObject();
         if (named && selected) {
             errors.forbidden(path.child("name"), "name and selector are mutually exclusive");
@@ -58,14 +58,14 @@ final class PolicyBindingStrategy extends ObjectStrategy {
             errors.required(path, "one of name or selector must be specified");
         }
         SelectorValidation.selector(reference.path("selector"), path.child("selector"), errors);
-        if (Values.required(reference, "parameterNotFoundAction", path, errors)) {
-            Values.oneOf(reference, "parameterNotFoundAction", List.of("Allow", "Deny"), path, errors);
+        if (ValueValidation.required(reference, "parameterNotFoundAction", path, errors)) {
+            ValueValidation.oneOf(reference, "parameterNotFoundAction", List.of("Allow", "Deny"), path, errors);
         }
     }
 
     private static void actions(JsonNode actions, FieldErrors errors) {
         FieldPath path = SPEC.child("validationActions");
-        if (Tree.isEmpty(actions)) {
+        if (JsonTree.isEmpty(actions)) {
             errors.required(path, "at least one validation action is required");
         }
         Set<String> seen = new HashSet<>();

@@ -1,13 +1,13 @@
 package org.nakhoda.api.admissionregistration;
 
 import java.util.List;
+import org.nakhoda.api.catalogue.JsonTree;
 import org.nakhoda.api.catalogue.ObjectStrategy;
 import org.nakhoda.api.catalogue.Scope;
-import org.nakhoda.api.catalogue.Tree;
 import org.nakhoda.api.validation.FieldErrors;
 import org.nakhoda.api.validation.FieldPath;
-import org.nakhoda.api.validation.Names;
-import org.nakhoda.api.validation.Values;
+import org.nakhoda.api.validation.NameValidation;
+import org.nakhoda.api.validation.ValueValidation;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -17,14 +17,14 @@ abstract class PolicyStrategy extends ObjectStrategy {
     private static final int MOST_MATCH_CONDITIONS = 64;
 
     PolicyStrategy(Shape shape) {
-        super(Scope.CLUSTER, shape, Names::subdomain);
+        super(Scope.CLUSTER, shape, NameValidation::subdomain);
     }
 
     @Override
     public void setDefaults(ObjectNode policy) {
         if (policy.get("spec") instanceof ObjectNode spec) {
-            Tree.defaultChoice(spec, "failurePolicy", "Fail");
-            MatchRules.setPolicyDefaults(spec.path("matchConstraints"));
+            JsonTree.defaultChoice(spec, "failurePolicy", "Fail");
+            MatchRulesValidation.setPolicyDefaults(spec.path("matchConstraints"));
         }
     }
 
@@ -32,19 +32,19 @@ abstract class PolicyStrategy extends ObjectStrategy {
     public final void validate(ObjectNode policy, FieldErrors errors) {
         super.validate(policy, errors);
         JsonNode spec = policy.path("spec");
-        Values.oneOf(spec, "failurePolicy", List.of("Fail", "Ignore"), SPEC, errors);
+        ValueValidation.oneOf(spec, "failurePolicy", List.of("Fail", "Ignore"), SPEC, errors);
         JsonNode kind = spec.path("paramKind");
         if (kind.isObject()) {
-            Values.required(kind, "apiVersion", SPEC.child("paramKind"), errors);
-            Values.required(kind, "kind", SPEC.child("paramKind"), errors);
+            ValueValidation.required(kind, "apiVersion", SPEC.child("paramKind"), errors);
+            ValueValidation.required(kind, "kind", SPEC.child("paramKind"), errors);
         }
         JsonNode match = spec.path("matchConstraints");
         FieldPath at = SPEC.child("matchConstraints");
         if (!match.isObject()) {
             errors.required(at, "");
         } else {
-            MatchRules.validatePolicy(match, at, errors);
-            Values.required(match, "resourceRules", at, errors);
+            MatchRulesValidation.validatePolicy(match, at, errors);
+            ValueValidation.required(match, "resourceRules", at, errors);
         }
         if (spec.path("matchConditions").size() > MOST_MATCH_CONDITIONS) {
             errors.tooMany(
@@ -52,8 +52,8 @@ abstract class PolicyStrategy extends ObjectStrategy {
                     spec.path("matchConditions").size(),
                     MOST_MATCH_CONDITIONS);
         }
-        Expressions.named(spec.path("matchConditions"), SPEC.child("matchConditions"), errors);
-        Expressions.variables(spec.path("variables"), SPEC.child("variables"), errors);
+        NamedExpressionValidation.named(spec.path("matchConditions"), SPEC.child("matchConditions"), errors);
+        NamedExpressionValidation.variables(spec.path("variables"), SPEC.child("variables"), errors);
         specRules(policy, spec, errors);
     }
 

@@ -3,12 +3,12 @@ package org.nakhoda.api.admissionregistration;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
-import org.nakhoda.api.catalogue.Tree;
-import org.nakhoda.api.validation.Conditions;
+import org.nakhoda.api.catalogue.JsonTree;
+import org.nakhoda.api.validation.ConditionValidation;
 import org.nakhoda.api.validation.FieldErrors;
 import org.nakhoda.api.validation.FieldPath;
-import org.nakhoda.api.validation.Names;
-import org.nakhoda.api.validation.Values;
+import org.nakhoda.api.validation.NameValidation;
+import org.nakhoda.api.validation.ValueValidation;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -28,8 +28,8 @@ final class ValidatingPolicyStrategy extends PolicyStrategy {
 
     @Override
     void specRules(ObjectNode policy, JsonNode spec, FieldErrors errors) {
-        boolean judges = !Tree.isEmpty(spec.path("validations"));
-        boolean annotates = !Tree.isEmpty(spec.path("auditAnnotations"));
+        boolean judges = !JsonTree.isEmpty(spec.path("validations"));
+        boolean annotates = !JsonTree.isEmpty(spec.path("auditAnnotations"));
         if (!judges && !annotates) {
             errors.required(
                     SPEC.child("validations"), "validations or auditAnnotations must contain at least one item");
@@ -37,18 +37,18 @@ final class ValidatingPolicyStrategy extends PolicyStrategy {
                     SPEC.child("auditAnnotations"), "validations or auditAnnotations must contain at least one item");
         }
         int index = 0;
-        for (ObjectNode validation : Tree.objects(spec, "validations")) {
+        for (ObjectNode validation : JsonTree.objects(spec, "validations")) {
             FieldPath at = SPEC.child("validations").index(index++);
-            Expressions.required(validation, "expression", at, errors);
-            Values.oneOf(validation, "reason", REASONS, at, errors);
+            NamedExpressionValidation.required(validation, "expression", at, errors);
+            ValueValidation.oneOf(validation, "reason", REASONS, at, errors);
             if (validation.has("messageExpression")
-                    && Tree.text(validation, "messageExpression").isBlank()) {
+                    && JsonTree.text(validation, "messageExpression").isBlank()) {
                 errors.invalid(
                         at.child("messageExpression"),
-                        Tree.text(validation, "messageExpression"),
+                        JsonTree.text(validation, "messageExpression"),
                         "must be non-empty if specified");
             }
-            String message = Tree.text(validation, "message");
+            String message = JsonTree.text(validation, "message");
             if (validation.has("message") && message.isBlank()) {
                 errors.invalid(at.child("message"), message, "message must be non-empty if specified");
             } else if (message.indexOf('\n') >= 0) {
@@ -57,22 +57,23 @@ final class ValidatingPolicyStrategy extends PolicyStrategy {
         }
         index = 0;
         Set<String> keys = new HashSet<>();
-        for (ObjectNode annotation : Tree.objects(spec, "auditAnnotations")) {
+        for (ObjectNode annotation : JsonTree.objects(spec, "auditAnnotations")) {
             FieldPath at = SPEC.child("auditAnnotations").index(index++);
-            String fault = Names.qualified(Tree.text(policy, "metadata", "name") + "/" + Tree.text(annotation, "key"));
+            String fault = NameValidation.qualified(
+                    JsonTree.text(policy, "metadata", "name") + "/" + JsonTree.text(annotation, "key"));
             if (fault != null) {
-                errors.invalid(at.child("key"), Tree.text(annotation, "key"), fault);
-            } else if (!keys.add(Tree.text(annotation, "key"))) {
+                errors.invalid(at.child("key"), JsonTree.text(annotation, "key"), fault);
+            } else if (!keys.add(JsonTree.text(annotation, "key"))) {
                 errors.duplicate(at.child("key"), annotation.path("key"));
             }
-            Expressions.required(annotation, "valueExpression", at, errors);
+            NamedExpressionValidation.required(annotation, "valueExpression", at, errors);
         }
     }
 
     @Override
     public void validateStatusUpdate(ObjectNode policy, ObjectNode old, FieldErrors errors) {
         super.validateStatusUpdate(policy, old, errors);
-        Conditions.validate(
+        ConditionValidation.validate(
                 policy.path("status").path("conditions"), FieldPath.of("status").child("conditions"), errors);
     }
 }

@@ -3,14 +3,14 @@ package org.nakhoda.api.admissionregistration;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import org.nakhoda.api.catalogue.JsonTree;
 import org.nakhoda.api.catalogue.ObjectStrategy;
 import org.nakhoda.api.catalogue.Scope;
-import org.nakhoda.api.catalogue.Tree;
 import org.nakhoda.api.core.SelectorValidation;
 import org.nakhoda.api.validation.FieldErrors;
 import org.nakhoda.api.validation.FieldPath;
-import org.nakhoda.api.validation.Names;
-import org.nakhoda.api.validation.Values;
+import org.nakhoda.api.validation.NameValidation;
+import org.nakhoda.api.validation.ValueValidation;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -20,25 +20,25 @@ final class WebhookConfigurationStrategy extends ObjectStrategy {
     private final boolean mutating;
 
     WebhookConfigurationStrategy(boolean mutating) {
-        super(Scope.CLUSTER, Shape.SPEC, Names::subdomain);
+        super(Scope.CLUSTER, Shape.SPEC, NameValidation::subdomain);
         this.mutating = mutating;
     }
 
     @Override
     public void setDefaults(ObjectNode configuration) {
-        for (ObjectNode webhook : Tree.objects(configuration, "webhooks")) {
-            Tree.defaultChoice(webhook, "failurePolicy", "Fail");
-            Tree.defaultChoice(webhook, "matchPolicy", "Equivalent");
-            Tree.child(webhook, "namespaceSelector");
-            Tree.child(webhook, "objectSelector");
-            Tree.defaultNumber(webhook, "timeoutSeconds", 10);
+        for (ObjectNode webhook : JsonTree.objects(configuration, "webhooks")) {
+            JsonTree.defaultChoice(webhook, "failurePolicy", "Fail");
+            JsonTree.defaultChoice(webhook, "matchPolicy", "Equivalent");
+            JsonTree.child(webhook, "namespaceSelector");
+            JsonTree.child(webhook, "objectSelector");
+            JsonTree.defaultNumber(webhook, "timeoutSeconds", 10);
             if (mutating) {
-                Tree.defaultChoice(webhook, "reinvocationPolicy", "Never");
+                JsonTree.defaultChoice(webhook, "reinvocationPolicy", "Never");
             }
             if (webhook.path("clientConfig").get("service") instanceof ObjectNode service) {
-                Tree.defaultNumber(service, "port", 443);
+                JsonTree.defaultNumber(service, "port", 443);
             }
-            MatchRules.setDefaults(webhook.path("rules"));
+            MatchRulesValidation.setDefaults(webhook.path("rules"));
         }
     }
 
@@ -47,9 +47,9 @@ final class WebhookConfigurationStrategy extends ObjectStrategy {
         super.validate(configuration, errors);
         Set<String> names = new HashSet<>();
         int index = 0;
-        for (ObjectNode webhook : Tree.objects(configuration, "webhooks")) {
+        for (ObjectNode webhook : JsonTree.objects(configuration, "webhooks")) {
             FieldPath path = FieldPath.of("webhooks").index(index++);
-            String name = Tree.text(webhook, "name");
+            String name = JsonTree.text(webhook, "name");
             name(name, path.child("name"), errors);
             if (!name.isEmpty() && !names.add(name)) {
                 errors.duplicate(path.child("name"), webhook.path("name"));
@@ -63,7 +63,7 @@ final class WebhookConfigurationStrategy extends ObjectStrategy {
             errors.required(path, "");
             return;
         }
-        String fault = Names.subdomain(name);
+        String fault = NameValidation.subdomain(name);
         if (fault == null && name.split("\\.", -1).length < 3) {
             fault = "should be a domain with at least three segments separated by dots";
         }
@@ -73,18 +73,18 @@ final class WebhookConfigurationStrategy extends ObjectStrategy {
     }
 
     private void webhook(ObjectNode webhook, FieldPath path, FieldErrors errors) {
-        Values.oneOf(webhook, "failurePolicy", List.of("Fail", "Ignore"), path, errors);
-        Values.oneOf(webhook, "matchPolicy", List.of("Equivalent", "Exact"), path, errors);
+        ValueValidation.oneOf(webhook, "failurePolicy", List.of("Fail", "Ignore"), path, errors);
+        ValueValidation.oneOf(webhook, "matchPolicy", List.of("Equivalent", "Exact"), path, errors);
         List<String> harmless = List.of("None", "NoneOnDryRun");
         if (!webhook.has("sideEffects")) {
             errors.required(path.child("sideEffects"), "must specify one of None, NoneOnDryRun");
         } else {
-            Values.oneOf(webhook, "sideEffects", harmless, path, errors);
+            ValueValidation.oneOf(webhook, "sideEffects", harmless, path, errors);
         }
         if (mutating) {
-            Values.oneOf(webhook, "reinvocationPolicy", List.of("IfNeeded", "Never"), path, errors);
+            ValueValidation.oneOf(webhook, "reinvocationPolicy", List.of("IfNeeded", "Never"), path, errors);
         }
-        long seconds = Tree.number(webhook, "timeoutSeconds", 10);
+        long seconds = JsonTree.number(webhook, "timeoutSeconds", 10);
         if (seconds < 1 || seconds > 30) {
             errors.invalid(
                     path.child("timeoutSeconds"),
@@ -92,7 +92,7 @@ final class WebhookConfigurationStrategy extends ObjectStrategy {
                     "the timeout value must be between 1 and 30 seconds");
         }
         reviewVersions(webhook, path.child("admissionReviewVersions"), errors);
-        MatchRules.validate(webhook.path("rules"), path.child("rules"), errors);
+        MatchRulesValidation.validate(webhook.path("rules"), path.child("rules"), errors);
         SelectorValidation.selector(webhook.path("namespaceSelector"), path.child("namespaceSelector"), errors);
         SelectorValidation.selector(webhook.path("objectSelector"), path.child("objectSelector"), errors);
         clientConfig(webhook.path("clientConfig"), path.child("clientConfig"), errors);
@@ -103,12 +103,12 @@ final class WebhookConfigurationStrategy extends ObjectStrategy {
                     conditions.size() + " items",
                     "must have at most " + MOST_MATCH_CONDITIONS + " items");
         }
-        Expressions.named(conditions, path.child("matchConditions"), errors);
+        NamedExpressionValidation.named(conditions, path.child("matchConditions"), errors);
     }
 
     private static void reviewVersions(JsonNode webhook, FieldPath path, FieldErrors errors) {
         JsonNode versions = webhook.path("admissionReviewVersions");
-        if (Tree.isEmpty(versions)) {
+        if (JsonTree.isEmpty(versions)) {
             errors.required(path, "must specify one of v1, v1beta1");
             return;
         }
@@ -116,7 +116,7 @@ final class WebhookConfigurationStrategy extends ObjectStrategy {
         int index = 0;
         for (JsonNode version : versions) {
             String text = version.asString("");
-            String fault = text.isEmpty() ? "must not be empty" : Names.dns1035Label(text);
+            String fault = text.isEmpty() ? "must not be empty" : NameValidation.dns1035Label(text);
             if (fault != null) {
                 errors.invalid(path.index(index), text, fault);
             } else if (!seen.add(text)) {
@@ -135,9 +135,9 @@ final class WebhookConfigurationStrategy extends ObjectStrategy {
         if (url.isString() == service.isObject()) {
             errors.required(path, "exactly one of url or service is required");
         } else if (url.isString()) {
-            WebhookAddress.url(url.asString(), path.child("url"), errors);
+            WebhookClientConfigValidation.url(url.asString(), path.child("url"), errors);
         } else {
-            WebhookAddress.service(service, path.child("service"), errors);
+            WebhookClientConfigValidation.service(service, path.child("service"), errors);
         }
     }
 }

@@ -2,7 +2,7 @@ package org.nakhoda.api.apiextensions;
 
 import java.net.URI;
 import java.net.URISyntaxException;
-import org.nakhoda.api.catalogue.Tree;
+import org.nakhoda.api.catalogue.JsonTree;
 import tools.jackson.databind.JsonNode;
 
 /**
@@ -25,8 +25,8 @@ public record ApiApproval(State state, String value) {
     }
 
     public static ApiApproval of(JsonNode definition) {
-        String value = Tree.text(definition.path("metadata"), "annotations", ANNOTATION);
-        return new ApiApproval(state(Tree.text(definition, "spec", "group"), value), value);
+        String value = JsonTree.text(definition.path("metadata"), "annotations", ANNOTATION);
+        return new ApiApproval(state(JsonTree.text(definition, "spec", "group"), value), value);
     }
 
     private static State state(String group, String value) {

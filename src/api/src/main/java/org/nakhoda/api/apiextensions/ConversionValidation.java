@@ -4,12 +4,12 @@ import java.security.cert.CertificateException;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
-import org.nakhoda.api.admissionregistration.WebhookAddress;
-import org.nakhoda.api.catalogue.Tree;
+import org.nakhoda.api.admissionregistration.WebhookClientConfigValidation;
+import org.nakhoda.api.catalogue.JsonTree;
 import org.nakhoda.api.validation.FieldErrors;
 import org.nakhoda.api.validation.FieldPath;
-import org.nakhoda.api.validation.Names;
-import org.nakhoda.api.validation.Values;
+import org.nakhoda.api.validation.NameValidation;
+import org.nakhoda.api.validation.ValueValidation;
 import org.nakhoda.api.x509.Pem;
 import tools.jackson.databind.JsonNode;
 
@@ -26,11 +26,11 @@ final class ConversionValidation {
     static void check(JsonNode spec, JsonNode old, FieldErrors errors) {
         JsonNode conversion = spec.path("conversion");
         JsonNode webhook = conversion.path("webhook");
-        if (!Values.required(conversion, "strategy", CONVERSION, errors)) {
+        if (!ValueValidation.required(conversion, "strategy", CONVERSION, errors)) {
             return;
         }
-        Values.oneOf(conversion, "strategy", List.of("None", "Webhook"), CONVERSION, errors);
-        if (Tree.text(conversion, "strategy").equals("Webhook")) {
+        ValueValidation.oneOf(conversion, "strategy", List.of("None", "Webhook"), CONVERSION, errors);
+        if (JsonTree.text(conversion, "strategy").equals("Webhook")) {
             config(
                     webhook.path("clientConfig"),
                     old.path("conversion").path("webhook").path("clientConfig"),
@@ -55,9 +55,9 @@ final class ConversionValidation {
         if (url == config.path("service").isObject()) {
             errors.required(CONFIG, "exactly one of url or service is required");
         } else if (url) {
-            WebhookAddress.url(Tree.text(config, "url"), CONFIG.child("url"), errors);
+            WebhookClientConfigValidation.url(JsonTree.text(config, "url"), CONFIG.child("url"), errors);
         } else {
-            WebhookAddress.service(config.path("service"), CONFIG.child("service"), errors);
+            WebhookClientConfigValidation.service(config.path("service"), CONFIG.child("service"), errors);
         }
         JsonNode bundle = config.path("caBundle");
         if (!bundle.asString("").isEmpty() && !bundle.equals(old.path("caBundle"))) {
@@ -84,7 +84,7 @@ final class ConversionValidation {
         for (int i = 0; i < versions.size(); i++) {
             String version = versions.get(i).asString("");
             understood |= SUPPORTED.contains(version);
-            String fault = Names.dns1035Label(version);
+            String fault = NameValidation.dns1035Label(version);
             if (!seen.add(version)) {
                 errors.invalid(REVIEWS.index(i), version, "duplicate version");
             } else if (fault != null) {

@@ -2,13 +2,13 @@ package org.nakhoda.api.apiextensions;
 
 import java.util.List;
 import java.util.Locale;
+import org.nakhoda.api.catalogue.JsonTree;
 import org.nakhoda.api.catalogue.ObjectStrategy;
 import org.nakhoda.api.catalogue.Scope;
-import org.nakhoda.api.catalogue.Tree;
 import org.nakhoda.api.validation.FieldErrors;
 import org.nakhoda.api.validation.FieldPath;
-import org.nakhoda.api.validation.Names;
-import org.nakhoda.api.validation.Values;
+import org.nakhoda.api.validation.NameValidation;
+import org.nakhoda.api.validation.ValueValidation;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.MissingNode;
@@ -19,25 +19,25 @@ final class CustomResourceDefinitionStrategy extends ObjectStrategy {
     private static final FieldPath SPEC = FieldPath.of("spec");
 
     CustomResourceDefinitionStrategy() {
-        super(Scope.CLUSTER, Shape.SPEC_AND_STATUS, Names::subdomain);
+        super(Scope.CLUSTER, Shape.SPEC_AND_STATUS, NameValidation::subdomain);
     }
 
     @Override
     public void setDefaults(ObjectNode definition) {
-        ObjectNode spec = Tree.child(definition, "spec");
+        ObjectNode spec = JsonTree.child(definition, "spec");
         if (spec.get("names") instanceof ObjectNode names) {
-            String kind = Tree.text(names, "kind");
+            String kind = JsonTree.text(names, "kind");
             if (!kind.isEmpty()) {
-                Tree.defaultText(names, "singular", kind.toLowerCase(Locale.ROOT));
-                Tree.defaultText(names, "listKind", kind + "List");
+                JsonTree.defaultText(names, "singular", kind.toLowerCase(Locale.ROOT));
+                JsonTree.defaultText(names, "listKind", kind + "List");
             }
         }
-        if (Tree.absent(spec, "conversion")) {
+        if (JsonTree.absent(spec, "conversion")) {
             spec.putObject("conversion").put("strategy", "None");
         }
         JsonNode conversion = spec.path("conversion");
         if (conversion.path("webhook").path("clientConfig").get("service") instanceof ObjectNode service) {
-            Tree.defaultNumber(service, "port", 443);
+            JsonTree.defaultNumber(service, "port", 443);
         }
     }
 
@@ -45,50 +45,50 @@ final class CustomResourceDefinitionStrategy extends ObjectStrategy {
     public void validate(ObjectNode definition, FieldErrors errors) {
         super.validate(definition, errors);
         JsonNode spec = definition.path("spec");
-        DefinitionValidation.names(definition, errors);
-        if (Values.required(spec, "scope", SPEC, errors)) {
-            Values.oneOf(spec, "scope", List.of("Cluster", "Namespaced"), SPEC, errors);
+        CrdValidation.names(definition, errors);
+        if (ValueValidation.required(spec, "scope", SPEC, errors)) {
+            ValueValidation.oneOf(spec, "scope", List.of("Cluster", "Namespaced"), SPEC, errors);
         }
-        if (Tree.flag(spec, "preserveUnknownFields")) {
+        if (JsonTree.flag(spec, "preserveUnknownFields")) {
             errors.invalid(
                     SPEC.child("preserveUnknownFields"),
                     spec.path("preserveUnknownFields"),
                     "cannot set to true, set x-kubernetes-preserve-unknown-fields to true in spec.versions[*].schema"
                             + " instead");
         }
-        DefinitionValidation.versions(spec, errors);
+        CrdValidation.versions(spec, errors);
         validateVersions(spec, errors);
     }
 
     private static void validateVersions(JsonNode spec, FieldErrors errors) {
         int at = 0;
-        for (ObjectNode version : Tree.objects(spec, "versions")) {
-            VersionValidation.check(version, SPEC.child("versions").index(at++), errors);
+        for (ObjectNode version : JsonTree.objects(spec, "versions")) {
+            CrdVersionValidation.check(version, SPEC.child("versions").index(at++), errors);
         }
     }
 
     @Override
     public void validateCreate(ObjectNode definition, FieldErrors errors) {
         super.validateCreate(definition, errors);
-        DefinitionValidation.ownName(definition, errors);
+        CrdValidation.ownName(definition, errors);
         ConversionValidation.check(definition.path("spec"), MissingNode.getInstance(), errors);
-        DefinitionValidation.approval(definition, errors);
-        SchemaDeclaration.of(definition).forEach(declared -> declared.judge(true, errors));
+        CrdValidation.approval(definition, errors);
+        CrdSchemas.of(definition).forEach(declared -> declared.judge(true, errors));
     }
 
     /** Schemas that were stored are not judged by what they were not judged by before. */
     private static void validateSchemas(ObjectNode definition, ObjectNode old, FieldErrors errors) {
-        List<SchemaDeclaration> before = SchemaDeclaration.of(old);
-        List<SchemaDeclaration> now = SchemaDeclaration.of(definition);
+        List<CrdSchemas> before = CrdSchemas.of(old);
+        List<CrdSchemas> now = CrdSchemas.of(definition);
         if (schemas(now).equals(schemas(before))) {
             return;
         }
-        boolean structural = before.stream().allMatch(declared -> StructuralRules.hold(declared.schema()));
+        boolean structural = before.stream().allMatch(declared -> StructuralSchemaCheck.hold(declared.schema()));
         now.forEach(declared -> declared.judge(structural, errors));
     }
 
-    private static List<JsonNode> schemas(List<SchemaDeclaration> declared) {
-        return declared.stream().map(SchemaDeclaration::schema).toList();
+    private static List<JsonNode> schemas(List<CrdSchemas> declared) {
+        return declared.stream().map(CrdSchemas::schema).toList();
     }
 
     @Override
@@ -96,21 +96,21 @@ final class CustomResourceDefinitionStrategy extends ObjectStrategy {
         super.validateUpdate(definition, old, errors);
         validateSchemas(definition, old, errors);
         ConversionValidation.check(definition.path("spec"), old.path("spec"), errors);
-        DefinitionValidation.immutable(definition, old, errors);
+        CrdValidation.immutable(definition, old, errors);
         if (old.path("status").has("storedVersions")) {
-            DefinitionValidation.storedVersions(definition, errors);
+            CrdValidation.storedVersions(definition, errors);
         }
         if (ApiApproval.of(old).state() != ApiApproval.State.MISSING
                 && ApiApproval.of(old).state() != ApiApproval.State.INVALID) {
-            DefinitionValidation.approval(definition, errors);
+            CrdValidation.approval(definition, errors);
         }
     }
 
     @Override
     public void validateStatusUpdate(ObjectNode definition, ObjectNode old, FieldErrors errors) {
         super.validateStatusUpdate(definition, old, errors);
-        DefinitionValidation.storedVersions(definition, errors);
-        DefinitionValidation.wellFormed(
+        CrdValidation.storedVersions(definition, errors);
+        CrdValidation.wellFormed(
                 definition.path("status").path("acceptedNames"),
                 FieldPath.of("status").child("acceptedNames"),
                 errors);
@@ -125,19 +125,19 @@ final class CustomResourceDefinitionStrategy extends ObjectStrategy {
     /** Objects of a kind that is to go are deleted, and no new ones are made. The definition waits for that, and only then. */
     @Override
     public void prepareForDelete(ObjectNode definition) {
-        ArrayNode finalizers = Tree.list(Tree.child(definition, "metadata"), "finalizers");
+        ArrayNode finalizers = JsonTree.list(JsonTree.child(definition, "metadata"), "finalizers");
         if (finalizers
                 .valueStream()
                 .noneMatch(finalizer -> finalizer.asString("").equals(CustomResourceDefinitionKind.CLEANUP))) {
             finalizers.add(CustomResourceDefinitionKind.CLEANUP);
         }
-        ObjectNode status = Tree.child(definition, "status");
-        DefinitionConditions.set(
+        ObjectNode status = JsonTree.child(definition, "status");
+        CrdConditions.set(
                 status,
                 "Terminating",
                 true,
                 "InstanceDeletionInProgress",
                 "CustomResource deletion is in progress",
-                Tree.text(definition, "metadata", "deletionTimestamp"));
+                JsonTree.text(definition, "metadata", "deletionTimestamp"));
     }
 }

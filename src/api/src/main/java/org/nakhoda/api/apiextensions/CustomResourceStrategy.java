@@ -8,7 +8,7 @@ import java.util.Set;
 import org.nakhoda.api.catalogue.ObjectStrategy;
 import org.nakhoda.api.catalogue.Scope;
 import org.nakhoda.api.validation.FieldErrors;
-import org.nakhoda.api.validation.Names;
+import org.nakhoda.api.validation.NameValidation;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.MissingNode;
 import tools.jackson.databind.node.ObjectNode;
@@ -18,10 +18,10 @@ final class CustomResourceStrategy extends ObjectStrategy {
     private static final Set<String> STANDARD_FINALIZERS = Set.of("foregroundDeletion", "kubernetes", "orphan");
 
     private final JsonNode schema;
-    private final SchemaRules rules;
+    private final CelValidationRules rules;
 
-    CustomResourceStrategy(Scope scope, boolean status, JsonNode schema, SchemaRules rules) {
-        super(scope, status ? Shape.SPEC_AND_STATUS : Shape.SPEC, Names::subdomain);
+    CustomResourceStrategy(Scope scope, boolean status, JsonNode schema, CelValidationRules rules) {
+        super(scope, status ? Shape.SPEC_AND_STATUS : Shape.SPEC, NameValidation::subdomain);
         this.schema = schema;
         this.rules = rules;
     }
@@ -72,21 +72,21 @@ final class CustomResourceStrategy extends ObjectStrategy {
     @Override
     public void validateCreate(ObjectNode object, FieldErrors errors) {
         super.validateCreate(object, errors);
-        StructuralValidation.judge(schema, object, errors);
+        CustomResourceValidation.judge(schema, object, errors);
         judge(object, null, errors);
     }
 
     @Override
     public void validateUpdate(ObjectNode object, ObjectNode old, FieldErrors errors) {
         super.validateUpdate(object, old, errors);
-        StructuralValidation.judge(schema, object, old, errors);
+        CustomResourceValidation.judge(schema, object, old, errors);
         judge(object, old, errors);
     }
 
     @Override
     public void validateStatusUpdate(ObjectNode object, ObjectNode old, FieldErrors errors) {
         super.validateStatusUpdate(object, old, errors);
-        StructuralValidation.judge(schema, object, old, errors);
+        CustomResourceValidation.judge(schema, object, old, errors);
         judge(object, old, errors);
     }
 

@@ -5,10 +5,10 @@ import java.util.ArrayList;
 import java.util.List;
 import org.nakhoda.api.catalogue.Column;
 import org.nakhoda.api.catalogue.Columns;
+import org.nakhoda.api.catalogue.JsonTree;
 import org.nakhoda.api.catalogue.ResourceType;
 import org.nakhoda.api.catalogue.ScalePaths;
 import org.nakhoda.api.catalogue.Scope;
-import org.nakhoda.api.catalogue.Tree;
 import org.nakhoda.api.json.Json;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.JsonNodeFactory;
@@ -26,17 +26,20 @@ public final class CustomResources {
      * @param generation tells which objects were stored before the declaration was as it is
      */
     public static List<ResourceType> declaredBy(
-            JsonNode definition, SchemaRules.Language language, VersionConverter converter, Generation generation) {
-        if (!DefinitionConditions.isTrue(definition, "Established")) {
+            JsonNode definition,
+            CelValidationRules.Language language,
+            VersionConverter converter,
+            CrdGeneration generation) {
+        if (!CrdConditions.isTrue(definition, "Established")) {
             return List.of();
         }
-        DeclaredVersions versions = new DeclaredVersions(definition, converter, generation);
+        CustomResourceVersions versions = new CustomResourceVersions(definition, converter, generation);
         List<ResourceType> types = new ArrayList<>();
         String stored = CustomResourceDefinitionKind.stored(definition);
-        for (ObjectNode version : Tree.objects(definition.path("spec"), "versions")) {
-            if (Tree.text(version, "name").equals(stored)) {
+        for (ObjectNode version : JsonTree.objects(definition.path("spec"), "versions")) {
+            if (JsonTree.text(version, "name").equals(stored)) {
                 types.add(0, declare(definition, version, versions, language));
-            } else if (Tree.flag(version, "served")) {
+            } else if (JsonTree.flag(version, "served")) {
                 types.add(declare(definition, version, versions, language));
             }
         }
@@ -52,12 +55,9 @@ public final class CustomResources {
      * Whether two states of a declaration declare the same: the rest of what may differ is the affair of whoever declared it.
      */
     public static boolean same(JsonNode definition, JsonNode other) {
-        return DefinitionConditions.isTrue(definition, "Established")
-                        == DefinitionConditions.isTrue(other, "Established")
-                && DefinitionConditions.isTrue(definition, "NamesAccepted")
-                        == DefinitionConditions.isTrue(other, "NamesAccepted")
-                && DefinitionConditions.isTrue(definition, "Terminating")
-                        == DefinitionConditions.isTrue(other, "Terminating")
+        return CrdConditions.isTrue(definition, "Established") == CrdConditions.isTrue(other, "Established")
+                && CrdConditions.isTrue(definition, "NamesAccepted") == CrdConditions.isTrue(other, "NamesAccepted")
+                && CrdConditions.isTrue(definition, "Terminating") == CrdConditions.isTrue(other, "Terminating")
                 && definition.path("spec").equals(other.path("spec"))
                 && definition
                         .path("status")
@@ -66,30 +66,36 @@ public final class CustomResources {
     }
 
     private static ResourceType declare(
-            JsonNode definition, ObjectNode version, DeclaredVersions versions, SchemaRules.Language language) {
+            JsonNode definition,
+            ObjectNode version,
+            CustomResourceVersions versions,
+            CelValidationRules.Language language) {
         JsonNode spec = definition.path("spec");
         JsonNode names = definition.path("status").path("acceptedNames");
         JsonNode schema = version.path("schema").path("openAPIV3Schema");
-        Scope scope = Tree.text(spec, "scope").equals("Cluster") ? Scope.CLUSTER : Scope.NAMESPACED;
+        Scope scope = JsonTree.text(spec, "scope").equals("Cluster") ? Scope.CLUSTER : Scope.NAMESPACED;
         JsonNode subresources = version.path("subresources");
         boolean status = subresources.path("status").isObject();
         ResourceType.Builder type = ResourceType.of(
-                        Tree.text(spec, "group"), Tree.text(version, "name"), Tree.text(names, "kind"))
-                .plural(Tree.text(names, "plural"))
-                .singular(Tree.text(names, "singular"))
-                .listKind(Tree.text(names, "listKind"))
+                        JsonTree.text(spec, "group"), JsonTree.text(version, "name"), JsonTree.text(names, "kind"))
+                .plural(JsonTree.text(names, "plural"))
+                .singular(JsonTree.text(names, "singular"))
+                .listKind(JsonTree.text(names, "listKind"))
                 .shortNames(texts(names.path("shortNames")))
                 .categories(texts(names.path("categories")))
                 .updateNeedsRevision()
-                .schema(versions.schema(Tree.text(version, "name")))
+                .schema(versions.schema(JsonTree.text(version, "name")))
                 .strategy(new CustomResourceStrategy(
-                        scope, status, schema, SchemaRules.statedIn(schema) ? language.of(schema) : SchemaRules.NONE))
+                        scope,
+                        status,
+                        schema,
+                        CelValidationRules.statedIn(schema) ? language.of(schema) : CelValidationRules.NONE))
                 .columns(columns(version))
-                .conversion(new DeclaredConversion(versions, Tree.text(version, "name")));
-        if (Tree.flag(version, "deprecated")) {
+                .conversion(new CustomResourceConversion(versions, JsonTree.text(version, "name")));
+        if (JsonTree.flag(version, "deprecated")) {
             type.deprecated(deprecation(definition, version));
         }
-        if (DefinitionConditions.isTrue(definition, "Terminating")) {
+        if (CrdConditions.isTrue(definition, "Terminating")) {
             type.verbs(ResourceType.ALL_VERBS.stream()
                     .filter(verb -> !verb.equals("create"))
                     .toArray(String[]::new));
@@ -105,17 +111,17 @@ public final class CustomResources {
         if (scale.isObject()) {
             offered.add("scale");
             type.scale(new ScalePaths(
-                    pointer(Tree.text(scale, "specReplicasPath")),
-                    pointer(Tree.text(scale, "statusReplicasPath")),
-                    pointer(Tree.text(scale, "labelSelectorPath"))));
+                    pointer(JsonTree.text(scale, "specReplicasPath")),
+                    pointer(JsonTree.text(scale, "statusReplicasPath")),
+                    pointer(JsonTree.text(scale, "labelSelectorPath"))));
         }
         type.subresources(offered.toArray(String[]::new));
-        for (ObjectNode field : Tree.objects(version, "selectableFields")) {
-            String path = Tree.text(field, "jsonPath");
-            PrinterPath read = PrinterPath.parse(path);
+        for (ObjectNode field : JsonTree.objects(version, "selectableFields")) {
+            String path = JsonTree.text(field, "jsonPath");
+            SimpleJsonPath read = SimpleJsonPath.parse(path);
             type.selectable(path.substring(1), object -> {
                 JsonNode found = read.first(object);
-                return found == null ? "" : Tree.scalar(found);
+                return found == null ? "" : JsonTree.scalar(found);
             });
         }
         return type.build();
@@ -138,8 +144,8 @@ public final class CustomResources {
         JsonNode spec = definition.path("spec");
         return said.isString()
                 ? said.asString()
-                : Tree.text(spec, "group") + "/" + Tree.text(version, "name") + " " + Tree.text(spec, "names", "kind")
-                        + " is deprecated";
+                : JsonTree.text(spec, "group") + "/" + JsonTree.text(version, "name") + " "
+                        + JsonTree.text(spec, "names", "kind") + " is deprecated";
     }
 
     private static Column[] columns(ObjectNode version) {
@@ -148,21 +154,21 @@ public final class CustomResources {
         if (declared.isEmpty()) {
             columns.add(Columns.AGE);
         }
-        for (ObjectNode column : Tree.objects(declared)) {
-            PrinterPath path = PrinterPath.parse(Tree.text(column, "jsonPath"));
-            String type = Tree.text(column, "type");
+        for (ObjectNode column : JsonTree.objects(declared)) {
+            SimpleJsonPath path = SimpleJsonPath.parse(JsonTree.text(column, "jsonPath"));
+            String type = JsonTree.text(column, "type");
             columns.add(new Column(
-                    Tree.text(column, "name"),
+                    JsonTree.text(column, "name"),
                     type,
-                    Tree.text(column, "format"),
-                    Tree.text(column, "description"),
-                    (int) Tree.number(column, "priority", 0),
+                    JsonTree.text(column, "format"),
+                    JsonTree.text(column, "description"),
+                    (int) JsonTree.number(column, "priority", 0),
                     (object, now) -> cell(path, type, object, now)));
         }
         return columns.toArray(Column[]::new);
     }
 
-    private static JsonNode cell(PrinterPath path, String type, ObjectNode object, Instant now) {
+    private static JsonNode cell(SimpleJsonPath path, String type, ObjectNode object, Instant now) {
         List<JsonNode> found = path.all(object);
         if (found.isEmpty() || found.get(0).isNull()) {
             return JsonNodeFactory.instance.nullNode();
@@ -178,7 +184,7 @@ public final class CustomResources {
             default ->
                 first.isContainer() || found.size() > 1
                         ? Columns.node(joined(found))
-                        : Columns.node(Tree.scalar(first));
+                        : Columns.node(JsonTree.scalar(first));
         };
     }
 
@@ -186,6 +192,6 @@ public final class CustomResources {
         if (values.size() == 1) {
             return new String(Json.bytes(values.get(0)), java.nio.charset.StandardCharsets.UTF_8);
         }
-        return String.join(",", values.stream().map(Tree::scalar).toList());
+        return String.join(",", values.stream().map(JsonTree::scalar).toList());
     }
 }

@@ -12,7 +12,7 @@ import tools.jackson.databind.JsonNode;
 
 /**
  * A structural schema as a CustomResourceDefinition writes it ({@code openAPIV3Schema}). Types are not judged while an object
- * is decoded; {@link StructuralValidation} names what does not fit.
+ * is decoded; {@link CustomResourceValidation} names what does not fit.
  */
 final class CustomSchema implements Schema {
     private final JsonNode declared;

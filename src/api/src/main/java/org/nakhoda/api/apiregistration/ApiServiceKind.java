@@ -1,8 +1,8 @@
 package org.nakhoda.api.apiregistration;
 
 import org.nakhoda.api.catalogue.Columns;
+import org.nakhoda.api.catalogue.JsonTree;
 import org.nakhoda.api.catalogue.ResourceType;
-import org.nakhoda.api.catalogue.Tree;
 import org.nakhoda.api.schema.BuiltinSchemas;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
@@ -30,14 +30,16 @@ public final class ApiServiceKind {
 
     private static String service(ObjectNode apiService) {
         JsonNode service = apiService.path("spec").path("service");
-        return service.isObject() ? Tree.text(service, "namespace") + "/" + Tree.text(service, "name") : "Local";
+        return service.isObject()
+                ? JsonTree.text(service, "namespace") + "/" + JsonTree.text(service, "name")
+                : "Local";
     }
 
     private static String available(ObjectNode apiService) {
-        for (ObjectNode condition : Tree.objects(apiService.path("status"), "conditions")) {
-            if (Tree.text(condition, "type").equals("Available")) {
-                String status = Tree.text(condition, "status");
-                return status.equals("True") ? status : status + " (" + Tree.text(condition, "reason") + ")";
+        for (ObjectNode condition : JsonTree.objects(apiService.path("status"), "conditions")) {
+            if (JsonTree.text(condition, "type").equals("Available")) {
+                String status = JsonTree.text(condition, "status");
+                return status.equals("True") ? status : status + " (" + JsonTree.text(condition, "reason") + ")";
             }
         }
         return "Unknown";

@@ -3,15 +3,15 @@ package org.nakhoda.api.apiregistration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
+import org.nakhoda.api.catalogue.JsonTree;
 import org.nakhoda.api.catalogue.ObjectStrategy;
 import org.nakhoda.api.catalogue.Scope;
-import org.nakhoda.api.catalogue.Tree;
-import org.nakhoda.api.validation.Conditions;
+import org.nakhoda.api.validation.ConditionValidation;
 import org.nakhoda.api.validation.FieldErrors;
 import org.nakhoda.api.validation.FieldPath;
 import org.nakhoda.api.validation.MetadataValidation;
-import org.nakhoda.api.validation.Names;
-import org.nakhoda.api.validation.Values;
+import org.nakhoda.api.validation.NameValidation;
+import org.nakhoda.api.validation.ValueValidation;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -20,7 +20,7 @@ final class ApiServiceStrategy extends ObjectStrategy {
     private static final FieldPath SPEC = FieldPath.of("spec");
 
     ApiServiceStrategy() {
-        super(Scope.CLUSTER, Shape.STATUS, Names::pathSegment);
+        super(Scope.CLUSTER, Shape.STATUS, NameValidation::pathSegment);
     }
 
     @Override
@@ -31,7 +31,7 @@ final class ApiServiceStrategy extends ObjectStrategy {
     @Override
     public void setDefaults(ObjectNode apiService) {
         if (apiService.path("spec").get("service") instanceof ObjectNode service) {
-            Tree.defaultNumber(service, "port", 443);
+            JsonTree.defaultNumber(service, "port", 443);
         }
     }
 
@@ -57,25 +57,25 @@ final class ApiServiceStrategy extends ObjectStrategy {
     public void validate(ObjectNode apiService, FieldErrors errors) {
         super.validate(apiService, errors);
         JsonNode spec = apiService.path("spec");
-        String group = Tree.text(spec, "group");
-        String version = Tree.text(spec, "version");
+        String group = JsonTree.text(spec, "group");
+        String version = JsonTree.text(spec, "version");
         MetadataValidation.nameIs(apiService, version + "." + group, "must be `spec.version+\".\"+spec.group`", errors);
         if (group.isEmpty() && !version.equals("v1")) {
             errors.required(SPEC.child("group"), "only v1 has no group");
         }
-        String fault = group.isEmpty() ? null : Names.subdomain(group);
+        String fault = group.isEmpty() ? null : NameValidation.subdomain(group);
         if (fault != null) {
             errors.invalid(SPEC.child("group"), group, fault);
         }
-        fault = Names.dns1035Label(version.isEmpty() ? "-" : version);
+        fault = NameValidation.dns1035Label(version.isEmpty() ? "-" : version);
         if (fault != null) {
             errors.invalid(SPEC.child("version"), version, fault);
         }
         between(spec, "groupPriorityMinimum", 20000, errors);
         between(spec, "versionPriority", 1000, errors);
         JsonNode service = spec.path("service");
-        boolean bundled = !Tree.text(spec, "caBundle").isEmpty();
-        boolean unverified = Tree.flag(spec, "insecureSkipTLSVerify");
+        boolean bundled = !JsonTree.text(spec, "caBundle").isEmpty();
+        boolean unverified = JsonTree.flag(spec, "insecureSkipTLSVerify");
         if (!service.isObject()) {
             if (bundled) {
                 errors.invalid(
@@ -89,9 +89,9 @@ final class ApiServiceStrategy extends ObjectStrategy {
             }
             return;
         }
-        Values.required(service, "namespace", SPEC.child("service"), errors);
-        Values.required(service, "name", SPEC.child("service"), errors);
-        Values.port(service.path("port"), SPEC.child("service", "port"), errors);
+        ValueValidation.required(service, "namespace", SPEC.child("service"), errors);
+        ValueValidation.required(service, "name", SPEC.child("service"), errors);
+        ValueValidation.port(service.path("port"), SPEC.child("service", "port"), errors);
         if (unverified && bundled) {
             errors.invalid(
                     SPEC.child("insecureSkipTLSVerify"),
@@ -105,16 +105,17 @@ final class ApiServiceStrategy extends ObjectStrategy {
         super.validateStatusUpdate(apiService, old, errors);
         FieldPath path = FieldPath.of("status").child("conditions");
         int index = 0;
-        for (ObjectNode condition : Tree.objects(apiService.path("status"), "conditions")) {
-            if (!Conditions.STATUSES.contains(Tree.text(condition, "status"))) {
-                errors.notSupported(path.index(index).child("status"), condition.path("status"), Conditions.STATUSES);
+        for (ObjectNode condition : JsonTree.objects(apiService.path("status"), "conditions")) {
+            if (!ConditionValidation.STATUSES.contains(JsonTree.text(condition, "status"))) {
+                errors.notSupported(
+                        path.index(index).child("status"), condition.path("status"), ConditionValidation.STATUSES);
             }
             index++;
         }
     }
 
     private static void between(JsonNode spec, String field, int most, FieldErrors errors) {
-        long value = Tree.number(spec, field, 0);
+        long value = JsonTree.number(spec, field, 0);
         if (value < 1 || value > most) {
             errors.invalid(SPEC.child(field), Long.toString(value), "must be positive and less than " + (most + 1));
         }

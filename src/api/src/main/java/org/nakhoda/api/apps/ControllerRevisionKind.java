@@ -2,8 +2,8 @@ package org.nakhoda.api.apps;
 
 import java.util.Locale;
 import org.nakhoda.api.catalogue.Columns;
+import org.nakhoda.api.catalogue.JsonTree;
 import org.nakhoda.api.catalogue.ResourceType;
-import org.nakhoda.api.catalogue.Tree;
 import org.nakhoda.api.schema.BuiltinSchemas;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -19,20 +19,20 @@ public final class ControllerRevisionKind {
                 .columns(
                         Columns.NAME,
                         Columns.text("Controller", "What it is a state of", ControllerRevisionKind::controller),
-                        Columns.number("Revision", "Number of the state", o -> Tree.number(o, "revision", 0))
+                        Columns.number("Revision", "Number of the state", o -> JsonTree.number(o, "revision", 0))
                                 .as("string"),
                         Columns.AGE)
                 .build();
     }
 
     private static String controller(ObjectNode revision) {
-        for (ObjectNode owner : Tree.objects(revision.path("metadata"), "ownerReferences")) {
-            if (Tree.flag(owner, "controller")) {
-                String apiVersion = Tree.text(owner, "apiVersion");
+        for (ObjectNode owner : JsonTree.objects(revision.path("metadata"), "ownerReferences")) {
+            if (JsonTree.flag(owner, "controller")) {
+                String apiVersion = JsonTree.text(owner, "apiVersion");
                 int slash = apiVersion.indexOf('/');
-                String kind = Tree.text(owner, "kind").toLowerCase(Locale.ROOT);
+                String kind = JsonTree.text(owner, "kind").toLowerCase(Locale.ROOT);
                 return (slash < 0 ? kind : kind + "." + apiVersion.substring(0, slash)) + "/"
-                        + Tree.text(owner, "name");
+                        + JsonTree.text(owner, "name");
             }
         }
         return Columns.NONE;

@@ -3,7 +3,7 @@ package org.nakhoda.api.apps;
 import org.nakhoda.api.catalogue.ObjectStrategy;
 import org.nakhoda.api.validation.FieldErrors;
 import org.nakhoda.api.validation.FieldPath;
-import org.nakhoda.api.validation.Values;
+import org.nakhoda.api.validation.ValueValidation;
 import tools.jackson.databind.node.ObjectNode;
 
 /** What is special about former states: what they hold never changes. */
@@ -15,7 +15,7 @@ final class ControllerRevisionStrategy extends ObjectStrategy {
     @Override
     public void validate(ObjectNode revision, FieldErrors errors) {
         super.validate(revision, errors);
-        Values.notNegative(revision, "revision", FieldPath.ROOT, errors);
+        ValueValidation.notNegative(revision, "revision", FieldPath.ROOT, errors);
     }
 
     @Override
@@ -29,6 +29,6 @@ final class ControllerRevisionStrategy extends ObjectStrategy {
     @Override
     public void validateUpdate(ObjectNode revision, ObjectNode old, FieldErrors errors) {
         super.validateUpdate(revision, old, errors);
-        Values.immutable(revision, old, "data", FieldPath.ROOT, errors);
+        ValueValidation.immutable(revision, old, "data", FieldPath.ROOT, errors);
     }
 }

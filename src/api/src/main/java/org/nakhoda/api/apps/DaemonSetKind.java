@@ -1,8 +1,8 @@
 package org.nakhoda.api.apps;
 
 import org.nakhoda.api.catalogue.Columns;
+import org.nakhoda.api.catalogue.JsonTree;
 import org.nakhoda.api.catalogue.ResourceType;
-import org.nakhoda.api.catalogue.Tree;
 import org.nakhoda.api.schema.BuiltinSchemas;
 
 /** A pod on each node. */
@@ -22,23 +22,23 @@ public final class DaemonSetKind {
                         Columns.number(
                                 "Desired",
                                 "Nodes that should run the pod",
-                                o -> Tree.number(o.path("status"), "desiredNumberScheduled", 0)),
+                                o -> JsonTree.number(o.path("status"), "desiredNumberScheduled", 0)),
                         Columns.number(
                                 "Current",
                                 "Nodes that run it",
-                                o -> Tree.number(o.path("status"), "currentNumberScheduled", 0)),
+                                o -> JsonTree.number(o.path("status"), "currentNumberScheduled", 0)),
                         Columns.number(
                                 "Ready",
                                 "Nodes on which it is ready",
-                                o -> Tree.number(o.path("status"), "numberReady", 0)),
+                                o -> JsonTree.number(o.path("status"), "numberReady", 0)),
                         Columns.number(
                                 "Up-to-date",
                                 "Nodes with a pod of the current template",
-                                o -> Tree.number(o.path("status"), "updatedNumberScheduled", 0)),
+                                o -> JsonTree.number(o.path("status"), "updatedNumberScheduled", 0)),
                         Columns.number(
                                 "Available",
                                 "Nodes on which it has been ready for minReadySeconds",
-                                o -> Tree.number(o.path("status"), "numberAvailable", 0)),
+                                o -> JsonTree.number(o.path("status"), "numberAvailable", 0)),
                         Columns.text(
                                 "Node Selector",
                                 "Labels of the nodes that should run it",

@@ -2,11 +2,11 @@ package org.nakhoda.api.apps;
 
 import java.time.Instant;
 import java.util.List;
-import org.nakhoda.api.catalogue.Tree;
+import org.nakhoda.api.catalogue.JsonTree;
 import org.nakhoda.api.json.Json;
 import org.nakhoda.api.validation.FieldErrors;
 import org.nakhoda.api.validation.FieldPath;
-import org.nakhoda.api.validation.Values;
+import org.nakhoda.api.validation.ValueValidation;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -19,7 +19,7 @@ final class DaemonSetStrategy extends WorkloadStrategy {
     @Override
     public void setDefaults(ObjectNode set) {
         super.setDefaults(set);
-        ObjectNode annotations = Tree.child(Tree.child(set, "metadata"), "annotations");
+        ObjectNode annotations = JsonTree.child(JsonTree.child(set, "metadata"), "annotations");
         if (!annotations.has(TEMPLATE_GENERATION)) {
             annotations.put(TEMPLATE_GENERATION, "0");
         }
@@ -28,7 +28,7 @@ final class DaemonSetStrategy extends WorkloadStrategy {
     @Override
     public void prepareForCreate(ObjectNode set, Instant now) {
         super.prepareForCreate(set, now);
-        Tree.child(Tree.child(set, "metadata"), "annotations").put(TEMPLATE_GENERATION, "1");
+        JsonTree.child(JsonTree.child(set, "metadata"), "annotations").put(TEMPLATE_GENERATION, "1");
     }
 
     @Override
@@ -40,7 +40,7 @@ final class DaemonSetStrategy extends WorkloadStrategy {
                 .asString("");
         if (before.matches("[0-9]{1,18}")) {
             boolean changed = !template(set).equals(template(old));
-            Tree.child(Tree.child(set, "metadata"), "annotations")
+            JsonTree.child(JsonTree.child(set, "metadata"), "annotations")
                     .put(TEMPLATE_GENERATION, Long.toString(Long.parseLong(before) + (changed ? 1 : 0)));
         }
     }
@@ -49,27 +49,27 @@ final class DaemonSetStrategy extends WorkloadStrategy {
     @Override
     public void prepareForStatusUpdate(ObjectNode set, ObjectNode old, Instant now) {
         super.prepareForStatusUpdate(set, old, now);
-        Tree.carry(
-                Tree.child(Tree.child(old, "metadata"), "annotations"),
-                Tree.child(Tree.child(set, "metadata"), "annotations"),
+        JsonTree.carry(
+                JsonTree.child(JsonTree.child(old, "metadata"), "annotations"),
+                JsonTree.child(JsonTree.child(set, "metadata"), "annotations"),
                 TEMPLATE_GENERATION);
     }
 
     @Override
     void specDefaults(ObjectNode spec) {
-        Tree.defaultNumber(spec, "revisionHistoryLimit", 10);
-        ObjectNode strategy = Tree.child(spec, "updateStrategy");
-        Tree.defaultText(strategy, "type", "RollingUpdate");
-        if (Tree.text(strategy, "type").equals("RollingUpdate")) {
-            ObjectNode rolling = Tree.child(strategy, "rollingUpdate");
-            Tree.defaultNumber(rolling, "maxUnavailable", 1);
-            Tree.defaultNumber(rolling, "maxSurge", 0);
+        JsonTree.defaultNumber(spec, "revisionHistoryLimit", 10);
+        ObjectNode strategy = JsonTree.child(spec, "updateStrategy");
+        JsonTree.defaultText(strategy, "type", "RollingUpdate");
+        if (JsonTree.text(strategy, "type").equals("RollingUpdate")) {
+            ObjectNode rolling = JsonTree.child(strategy, "rollingUpdate");
+            JsonTree.defaultNumber(rolling, "maxUnavailable", 1);
+            JsonTree.defaultNumber(rolling, "maxSurge", 0);
         }
     }
 
     @Override
     void specRules(JsonNode spec, FieldErrors errors) {
-        Values.notNegative(spec, "revisionHistoryLimit", SPEC, errors);
+        ValueValidation.notNegative(spec, "revisionHistoryLimit", SPEC, errors);
         FieldPath path = SPEC.child("updateStrategy");
         JsonNode strategy = spec.path("updateStrategy");
         type(strategy, List.of("OnDelete", "RollingUpdate"), path, errors);
@@ -80,17 +80,17 @@ final class DaemonSetStrategy extends WorkloadStrategy {
         FieldPath at = path.child("rollingUpdate");
         JsonNode unavailable = rolling.path("maxUnavailable");
         JsonNode surge = rolling.path("maxSurge");
-        Values.countOrPercent(unavailable, at.child("maxUnavailable"), errors);
-        Values.countOrPercent(surge, at.child("maxSurge"), errors);
+        ValueValidation.countOrPercent(unavailable, at.child("maxUnavailable"), errors);
+        ValueValidation.countOrPercent(surge, at.child("maxSurge"), errors);
         for (String bound : List.of("maxUnavailable", "maxSurge")) {
-            if (Values.percent(rolling.path(bound)) > 100) {
+            if (ValueValidation.percent(rolling.path(bound)) > 100) {
                 errors.invalid(at.child(bound), rolling.path(bound), "must not be greater than 100%");
             }
         }
         boolean unreadable = unavailable.isString() && !unavailable.asString().matches("[0-9]+%?");
-        if ((unreadable || Values.isZero(unavailable)) && Values.isZero(surge)) {
+        if ((unreadable || ValueValidation.isZero(unavailable)) && ValueValidation.isZero(surge)) {
             errors.required(at.child("maxUnavailable"), "cannot be 0 when maxSurge is 0");
-        } else if (!Values.isZero(unavailable) && !surge.isMissingNode() && !Values.isZero(surge)) {
+        } else if (!ValueValidation.isZero(unavailable) && !surge.isMissingNode() && !ValueValidation.isZero(surge)) {
             errors.invalid(at.child("maxSurge"), surge, "may not be set when maxUnavailable is non-zero");
         }
     }
@@ -121,9 +121,9 @@ final class DaemonSetStrategy extends WorkloadStrategy {
                 "updatedNumberScheduled",
                 "numberAvailable",
                 "numberUnavailable")) {
-            Values.notNegative(set.path("status"), count, FieldPath.of("status"), errors);
+            ValueValidation.notNegative(set.path("status"), count, FieldPath.of("status"), errors);
         }
-        ReplicaCounts.collisions(set, old, errors);
+        ReplicaCountValidation.collisions(set, old, errors);
     }
 
     @Override

@@ -1,9 +1,9 @@
 package org.nakhoda.api.apps;
 
 import org.nakhoda.api.catalogue.Columns;
+import org.nakhoda.api.catalogue.JsonTree;
 import org.nakhoda.api.catalogue.ResourceType;
 import org.nakhoda.api.catalogue.ScalePaths;
-import org.nakhoda.api.catalogue.Tree;
 import org.nakhoda.api.schema.BuiltinSchemas;
 
 /** Replicated pods that are replaced gradually. */
@@ -24,17 +24,17 @@ public final class DeploymentKind {
                         Columns.text(
                                 "Ready",
                                 "Ready pods, of those wanted",
-                                o -> Tree.number(o.path("status"), "readyReplicas", 0) + "/"
-                                        + Tree.number(o.path("spec"), "replicas", 0)),
+                                o -> JsonTree.number(o.path("status"), "readyReplicas", 0) + "/"
+                                        + JsonTree.number(o.path("spec"), "replicas", 0)),
                         Columns.number(
                                         "Up-to-date",
                                         "Pods of the current template",
-                                        o -> Tree.number(o.path("status"), "updatedReplicas", 0))
+                                        o -> JsonTree.number(o.path("status"), "updatedReplicas", 0))
                                 .as("string"),
                         Columns.number(
                                         "Available",
                                         "Pods that have been ready for minReadySeconds",
-                                        o -> Tree.number(o.path("status"), "availableReplicas", 0))
+                                        o -> JsonTree.number(o.path("status"), "availableReplicas", 0))
                                 .as("string"),
                         Columns.AGE,
                         WorkloadColumns.CONTAINERS,

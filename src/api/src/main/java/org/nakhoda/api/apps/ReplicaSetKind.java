@@ -1,9 +1,9 @@
 package org.nakhoda.api.apps;
 
 import org.nakhoda.api.catalogue.Columns;
+import org.nakhoda.api.catalogue.JsonTree;
 import org.nakhoda.api.catalogue.ResourceType;
 import org.nakhoda.api.catalogue.ScalePaths;
-import org.nakhoda.api.catalogue.Tree;
 import org.nakhoda.api.schema.BuiltinSchemas;
 
 /** Keeps a number of pods. */
@@ -21,15 +21,18 @@ public final class ReplicaSetKind {
                 .strategy(new ReplicaSetStrategy())
                 .columns(
                         Columns.NAME,
-                        Columns.number("Desired", "Pods wanted", o -> Tree.number(o.path("spec"), "replicas", 0)),
-                        Columns.number("Current", "Pods that exist", o -> Tree.number(o.path("status"), "replicas", 0)),
+                        Columns.number("Desired", "Pods wanted", o -> JsonTree.number(o.path("spec"), "replicas", 0)),
                         Columns.number(
-                                "Ready", "Pods that are ready", o -> Tree.number(o.path("status"), "readyReplicas", 0)),
+                                "Current", "Pods that exist", o -> JsonTree.number(o.path("status"), "replicas", 0)),
+                        Columns.number(
+                                "Ready",
+                                "Pods that are ready",
+                                o -> JsonTree.number(o.path("status"), "readyReplicas", 0)),
                         Columns.AGE,
                         WorkloadColumns.CONTAINERS,
                         WorkloadColumns.IMAGES,
                         WorkloadColumns.SELECTOR)
-                .selectable("status.replicas", o -> Long.toString(Tree.number(o.path("status"), "replicas", 0)))
+                .selectable("status.replicas", o -> Long.toString(JsonTree.number(o.path("status"), "replicas", 0)))
                 .build();
     }
 }

@@ -1,7 +1,7 @@
 package org.nakhoda.api.apps;
 
 import java.util.List;
-import org.nakhoda.api.catalogue.Tree;
+import org.nakhoda.api.catalogue.JsonTree;
 import org.nakhoda.api.core.PodWarnings;
 import org.nakhoda.api.json.Json;
 import org.nakhoda.api.validation.FieldErrors;
@@ -12,7 +12,7 @@ import tools.jackson.databind.node.ObjectNode;
 final class ReplicaSetStrategy extends WorkloadStrategy {
     @Override
     void specDefaults(ObjectNode spec) {
-        Tree.defaultNumber(spec, "replicas", 1);
+        JsonTree.defaultNumber(spec, "replicas", 1);
     }
 
     @Override
@@ -31,6 +31,7 @@ final class ReplicaSetStrategy extends WorkloadStrategy {
     @Override
     public void validateStatusUpdate(ObjectNode workload, ObjectNode old, FieldErrors errors) {
         super.validateStatusUpdate(workload, old, errors);
-        ReplicaCounts.validate(workload, List.of("fullyLabeledReplicas", "readyReplicas", "availableReplicas"), errors);
+        ReplicaCountValidation.validate(
+                workload, List.of("fullyLabeledReplicas", "readyReplicas", "availableReplicas"), errors);
     }
 }

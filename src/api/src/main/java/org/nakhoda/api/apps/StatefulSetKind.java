@@ -1,9 +1,9 @@
 package org.nakhoda.api.apps;
 
 import org.nakhoda.api.catalogue.Columns;
+import org.nakhoda.api.catalogue.JsonTree;
 import org.nakhoda.api.catalogue.ResourceType;
 import org.nakhoda.api.catalogue.ScalePaths;
-import org.nakhoda.api.catalogue.Tree;
 import org.nakhoda.api.schema.BuiltinSchemas;
 
 /** Pods with identities and storage of their own. */
@@ -24,8 +24,8 @@ public final class StatefulSetKind {
                         Columns.text(
                                 "Ready",
                                 "Ready pods, of those wanted",
-                                o -> Tree.number(o.path("status"), "readyReplicas", 0) + "/"
-                                        + Tree.number(o.path("spec"), "replicas", 0)),
+                                o -> JsonTree.number(o.path("status"), "readyReplicas", 0) + "/"
+                                        + JsonTree.number(o.path("spec"), "replicas", 0)),
                         Columns.AGE,
                         WorkloadColumns.CONTAINERS,
                         WorkloadColumns.IMAGES)

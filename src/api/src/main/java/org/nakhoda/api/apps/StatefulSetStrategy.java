@@ -2,14 +2,14 @@ package org.nakhoda.api.apps;
 
 import java.util.ArrayList;
 import java.util.List;
-import org.nakhoda.api.catalogue.Tree;
-import org.nakhoda.api.core.ClaimTemplates;
+import org.nakhoda.api.catalogue.JsonTree;
+import org.nakhoda.api.core.ClaimSpecValidation;
 import org.nakhoda.api.core.VolumeWarnings;
 import org.nakhoda.api.json.Json;
 import org.nakhoda.api.validation.FieldErrors;
 import org.nakhoda.api.validation.FieldPath;
-import org.nakhoda.api.validation.Names;
-import org.nakhoda.api.validation.Values;
+import org.nakhoda.api.validation.NameValidation;
+import org.nakhoda.api.validation.ValueValidation;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
@@ -27,33 +27,33 @@ final class StatefulSetStrategy extends WorkloadStrategy {
 
     /** The set's name is part of its pods' host names. */
     StatefulSetStrategy() {
-        super(Names::label);
+        super(NameValidation::label);
     }
 
     @Override
     void specDefaults(ObjectNode spec) {
-        Tree.defaultNumber(spec, "replicas", 1);
-        Tree.defaultNumber(spec, "revisionHistoryLimit", 10);
-        Tree.defaultText(spec, "podManagementPolicy", "OrderedReady");
-        ObjectNode strategy = Tree.child(spec, "updateStrategy");
-        if (Tree.text(strategy, "type").isEmpty()) {
-            Tree.child(strategy.put("type", "RollingUpdate"), "rollingUpdate");
+        JsonTree.defaultNumber(spec, "replicas", 1);
+        JsonTree.defaultNumber(spec, "revisionHistoryLimit", 10);
+        JsonTree.defaultText(spec, "podManagementPolicy", "OrderedReady");
+        ObjectNode strategy = JsonTree.child(spec, "updateStrategy");
+        if (JsonTree.text(strategy, "type").isEmpty()) {
+            JsonTree.child(strategy.put("type", "RollingUpdate"), "rollingUpdate");
         }
         if (strategy.path("rollingUpdate") instanceof ObjectNode rolling) {
-            Tree.defaultNumber(rolling, "partition", 0);
+            JsonTree.defaultNumber(rolling, "partition", 0);
         }
-        ObjectNode retention = Tree.child(spec, "persistentVolumeClaimRetentionPolicy");
-        Tree.defaultText(retention, "whenDeleted", "Retain");
-        Tree.defaultText(retention, "whenScaled", "Retain");
-        for (ObjectNode claim : Tree.objects(spec, "volumeClaimTemplates")) {
+        ObjectNode retention = JsonTree.child(spec, "persistentVolumeClaimRetentionPolicy");
+        JsonTree.defaultText(retention, "whenDeleted", "Retain");
+        JsonTree.defaultText(retention, "whenScaled", "Retain");
+        for (ObjectNode claim : JsonTree.objects(spec, "volumeClaimTemplates")) {
             claim.put("apiVersion", "v1").put("kind", "PersistentVolumeClaim");
-            ClaimTemplates.setDefaults(claim);
+            ClaimSpecValidation.setDefaults(claim);
         }
     }
 
     @Override
     void specRules(JsonNode spec, FieldErrors errors) {
-        if (!List.of("OrderedReady", "Parallel").contains(Tree.text(spec, "podManagementPolicy"))) {
+        if (!List.of("OrderedReady", "Parallel").contains(JsonTree.text(spec, "podManagementPolicy"))) {
             errors.invalid(
                     SPEC.child("podManagementPolicy"),
                     spec.path("podManagementPolicy"),
@@ -61,41 +61,41 @@ final class StatefulSetStrategy extends WorkloadStrategy {
         }
         FieldPath path = SPEC.child("updateStrategy");
         JsonNode strategy = spec.path("updateStrategy");
-        if (!List.of("OnDelete", "RollingUpdate").contains(Tree.text(strategy, "type"))) {
+        if (!List.of("OnDelete", "RollingUpdate").contains(JsonTree.text(strategy, "type"))) {
             errors.invalid(path, strategy, "must be 'RollingUpdate' or 'OnDelete'");
         }
-        Values.notNegative(strategy.path("rollingUpdate"), "partition", path.child("rollingUpdate"), errors);
-        Values.countOrPercent(
+        ValueValidation.notNegative(strategy.path("rollingUpdate"), "partition", path.child("rollingUpdate"), errors);
+        ValueValidation.countOrPercent(
                 strategy.path("rollingUpdate").path("maxUnavailable"),
                 path.child("rollingUpdate", "maxUnavailable"),
                 errors);
         JsonNode unavailable = strategy.path("rollingUpdate").path("maxUnavailable");
-        if (Values.isZero(unavailable)) {
+        if (ValueValidation.isZero(unavailable)) {
             errors.invalid(path.child("rollingUpdate", "maxUnavailable"), unavailable, "cannot be 0");
-        } else if (Values.percent(unavailable) > 100) {
+        } else if (ValueValidation.percent(unavailable) > 100) {
             errors.invalid(path.child("rollingUpdate", "maxUnavailable"), unavailable, "must not be greater than 100%");
         }
-        if (Tree.text(strategy, "type").equals("OnDelete") && strategy.has("rollingUpdate")) {
+        if (JsonTree.text(strategy, "type").equals("OnDelete") && strategy.has("rollingUpdate")) {
             errors.invalid(
                     path.child("rollingUpdate"),
                     strategy.path("rollingUpdate"),
                     "only allowed for updateStrategy 'RollingUpdate'");
         }
-        String service = Tree.text(spec, "serviceName");
-        String fault = service.isEmpty() ? null : Names.dns1035Label(service);
+        String service = JsonTree.text(spec, "serviceName");
+        String fault = service.isEmpty() ? null : NameValidation.dns1035Label(service);
         if (fault != null) {
             errors.invalid(SPEC.child("serviceName"), service, fault);
         }
         FieldPath retentionPath = SPEC.child("persistentVolumeClaimRetentionPolicy");
         for (String when : List.of("whenDeleted", "whenScaled")) {
-            Values.oneOf(
+            ValueValidation.oneOf(
                     spec.path("persistentVolumeClaimRetentionPolicy"),
                     when,
                     List.of("Delete", "Retain"),
                     retentionPath,
                     errors);
         }
-        Values.notNegative(spec.path("ordinals"), "start", SPEC.child("ordinals"), errors);
+        ValueValidation.notNegative(spec.path("ordinals"), "start", SPEC.child("ordinals"), errors);
     }
 
     /** Each pod has a volume of each claim, before one of the same name in the template, and a host name of its own. */
@@ -103,17 +103,17 @@ final class StatefulSetStrategy extends WorkloadStrategy {
     JsonNode completed(JsonNode spec) {
         JsonNode template = spec.path("template");
         JsonNode pod = template.path("spec");
-        if (Tree.isEmpty(spec.path("volumeClaimTemplates")) && !pod.has("hostname") && !pod.has("subdomain")) {
+        if (JsonTree.isEmpty(spec.path("volumeClaimTemplates")) && !pod.has("hostname") && !pod.has("subdomain")) {
             return template;
         }
         ObjectNode completed = template.deepCopy().asObject();
-        ObjectNode own = Tree.child(completed, "spec");
+        ObjectNode own = JsonTree.child(completed, "spec");
         own.remove(List.of("hostname", "subdomain"));
-        for (ObjectNode claim : Tree.objects(spec, "volumeClaimTemplates")) {
-            String name = Tree.text(claim, "metadata", "name");
+        for (ObjectNode claim : JsonTree.objects(spec, "volumeClaimTemplates")) {
+            String name = JsonTree.text(claim, "metadata", "name");
             ObjectNode volume = Json.object().put("name", name);
             volume.putObject("persistentVolumeClaim").put("claimName", name);
-            replace(Tree.list(own, "volumes"), volume);
+            replace(JsonTree.list(own, "volumes"), volume);
         }
         return completed;
     }
@@ -133,8 +133,9 @@ final class StatefulSetStrategy extends WorkloadStrategy {
     public void validateCreate(ObjectNode set, FieldErrors errors) {
         super.validateCreate(set, errors);
         int index = 0;
-        for (ObjectNode claim : Tree.objects(set.path("spec"), "volumeClaimTemplates")) {
-            ClaimTemplates.validate(claim, SPEC.child("volumeClaimTemplates").index(index++), errors);
+        for (ObjectNode claim : JsonTree.objects(set.path("spec"), "volumeClaimTemplates")) {
+            ClaimSpecValidation.validate(
+                    claim, SPEC.child("volumeClaimTemplates").index(index++), errors);
         }
     }
 
@@ -144,10 +145,10 @@ final class StatefulSetStrategy extends WorkloadStrategy {
         if (set.path("spec") instanceof ObjectNode spec && old.path("spec") instanceof ObjectNode before) {
             ObjectNode rest = spec.objectNode();
             spec.properties().forEach(e -> rest.set(e.getKey(), e.getValue()));
-            MUTABLE.forEach(field -> Tree.carry(before, rest, field));
+            MUTABLE.forEach(field -> JsonTree.carry(before, rest, field));
             ObjectNode was = before.deepCopy();
             specDefaults(was);
-            if (!Values.same(rest, was)) {
+            if (!ValueValidation.same(rest, was)) {
                 String last = MUTABLE.get(MUTABLE.size() - 1);
                 errors.forbidden(
                         SPEC,
@@ -166,11 +167,11 @@ final class StatefulSetStrategy extends WorkloadStrategy {
     List<String> specWarnings(ObjectNode set) {
         List<String> warnings = new ArrayList<>(0);
         int index = 0;
-        for (ObjectNode claim : Tree.objects(set.path("spec"), "volumeClaimTemplates")) {
+        for (ObjectNode claim : JsonTree.objects(set.path("spec"), "volumeClaimTemplates")) {
             FieldPath at = SPEC.child("volumeClaimTemplates").index(index++).child("spec");
             warnings.addAll(VolumeWarnings.ofClaimSpec(claim.path("spec"), at));
         }
-        if (Tree.number(set.path("spec"), "revisionHistoryLimit", 0) < 0) {
+        if (JsonTree.number(set.path("spec"), "revisionHistoryLimit", 0) < 0) {
             warnings.add(
                     "spec.revisionHistoryLimit: a negative value retains all historical revisions; a value >= 0 is "
                             + "recommended");
@@ -186,7 +187,7 @@ final class StatefulSetStrategy extends WorkloadStrategy {
     @Override
     public void validateStatusUpdate(ObjectNode workload, ObjectNode old, FieldErrors errors) {
         super.validateStatusUpdate(workload, old, errors);
-        ReplicaCounts.validate(
+        ReplicaCountValidation.validate(
                 workload, List.of("readyReplicas", "currentReplicas", "updatedReplicas", "availableReplicas"), errors);
     }
 

@@ -2,17 +2,17 @@ package org.nakhoda.api.apps;
 
 import java.util.List;
 import java.util.stream.Stream;
+import org.nakhoda.api.catalogue.JsonTree;
 import org.nakhoda.api.catalogue.ObjectStrategy;
 import org.nakhoda.api.catalogue.Scope;
-import org.nakhoda.api.catalogue.Tree;
 import org.nakhoda.api.core.PodDefaults;
 import org.nakhoda.api.core.PodSpecValidation;
 import org.nakhoda.api.core.PodWarnings;
 import org.nakhoda.api.core.SelectorValidation;
 import org.nakhoda.api.validation.FieldErrors;
 import org.nakhoda.api.validation.FieldPath;
-import org.nakhoda.api.validation.Names;
-import org.nakhoda.api.validation.Values;
+import org.nakhoda.api.validation.NameValidation;
+import org.nakhoda.api.validation.ValueValidation;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -26,7 +26,7 @@ abstract class WorkloadStrategy extends ObjectStrategy {
     }
 
     /** @param nameRule for workloads whose names become more than prefixes of pods' names */
-    WorkloadStrategy(Names.Rule nameRule) {
+    WorkloadStrategy(NameValidation.Rule nameRule) {
         super(Scope.NAMESPACED, Shape.SPEC_AND_STATUS, nameRule);
     }
 
@@ -50,8 +50,8 @@ abstract class WorkloadStrategy extends ObjectStrategy {
         super.validate(workload, errors);
         JsonNode spec = workload.path("spec");
         selector(spec, errors);
-        Values.notNegative(spec, "replicas", SPEC, errors);
-        Values.notNegative(spec, "minReadySeconds", SPEC, errors);
+        ValueValidation.notNegative(spec, "replicas", SPEC, errors);
+        ValueValidation.notNegative(spec, "minReadySeconds", SPEC, errors);
         JsonNode template = spec.path("template");
         if (template.isObject()) {
             PodSpecValidation.validateTemplate(completed(spec), List.of("Always"), SPEC.child("template"), errors);
@@ -93,7 +93,7 @@ abstract class WorkloadStrategy extends ObjectStrategy {
 
     /** Kubernetes calls the whole strategy unsupported, not its type. */
     static void type(JsonNode strategy, List<String> types, FieldPath path, FieldErrors errors) {
-        if (!types.contains(Tree.text(strategy, "type"))) {
+        if (!types.contains(JsonTree.text(strategy, "type"))) {
             errors.notSupported(path, strategy.path("type"), types);
         }
     }
@@ -112,7 +112,7 @@ abstract class WorkloadStrategy extends ObjectStrategy {
 
     /** A workload never leaves its pods. */
     void selectorStays(JsonNode spec, JsonNode before, FieldErrors errors) {
-        Values.immutable(spec, before, "selector", SPEC, errors);
+        ValueValidation.immutable(spec, before, "selector", SPEC, errors);
     }
 
     /** Whether a selector that is missing or faulty is a fault of its own, beside that it does not match the template. */
@@ -157,17 +157,17 @@ abstract class WorkloadStrategy extends ObjectStrategy {
     }
 
     static boolean matches(JsonNode selector, JsonNode labels) {
-        if (!Tree.contains(labels, selector.path("matchLabels"))) {
+        if (!JsonTree.contains(labels, selector.path("matchLabels"))) {
             return false;
         }
-        for (ObjectNode expression : Tree.objects(selector, "matchExpressions")) {
-            JsonNode value = labels.path(Tree.text(expression, "key"));
+        for (ObjectNode expression : JsonTree.objects(selector, "matchExpressions")) {
+            JsonNode value = labels.path(JsonTree.text(expression, "key"));
             boolean listed = false;
             for (JsonNode one : expression.path("values")) {
                 listed |= one.equals(value);
             }
             boolean holds =
-                    switch (Tree.text(expression, "operator")) {
+                    switch (JsonTree.text(expression, "operator")) {
                         case "In" -> listed;
                         case "NotIn" -> !listed;
                         case "Exists" -> !value.isMissingNode();

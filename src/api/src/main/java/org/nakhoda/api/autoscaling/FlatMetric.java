@@ -1,7 +1,7 @@
 package org.nakhoda.api.autoscaling;
 
 import java.util.List;
-import org.nakhoda.api.catalogue.Tree;
+import org.nakhoda.api.catalogue.JsonTree;
 import org.nakhoda.api.json.Json;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
@@ -23,7 +23,7 @@ final class FlatMetric {
     }
 
     private static ObjectNode flat(ObjectNode metric, String values) {
-        String type = Tree.text(metric, "type");
+        String type = JsonTree.text(metric, "type");
         String field = MetricTargets.field(type);
         JsonNode source = metric.path(field);
         ObjectNode flat = Json.object();
@@ -50,7 +50,7 @@ final class FlatMetric {
 
     /** @param values {@code target} for a specification, {@code current} for a status */
     static ObjectNode structured(ObjectNode flatMetric, String values) {
-        String type = Tree.text(flatMetric, "type");
+        String type = JsonTree.text(flatMetric, "type");
         String field = MetricTargets.field(type);
         JsonNode flat = flatMetric.path(field);
         ObjectNode source = Json.object();

@@ -2,12 +2,12 @@ package org.nakhoda.api.autoscaling;
 
 import java.util.List;
 import org.nakhoda.api.catalogue.Conversion;
-import org.nakhoda.api.catalogue.Tree;
+import org.nakhoda.api.catalogue.JsonTree;
 import org.nakhoda.api.json.Json;
 import org.nakhoda.api.meta.GroupResource;
 import org.nakhoda.api.schema.BuiltinSchemas;
-import org.nakhoda.api.schema.Conformance;
 import org.nakhoda.api.schema.Schema;
+import org.nakhoda.api.schema.SchemaConformance;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ArrayNode;
@@ -39,7 +39,7 @@ final class HorizontalPodAutoscalerConversion implements Conversion {
         ObjectNode object = stored.deepCopy().put("apiVersion", "autoscaling/v1");
         if (object.get("spec") instanceof ObjectNode spec) {
             ArrayNode others = Json.array();
-            for (ObjectNode metric : Tree.objects(spec, "metrics")) {
+            for (ObjectNode metric : JsonTree.objects(spec, "metrics")) {
                 JsonNode share = cpu(metric, "target");
                 if (share.isMissingNode() || spec.has("targetCPUUtilizationPercentage")) {
                     others.add(FlatMetric.target(metric));
@@ -55,7 +55,7 @@ final class HorizontalPodAutoscalerConversion implements Conversion {
             // version 1 says them in any case, version 2 only the wish
             ALWAYS_SAID.stream().filter(count -> !status.has(count)).forEach(count -> status.put(count, 0));
             ArrayNode others = Json.array();
-            for (ObjectNode metric : Tree.objects(status, "currentMetrics")) {
+            for (ObjectNode metric : JsonTree.objects(status, "currentMetrics")) {
                 JsonNode share = cpu(metric, "current");
                 if (share.isMissingNode() || status.has("currentCPUUtilizationPercentage")) {
                     others.add(FlatMetric.current(metric));
@@ -72,29 +72,29 @@ final class HorizontalPodAutoscalerConversion implements Conversion {
 
     /** The share of CPU time of {@code metric}, or missing if it is about something else. */
     private static JsonNode cpu(ObjectNode metric, String values) {
-        boolean about = Tree.text(metric, "type").equals("Resource")
-                && Tree.text(metric, "resource", "name").equals("cpu");
+        boolean about = JsonTree.text(metric, "type").equals("Resource")
+                && JsonTree.text(metric, "resource", "name").equals("cpu");
         return metric.path(about ? "resource" : "").path(values).path("averageUtilization");
     }
 
     private static void annotate(ObjectNode object, String name, JsonNode value) {
         if (value != null && !value.isEmpty()) {
-            Tree.child(Tree.child(object, "metadata"), "annotations").put(name, value.toString());
+            JsonTree.child(JsonTree.child(object, "metadata"), "annotations").put(name, value.toString());
         }
     }
 
     /** Annotations that do not make a version 2 object are left out of it. */
     @Override
     public ObjectNode toStorage(ObjectNode object) {
-        ObjectNode stored = toStorage(object, Tree.childOrNull(object.path("metadata"), "annotations"));
-        return Conformance.check(V2, stored).readable() ? stored : toStorage(object, null);
+        ObjectNode stored = toStorage(object, JsonTree.childOrNull(object.path("metadata"), "annotations"));
+        return SchemaConformance.check(V2, stored).readable() ? stored : toStorage(object, null);
     }
 
     private static ObjectNode toStorage(ObjectNode object, ObjectNode annotations) {
         ObjectNode stored = object.deepCopy().put("apiVersion", "autoscaling/v2");
         if (stored.get("spec") instanceof ObjectNode spec) {
             ArrayNode metrics = Json.array();
-            for (ObjectNode metric : Tree.objects(annotation(annotations, METRICS))) {
+            for (ObjectNode metric : JsonTree.objects(annotation(annotations, METRICS))) {
                 add(metrics, metric, "target");
             }
             JsonNode share = spec.remove("targetCPUUtilizationPercentage");
@@ -115,7 +115,7 @@ final class HorizontalPodAutoscalerConversion implements Conversion {
             if (share != null) {
                 metrics.add(cpuMetric("current", Json.object(), share));
             }
-            for (ObjectNode metric : Tree.objects(current)) {
+            for (ObjectNode metric : JsonTree.objects(current)) {
                 add(metrics, metric, "current");
             }
             put(status, "currentMetrics", metrics);
@@ -124,14 +124,14 @@ final class HorizontalPodAutoscalerConversion implements Conversion {
         if (stored.path("metadata").get("annotations") instanceof ObjectNode kept) {
             ANNOTATIONS.forEach(kept::remove);
             if (kept.isEmpty()) {
-                Tree.child(stored, "metadata").remove("annotations");
+                JsonTree.child(stored, "metadata").remove("annotations");
             }
         }
         return stored;
     }
 
     private static void add(ArrayNode metrics, ObjectNode flat, String values) {
-        if (!Tree.text(flat, "type").isEmpty()) {
+        if (!JsonTree.text(flat, "type").isEmpty()) {
             metrics.add(FlatMetric.structured(flat, values));
         }
     }
@@ -151,7 +151,7 @@ final class HorizontalPodAutoscalerConversion implements Conversion {
 
     /** What an annotation holds; missing if it is absent or cannot be read, which Kubernetes passes over as well. */
     private static JsonNode annotation(ObjectNode annotations, String name) {
-        String text = annotations == null ? "" : Tree.text(annotations, name);
+        String text = annotations == null ? "" : JsonTree.text(annotations, name);
         try {
             return text.isEmpty() ? MissingNode.getInstance() : Json.parse(text);
         } catch (JacksonException e) {

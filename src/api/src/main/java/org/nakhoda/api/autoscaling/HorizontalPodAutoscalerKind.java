@@ -3,8 +3,8 @@ package org.nakhoda.api.autoscaling;
 import java.util.Arrays;
 import org.nakhoda.api.catalogue.Column;
 import org.nakhoda.api.catalogue.Columns;
+import org.nakhoda.api.catalogue.JsonTree;
 import org.nakhoda.api.catalogue.ResourceType;
-import org.nakhoda.api.catalogue.Tree;
 import org.nakhoda.api.schema.BuiltinSchemas;
 
 /** Scales a workload with its load; stored as version 2, and also served as version 1, which knows only CPU time. */
@@ -45,18 +45,21 @@ public final class HorizontalPodAutoscalerKind {
             Columns.text(
                     "Reference",
                     "What is scaled",
-                    o -> Tree.text(o.path("spec").path("scaleTargetRef"), "kind") + "/"
-                            + Tree.text(o.path("spec").path("scaleTargetRef"), "name")),
+                    o -> JsonTree.text(o.path("spec").path("scaleTargetRef"), "kind") + "/"
+                            + JsonTree.text(o.path("spec").path("scaleTargetRef"), "name")),
             Columns.text("Targets", "What each metric is, and what it should be", MetricTargets::shown),
             Columns.text(
                     "MinPods",
                     "Lower bound",
                     o -> o.path("spec").has("minReplicas")
-                            ? Tree.scalar(o.path("spec").path("minReplicas"))
+                            ? JsonTree.scalar(o.path("spec").path("minReplicas"))
                             : "<unset>"),
-            Columns.number("MaxPods", "Upper bound", o -> Tree.number(o.path("spec"), "maxReplicas", 0))
+            Columns.number("MaxPods", "Upper bound", o -> JsonTree.number(o.path("spec"), "maxReplicas", 0))
                     .as("string"),
-            Columns.number("Replicas", "How many there are", o -> Tree.number(o.path("status"), "currentReplicas", 0))
+            Columns.number(
+                            "Replicas",
+                            "How many there are",
+                            o -> JsonTree.number(o.path("status"), "currentReplicas", 0))
                     .as("string"),
             Columns.AGE
         };

@@ -1,13 +1,13 @@
 package org.nakhoda.api.autoscaling;
 
 import java.util.List;
+import org.nakhoda.api.catalogue.JsonTree;
 import org.nakhoda.api.catalogue.ObjectStrategy;
-import org.nakhoda.api.catalogue.Tree;
 import org.nakhoda.api.json.Json;
 import org.nakhoda.api.validation.FieldErrors;
 import org.nakhoda.api.validation.FieldPath;
-import org.nakhoda.api.validation.Names;
-import org.nakhoda.api.validation.Values;
+import org.nakhoda.api.validation.NameValidation;
+import org.nakhoda.api.validation.ValueValidation;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
@@ -26,8 +26,8 @@ final class HorizontalPodAutoscalerStrategy extends ObjectStrategy {
         if (!(autoscaler.get("spec") instanceof ObjectNode spec)) {
             return;
         }
-        Tree.defaultNumber(spec, "minReplicas", 1);
-        if (Tree.isEmpty(spec.path("metrics"))) {
+        JsonTree.defaultNumber(spec, "minReplicas", 1);
+        if (JsonTree.isEmpty(spec.path("metrics"))) {
             ObjectNode metric = spec.putArray("metrics").addObject().put("type", "Resource");
             metric.putObject("resource")
                     .put("name", "cpu")
@@ -36,19 +36,19 @@ final class HorizontalPodAutoscalerStrategy extends ObjectStrategy {
                     .put("averageUtilization", CPU_SHARE);
         }
         if (spec.get("behavior") instanceof ObjectNode behavior) {
-            ObjectNode up = Tree.child(behavior, "scaleUp");
-            Tree.defaultNumber(up, "stabilizationWindowSeconds", 0);
-            Tree.defaultChoice(up, "selectPolicy", "Max");
+            ObjectNode up = JsonTree.child(behavior, "scaleUp");
+            JsonTree.defaultNumber(up, "stabilizationWindowSeconds", 0);
+            JsonTree.defaultChoice(up, "selectPolicy", "Max");
             policies(up, true);
-            ObjectNode down = Tree.child(behavior, "scaleDown");
-            Tree.defaultChoice(down, "selectPolicy", "Max");
+            ObjectNode down = JsonTree.child(behavior, "scaleDown");
+            JsonTree.defaultChoice(down, "selectPolicy", "Max");
             policies(down, false);
         }
     }
 
     /** Doubling, or all, in 15 seconds; when scaling up also 4 pods, if that is more. */
     private static void policies(ObjectNode rules, boolean up) {
-        if (Tree.absent(rules, "policies")) {
+        if (JsonTree.absent(rules, "policies")) {
             ArrayNode policies = rules.putArray("policies");
             if (up) {
                 policies.addObject().put("type", "Pods").put("value", 4).put("periodSeconds", 15);
@@ -61,8 +61,8 @@ final class HorizontalPodAutoscalerStrategy extends ObjectStrategy {
     public void validate(ObjectNode autoscaler, FieldErrors errors) {
         super.validate(autoscaler, errors);
         JsonNode spec = autoscaler.path("spec");
-        long least = Tree.number(spec, "minReplicas", 1);
-        long most = Tree.number(spec, "maxReplicas", 0);
+        long least = JsonTree.number(spec, "minReplicas", 1);
+        long most = JsonTree.number(spec, "maxReplicas", 0);
         if (least < 1) {
             errors.invalid(SPEC.child("minReplicas"), spec.path("minReplicas"), "must be greater than or equal to 1");
         }
@@ -80,9 +80,9 @@ final class HorizontalPodAutoscalerStrategy extends ObjectStrategy {
         reference(spec.path("scaleTargetRef"), SPEC.child("scaleTargetRef"), errors);
         boolean idle = false;
         int index = 0;
-        for (ObjectNode metric : Tree.objects(spec, "metrics")) {
+        for (ObjectNode metric : JsonTree.objects(spec, "metrics")) {
             MetricValidation.validate(metric, SPEC.child("metrics").index(index++), errors);
-            idle |= List.of("External", "Object").contains(Tree.text(metric, "type"));
+            idle |= List.of("External", "Object").contains(JsonTree.text(metric, "type"));
         }
         if (least == 0 && !idle) {
             errors.forbidden(
@@ -94,18 +94,18 @@ final class HorizontalPodAutoscalerStrategy extends ObjectStrategy {
 
     static void reference(JsonNode reference, FieldPath path, FieldErrors errors) {
         for (String field : List.of("kind", "name")) {
-            if (Values.required(reference, field, path, errors)) {
-                String fault = Names.pathSegment(Tree.text(reference, field));
+            if (ValueValidation.required(reference, field, path, errors)) {
+                String fault = NameValidation.pathSegment(JsonTree.text(reference, field));
                 if (fault != null) {
                     errors.invalid(path.child(field), reference.path(field), fault);
                 }
             }
         }
-        String[] version = Tree.text(reference, "apiVersion").split("/", -1);
+        String[] version = JsonTree.text(reference, "apiVersion").split("/", -1);
         if (version.length != 2 || version[0].isEmpty()) {
             errors.invalid(
                     path.child("apiVersion"),
-                    Tree.text(reference, "apiVersion"),
+                    JsonTree.text(reference, "apiVersion"),
                     version.length > 2 ? "must be group/version" : "apiVersion must specify API group");
         }
     }
@@ -118,24 +118,24 @@ final class HorizontalPodAutoscalerStrategy extends ObjectStrategy {
             }
             FieldPath path = SPEC.child("behavior", direction);
             atMost(rules, "stabilizationWindowSeconds", 3600, path, errors);
-            Values.notNegative(rules, "stabilizationWindowSeconds", path, errors);
-            Values.oneOf(rules, "selectPolicy", List.of("Disabled", "Max", "Min"), path, errors);
-            if (Tree.isEmpty(rules.path("policies"))) {
+            ValueValidation.notNegative(rules, "stabilizationWindowSeconds", path, errors);
+            ValueValidation.oneOf(rules, "selectPolicy", List.of("Disabled", "Max", "Min"), path, errors);
+            if (JsonTree.isEmpty(rules.path("policies"))) {
                 errors.required(path.child("policies"), "must specify at least one Policy");
             }
             int index = 0;
-            for (ObjectNode policy : Tree.objects(rules, "policies")) {
+            for (ObjectNode policy : JsonTree.objects(rules, "policies")) {
                 FieldPath at = path.child("policies").index(index++);
-                Values.oneOf(policy, "type", List.of("Percent", "Pods"), at, errors);
-                Values.positive(policy, "value", at, errors);
-                Values.positive(policy, "periodSeconds", at, errors);
+                ValueValidation.oneOf(policy, "type", List.of("Percent", "Pods"), at, errors);
+                ValueValidation.positive(policy, "value", at, errors);
+                ValueValidation.positive(policy, "periodSeconds", at, errors);
                 atMost(policy, "periodSeconds", 1800, at, errors);
             }
         }
     }
 
     private static void atMost(JsonNode parent, String field, long most, FieldPath path, FieldErrors errors) {
-        if (Tree.number(parent, field, 0) > most) {
+        if (JsonTree.number(parent, field, 0) > most) {
             errors.invalid(path.child(field), parent.path(field), "must be less than or equal to " + most);
         }
     }
@@ -144,8 +144,8 @@ final class HorizontalPodAutoscalerStrategy extends ObjectStrategy {
     public void validateStatusUpdate(ObjectNode autoscaler, ObjectNode old, FieldErrors errors) {
         super.validateStatusUpdate(autoscaler, old, errors);
         FieldPath status = FieldPath.of("status");
-        Values.notNegative(autoscaler.path("status"), "currentReplicas", status, errors);
-        Values.notNegative(autoscaler.path("status"), "desiredReplicas", status, errors);
+        ValueValidation.notNegative(autoscaler.path("status"), "currentReplicas", status, errors);
+        ValueValidation.notNegative(autoscaler.path("status"), "desiredReplicas", status, errors);
     }
 
     @Override

@@ -2,7 +2,7 @@ package org.nakhoda.api.autoscaling;
 
 import java.util.StringJoiner;
 import org.nakhoda.api.catalogue.Columns;
-import org.nakhoda.api.catalogue.Tree;
+import org.nakhoda.api.catalogue.JsonTree;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -15,7 +15,7 @@ final class MetricTargets {
     static String shown(ObjectNode autoscaler) {
         JsonNode metrics = autoscaler.path("spec").path("metrics");
         JsonNode current = autoscaler.path("status").path("currentMetrics");
-        if (Tree.isEmpty(metrics)) {
+        if (JsonTree.isEmpty(metrics)) {
             return Columns.NONE;
         }
         StringJoiner text = new StringJoiner(", ");
@@ -27,13 +27,13 @@ final class MetricTargets {
     }
 
     private static String one(JsonNode metric, JsonNode current) {
-        String field = field(Tree.text(metric, "type"));
+        String field = field(JsonTree.text(metric, "type"));
         JsonNode source = metric.path(field);
         JsonNode target = source.path("target");
         JsonNode now = current.path(field).path("current");
         return switch (field) {
             case "resource", "containerResource" ->
-                Tree.text(source, "name") + ": "
+                JsonTree.text(source, "name") + ": "
                         + (target.has("averageValue")
                                 ? pair(now, target, "averageValue")
                                 : percent(now, Columns.UNKNOWN) + "/" + percent(target, "<auto>"));
@@ -50,12 +50,12 @@ final class MetricTargets {
     }
 
     private static String pair(JsonNode now, JsonNode target, String field) {
-        String current = Tree.scalar(now.path(field));
-        return (current.isEmpty() ? Columns.UNKNOWN : current) + "/" + Tree.scalar(target.path(field));
+        String current = JsonTree.scalar(now.path(field));
+        return (current.isEmpty() ? Columns.UNKNOWN : current) + "/" + JsonTree.scalar(target.path(field));
     }
 
     private static String percent(JsonNode value, String absent) {
-        String text = Tree.scalar(value.path("averageUtilization"));
+        String text = JsonTree.scalar(value.path("averageUtilization"));
         return text.isEmpty() ? absent : text + "%";
     }
 }

@@ -1,13 +1,13 @@
 package org.nakhoda.api.autoscaling;
 
 import java.util.List;
-import org.nakhoda.api.catalogue.Tree;
+import org.nakhoda.api.catalogue.JsonTree;
 import org.nakhoda.api.core.ResourceValidation;
 import org.nakhoda.api.quantity.Quantity;
 import org.nakhoda.api.validation.FieldErrors;
 import org.nakhoda.api.validation.FieldPath;
-import org.nakhoda.api.validation.Names;
-import org.nakhoda.api.validation.Values;
+import org.nakhoda.api.validation.NameValidation;
+import org.nakhoda.api.validation.ValueValidation;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -18,8 +18,8 @@ final class MetricValidation {
     private MetricValidation() {}
 
     static void validate(ObjectNode metric, FieldPath path, FieldErrors errors) {
-        Values.required(metric, "type", path, errors);
-        String type = Tree.text(metric, "type");
+        ValueValidation.required(metric, "type", path, errors);
+        String type = JsonTree.text(metric, "type");
         if (!TYPES.contains(type)) {
             errors.notSupported(path.child("type"), metric.path("type"), TYPES);
             return;
@@ -40,10 +40,10 @@ final class MetricValidation {
 
     private static void source(String type, JsonNode source, FieldPath path, FieldErrors errors) {
         switch (type) {
-            case "Resource" -> Values.required(source, "name", path, errors);
+            case "Resource" -> ValueValidation.required(source, "name", path, errors);
             case "ContainerResource" -> {
-                Values.required(source, "name", path, errors);
-                Values.required(source, "container", path, errors);
+                ValueValidation.required(source, "name", path, errors);
+                ValueValidation.required(source, "container", path, errors);
             }
             case "Object" -> {
                 HorizontalPodAutoscalerStrategy.reference(
@@ -93,8 +93,8 @@ final class MetricValidation {
 
     private static void identity(JsonNode source, FieldPath path, FieldErrors errors) {
         JsonNode metric = source.path("metric");
-        if (Values.required(metric, "name", path.child("metric"), errors)) {
-            String fault = Names.pathSegment(Tree.text(metric, "name"));
+        if (ValueValidation.required(metric, "name", path.child("metric"), errors)) {
+            String fault = NameValidation.pathSegment(JsonTree.text(metric, "name"));
             if (fault != null) {
                 errors.invalid(path.child("metric", "name"), metric.path("name"), fault);
             }
@@ -102,8 +102,8 @@ final class MetricValidation {
     }
 
     private static void target(JsonNode target, FieldPath path, FieldErrors errors) {
-        Values.required(target, "type", path, errors);
-        String type = Tree.text(target, "type");
+        ValueValidation.required(target, "type", path, errors);
+        String type = JsonTree.text(target, "type");
         if (!List.of("AverageValue", "Utilization", "Value").contains(type)) {
             errors.invalid(path.child("type"), type, "must be either Utilization, Value, or AverageValue");
         }
@@ -113,6 +113,6 @@ final class MetricValidation {
                 errors.invalid(path.child(amount), target.path(amount), "must be positive");
             }
         }
-        Values.positive(target, "averageUtilization", path, errors);
+        ValueValidation.positive(target, "averageUtilization", path, errors);
     }
 }

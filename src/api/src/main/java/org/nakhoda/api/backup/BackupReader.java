@@ -260,8 +260,8 @@ public final class BackupReader {
     }
 
     /** Earlier releases wrote none of it. */
-    private static Origin origin(JsonNode about) {
-        return new Origin(
+    private static WriteOrigin origin(JsonNode about) {
+        return new WriteOrigin(
                 about.path("user").asString(""),
                 about.path("manager").asString(""),
                 HexFormat.fromHexDigitsToLong(about.path("parent").asString("0")),

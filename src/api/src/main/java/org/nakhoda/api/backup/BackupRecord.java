@@ -25,7 +25,7 @@ public sealed interface BackupRecord {
             String uid,
             Optional<Revision> previous,
             Instant at,
-            Origin origin,
+            WriteOrigin origin,
             byte[] document)
             implements BackupRecord {}
 

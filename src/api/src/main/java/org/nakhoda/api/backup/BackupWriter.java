@@ -91,14 +91,14 @@ public final class BackupWriter {
                 .put("uid", uid);
     }
 
-    private static void add(Origin origin, ObjectNode about) {
+    private static void add(WriteOrigin origin, ObjectNode about) {
         if (!origin.user().isEmpty()) {
             about.put("user", origin.user());
         }
         if (!origin.manager().isEmpty()) {
             about.put("manager", origin.manager());
         }
-        if (origin.parent() != Origin.NO_PARENT) {
+        if (origin.parent() != WriteOrigin.NO_PARENT) {
             about.put("parent", HexFormat.of().toHexDigits(origin.parent()));
         }
         if (origin.routine()) {

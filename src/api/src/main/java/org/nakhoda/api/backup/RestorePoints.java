@@ -77,11 +77,11 @@ public final class RestorePoints {
      * @return the revision whose state is asked for
      * @throws BackupException OUTSIDE_OF_HISTORY, saying from when to when it is possible
      */
-    public Revision resolve(AsOf asked) throws BackupException {
+    public Revision resolve(RestoreTarget asked) throws BackupException {
         Optional<Revision> found;
-        if (asked instanceof AsOf.At at) {
+        if (asked instanceof RestoreTarget.At at) {
             found = Optional.of(at.revision());
-        } else if (asked instanceof AsOf.Time time) {
+        } else if (asked instanceof RestoreTarget.Time time) {
             found = at(time.time());
         } else {
             return header.revision();

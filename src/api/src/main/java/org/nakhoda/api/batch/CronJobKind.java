@@ -3,8 +3,8 @@ package org.nakhoda.api.batch;
 import java.time.Instant;
 import org.nakhoda.api.apps.WorkloadColumns;
 import org.nakhoda.api.catalogue.Columns;
+import org.nakhoda.api.catalogue.JsonTree;
 import org.nakhoda.api.catalogue.ResourceType;
-import org.nakhoda.api.catalogue.Tree;
 import org.nakhoda.api.schema.BuiltinSchemas;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
@@ -23,11 +23,11 @@ public final class CronJobKind {
                 .strategy(new CronJobStrategy())
                 .columns(
                         Columns.NAME,
-                        Columns.text("Schedule", "When it runs", o -> Tree.text(o, "spec", "schedule")),
+                        Columns.text("Schedule", "When it runs", o -> JsonTree.text(o, "spec", "schedule")),
                         Columns.text(
                                 "Timezone",
                                 "Zone of the schedule",
-                                o -> Columns.orNone(Tree.text(o, "spec", "timeZone"))),
+                                o -> Columns.orNone(JsonTree.text(o, "spec", "timeZone"))),
                         Columns.text("Suspend", "Whether it pauses", CronJobKind::suspended)
                                 .as("boolean"),
                         Columns.number("Active", "Jobs that run now", o -> o.path("status")
@@ -49,11 +49,11 @@ public final class CronJobKind {
     }
 
     private static String suspended(ObjectNode cronJob) {
-        return Tree.flag(cronJob.path("spec"), "suspend") ? "True" : "False";
+        return JsonTree.flag(cronJob.path("spec"), "suspend") ? "True" : "False";
     }
 
     private static String lastSchedule(ObjectNode cronJob, Instant now) {
-        String last = Tree.text(cronJob, "status", "lastScheduleTime");
+        String last = JsonTree.text(cronJob, "status", "lastScheduleTime");
         return last.isEmpty() ? Columns.NONE : Columns.age(last, now);
     }
 

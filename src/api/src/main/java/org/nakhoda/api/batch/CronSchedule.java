@@ -57,7 +57,7 @@ final class CronSchedule {
             return schedule.substring(7).matches("([0-9]+(\\.[0-9]+)?(h|m|s|ms))+") ? null : "failed to parse duration";
         }
         if (schedule.startsWith("@")) {
-            return Timetable.WORDS.containsKey(schedule) ? null : "unrecognized descriptor: " + schedule;
+            return CronTimetable.WORDS.containsKey(schedule) ? null : "unrecognized descriptor: " + schedule;
         }
         String[] parts = schedule.strip().split("\\s+");
         if (parts.length != FIELDS.size()) {

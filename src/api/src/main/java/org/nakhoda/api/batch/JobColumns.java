@@ -6,7 +6,7 @@ import org.nakhoda.api.apps.WorkloadColumns;
 import org.nakhoda.api.catalogue.Column;
 import org.nakhoda.api.catalogue.Columns;
 import org.nakhoda.api.catalogue.HumanDuration;
-import org.nakhoda.api.catalogue.Tree;
+import org.nakhoda.api.catalogue.JsonTree;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -45,9 +45,9 @@ final class JobColumns {
     }
 
     private static boolean holds(ObjectNode job, String type) {
-        for (ObjectNode condition : Tree.objects(job.path("status"), "conditions")) {
-            if (Tree.text(condition, "type").equals(type)
-                    && Tree.text(condition, "status").equals("True")) {
+        for (ObjectNode condition : JsonTree.objects(job.path("status"), "conditions")) {
+            if (JsonTree.text(condition, "type").equals(type)
+                    && JsonTree.text(condition, "status").equals("True")) {
                 return true;
             }
         }
@@ -55,21 +55,21 @@ final class JobColumns {
     }
 
     private static String completions(ObjectNode job) {
-        long succeeded = Tree.number(job.path("status"), "succeeded", 0);
+        long succeeded = JsonTree.number(job.path("status"), "succeeded", 0);
         JsonNode spec = job.path("spec");
         if (spec.has("completions")) {
-            return succeeded + "/" + Tree.scalar(spec.path("completions"));
+            return succeeded + "/" + JsonTree.scalar(spec.path("completions"));
         }
-        long parallelism = Tree.number(spec, "parallelism", 0);
+        long parallelism = JsonTree.number(spec, "parallelism", 0);
         return parallelism > 1 ? succeeded + "/1 of " + parallelism : succeeded + "/1";
     }
 
     private static String duration(ObjectNode job, Instant now) {
-        Instant start = Columns.instant(Tree.text(job, "status", "startTime"));
+        Instant start = Columns.instant(JsonTree.text(job, "status", "startTime"));
         if (start == null) {
             return "";
         }
-        Instant end = Columns.instant(Tree.text(job, "status", "completionTime"));
+        Instant end = Columns.instant(JsonTree.text(job, "status", "completionTime"));
         return HumanDuration.of(Duration.between(start, end == null ? now : end));
     }
 }

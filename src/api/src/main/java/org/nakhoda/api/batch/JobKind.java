@@ -1,7 +1,7 @@
 package org.nakhoda.api.batch;
 
+import org.nakhoda.api.catalogue.JsonTree;
 import org.nakhoda.api.catalogue.ResourceType;
-import org.nakhoda.api.catalogue.Tree;
 import org.nakhoda.api.schema.BuiltinSchemas;
 
 /** Pods that run until enough have succeeded. */
@@ -16,7 +16,7 @@ public final class JobKind {
                 .schema(BuiltinSchemas.of("io.k8s.api.batch.v1.Job"))
                 .strategy(new JobStrategy())
                 .columns(JobColumns.columns())
-                .selectable("status.successful", o -> Long.toString(Tree.number(o.path("status"), "succeeded", 0)))
+                .selectable("status.successful", o -> Long.toString(JsonTree.number(o.path("status"), "succeeded", 0)))
                 .build();
     }
 }

@@ -3,15 +3,15 @@ package org.nakhoda.api.batch;
 import java.time.Instant;
 import java.util.List;
 import java.util.stream.Stream;
+import org.nakhoda.api.catalogue.JsonTree;
 import org.nakhoda.api.catalogue.ObjectStrategy;
-import org.nakhoda.api.catalogue.Tree;
 import org.nakhoda.api.core.PodDefaults;
 import org.nakhoda.api.core.PodSpecValidation;
 import org.nakhoda.api.core.PodWarnings;
 import org.nakhoda.api.validation.FieldErrors;
 import org.nakhoda.api.validation.FieldPath;
-import org.nakhoda.api.validation.Names;
-import org.nakhoda.api.validation.Values;
+import org.nakhoda.api.validation.NameValidation;
+import org.nakhoda.api.validation.ValueValidation;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -43,30 +43,32 @@ final class JobStrategy extends ObjectStrategy {
     public void setDefaults(ObjectNode job) {
         if (job.get("spec") instanceof ObjectNode spec) {
             specDefaults(spec);
-            Tree.defaultFlag(spec, "manualSelector", false);
+            JsonTree.defaultFlag(spec, "manualSelector", false);
             JsonNode labels = spec.path("template").path("metadata").path("labels");
-            if (!Tree.isEmpty(labels) && Tree.isEmpty(job.path("metadata").path("labels"))) {
-                Tree.child(job, "metadata").set("labels", labels.deepCopy());
+            if (!JsonTree.isEmpty(labels)
+                    && JsonTree.isEmpty(job.path("metadata").path("labels"))) {
+                JsonTree.child(job, "metadata").set("labels", labels.deepCopy());
             }
         }
     }
 
     static void specDefaults(ObjectNode spec) {
         PodDefaults.applyToTemplate(spec);
-        if (Tree.absent(spec, "completions") && Tree.absent(spec, "parallelism")) {
+        if (JsonTree.absent(spec, "completions") && JsonTree.absent(spec, "parallelism")) {
             spec.put("completions", 1).put("parallelism", 1);
         }
-        Tree.defaultNumber(spec, "parallelism", 1);
+        JsonTree.defaultNumber(spec, "parallelism", 1);
         if (spec.has("backoffLimitPerIndex")) {
-            Tree.defaultNumber(spec, "backoffLimit", Integer.MAX_VALUE);
+            JsonTree.defaultNumber(spec, "backoffLimit", Integer.MAX_VALUE);
         }
-        Tree.defaultNumber(spec, "backoffLimit", 6);
-        Tree.defaultChoice(spec, "completionMode", "NonIndexed");
-        Tree.defaultFlag(spec, "suspend", false);
-        for (ObjectNode rule : Tree.objects(spec.path("podFailurePolicy"), "rules")) {
-            Tree.objects(rule, "onPodConditions").forEach(pattern -> Tree.defaultText(pattern, "status", "True"));
+        JsonTree.defaultNumber(spec, "backoffLimit", 6);
+        JsonTree.defaultChoice(spec, "completionMode", "NonIndexed");
+        JsonTree.defaultFlag(spec, "suspend", false);
+        for (ObjectNode rule : JsonTree.objects(spec.path("podFailurePolicy"), "rules")) {
+            JsonTree.objects(rule, "onPodConditions")
+                    .forEach(pattern -> JsonTree.defaultText(pattern, "status", "True"));
         }
-        Tree.defaultChoice(
+        JsonTree.defaultChoice(
                 spec, "podReplacementPolicy", spec.has("podFailurePolicy") ? "Failed" : "TerminatingOrFailed");
     }
 
@@ -77,20 +79,20 @@ final class JobStrategy extends ObjectStrategy {
     @Override
     public void prepareForCreate(ObjectNode job, Instant now) {
         super.prepareForCreate(job, now);
-        if (!(job.get("spec") instanceof ObjectNode spec) || Tree.flag(spec, "manualSelector")) {
+        if (!(job.get("spec") instanceof ObjectNode spec) || JsonTree.flag(spec, "manualSelector")) {
             return;
         }
-        String uid = Tree.text(job, "metadata", "uid");
-        String name = Tree.text(job, "metadata", "name");
+        String uid = JsonTree.text(job, "metadata", "uid");
+        String name = JsonTree.text(job, "metadata", "name");
         if (spec.get("template") instanceof ObjectNode template && !uid.isEmpty()) {
-            ObjectNode labels = Tree.child(Tree.child(template, "metadata"), "labels");
+            ObjectNode labels = JsonTree.child(JsonTree.child(template, "metadata"), "labels");
             JsonNode own = job.path("metadata").path("labels");
-            boolean shared = Tree.isEmpty(own) || own.equals(labels);
+            boolean shared = JsonTree.isEmpty(own) || own.equals(labels);
             labels.put(UID_LABEL, uid).put("controller-uid", uid);
             labels.put(NAME_LABEL, name).put("job-name", name);
-            Tree.child(Tree.child(spec, "selector"), "matchLabels").put(UID_LABEL, uid);
+            JsonTree.child(JsonTree.child(spec, "selector"), "matchLabels").put(UID_LABEL, uid);
             if (shared) {
-                Tree.child(job, "metadata").set("labels", labels.deepCopy());
+                JsonTree.child(job, "metadata").set("labels", labels.deepCopy());
             }
         }
     }
@@ -104,7 +106,7 @@ final class JobStrategy extends ObjectStrategy {
         hostNames(job, errors);
         if (!spec.path("selector").isObject()) {
             errors.required(SPEC.child("selector"), "");
-        } else if (!Tree.contains(
+        } else if (!JsonTree.contains(
                 spec.path("template").path("metadata").path("labels"),
                 spec.path("selector").path("matchLabels"))) {
             errors.invalid(
@@ -116,14 +118,14 @@ final class JobStrategy extends ObjectStrategy {
 
     /** The pods of an indexed job are called by its name and their index. */
     private static void hostNames(ObjectNode job, FieldErrors errors) {
-        long completions = Tree.number(job.path("spec"), "completions", 0);
-        if (Tree.text(job, "spec", "completionMode").equals("Indexed") && completions > 0) {
-            String last = Tree.text(job, "metadata", "name") + "-" + (completions - 1);
-            if (Names.label(last) != null) {
+        long completions = JsonTree.number(job.path("spec"), "completions", 0);
+        if (JsonTree.text(job, "spec", "completionMode").equals("Indexed") && completions > 0) {
+            String last = JsonTree.text(job, "metadata", "name") + "-" + (completions - 1);
+            if (NameValidation.label(last) != null) {
                 errors.invalid(
                         FieldPath.of("metadata").child("name"),
-                        Tree.text(job, "metadata", "name"),
-                        "makes the host name " + last + " of a pod: " + Names.label(last));
+                        JsonTree.text(job, "metadata", "name"),
+                        "makes the host name " + last + " of a pod: " + NameValidation.label(last));
             }
         }
     }
@@ -131,15 +133,15 @@ final class JobStrategy extends ObjectStrategy {
     /** Unless it selects by hand, a job's selector is what the API server has made of its uid. */
     private static void generatedSelector(ObjectNode job, FieldErrors errors) {
         JsonNode selector = job.path("spec").path("selector");
-        String uid = Tree.text(job, "metadata", "uid");
-        if (Tree.flag(job.path("spec"), "manualSelector") || uid.isEmpty() || !selector.isObject()) {
+        String uid = JsonTree.text(job, "metadata", "uid");
+        if (JsonTree.flag(job.path("spec"), "manualSelector") || uid.isEmpty() || !selector.isObject()) {
             return;
         }
         JsonNode labels = selector.path("matchLabels");
         boolean generated = selector.size() == 1
                 && labels.size() == 1
-                && (Tree.text(labels, UID_LABEL).equals(uid)
-                        || Tree.text(labels, "controller-uid").equals(uid));
+                && (JsonTree.text(labels, UID_LABEL).equals(uid)
+                        || JsonTree.text(labels, "controller-uid").equals(uid));
         if (!generated) {
             errors.invalid(SPEC.child("selector"), selector, "`selector` not auto-generated");
         }
@@ -162,9 +164,9 @@ final class JobStrategy extends ObjectStrategy {
     }
 
     static List<String> warnings(JsonNode spec, FieldPath path, List<String> ofTemplate) {
-        boolean vast = Tree.text(spec, "completionMode").equals("Indexed")
-                && Tree.number(spec, "completions", 0) > 100_000
-                && Tree.number(spec, "parallelism", 0) > 10_000;
+        boolean vast = JsonTree.text(spec, "completionMode").equals("Indexed")
+                && JsonTree.number(spec, "completions", 0) > 100_000
+                && JsonTree.number(spec, "parallelism", 0) > 10_000;
         if (!vast) {
             return ofTemplate;
         }
@@ -182,26 +184,27 @@ final class JobStrategy extends ObjectStrategy {
                 "maxFailedIndexes",
                 "activeDeadlineSeconds",
                 "ttlSecondsAfterFinished")) {
-            Values.notNegative(spec, number, path, errors);
+            ValueValidation.notNegative(spec, number, path, errors);
         }
-        Values.oneOf(spec, "completionMode", List.of("Indexed", "NonIndexed"), path, errors);
-        Values.oneOf(spec, "podReplacementPolicy", List.of("Failed", "TerminatingOrFailed"), path, errors);
-        if (Tree.text(spec, "completionMode").equals("Indexed") && !spec.has("completions")) {
+        ValueValidation.oneOf(spec, "completionMode", List.of("Indexed", "NonIndexed"), path, errors);
+        ValueValidation.oneOf(spec, "podReplacementPolicy", List.of("Failed", "TerminatingOrFailed"), path, errors);
+        if (JsonTree.text(spec, "completionMode").equals("Indexed") && !spec.has("completions")) {
             errors.required(path.child("completions"), "when completion mode is Indexed");
         }
-        if (Tree.text(spec, "completionMode").equals("Indexed") && Tree.number(spec, "parallelism", 0) > MOST_INDEXED) {
+        if (JsonTree.text(spec, "completionMode").equals("Indexed")
+                && JsonTree.number(spec, "parallelism", 0) > MOST_INDEXED) {
             errors.invalid(
                     path.child("parallelism"),
                     spec.path("parallelism"),
                     "must be less than or equal to " + MOST_INDEXED + " when completion mode is Indexed");
         }
-        if (Tree.text(spec.path("template").path("spec"), "restartPolicy").equals("Always")) {
+        if (JsonTree.text(spec.path("template").path("spec"), "restartPolicy").equals("Always")) {
             errors.required(
                     path.child("template", "spec").child("restartPolicy"), "valid values: \"OnFailure\", \"Never\"");
         }
         PodSpecValidation.validateTemplate(
                 spec.path("template"), List.of("Always", "Never", "OnFailure"), path.child("template"), errors);
-        JobPolicies.validate(spec, path, errors);
+        JobPolicyValidation.validate(spec, path, errors);
     }
 
     @Override
@@ -209,19 +212,19 @@ final class JobStrategy extends ObjectStrategy {
         super.validateUpdate(job, old, errors);
         JsonNode spec = job.path("spec");
         JsonNode before = old.path("spec");
-        Values.immutable(spec, before, "selector", SPEC, errors);
-        Values.immutable(spec, before, "completionMode", SPEC, errors);
-        Values.immutable(spec, before, "backoffLimitPerIndex", SPEC, errors);
-        Values.immutable(spec, before, "podFailurePolicy", SPEC, errors);
-        Values.immutable(spec, before, "successPolicy", SPEC, errors);
-        Values.immutable(spec, before, "managedBy", SPEC, errors);
-        JobUpdate.completions(spec, before, errors);
-        JobUpdate.template(spec, old, errors);
+        ValueValidation.immutable(spec, before, "selector", SPEC, errors);
+        ValueValidation.immutable(spec, before, "completionMode", SPEC, errors);
+        ValueValidation.immutable(spec, before, "backoffLimitPerIndex", SPEC, errors);
+        ValueValidation.immutable(spec, before, "podFailurePolicy", SPEC, errors);
+        ValueValidation.immutable(spec, before, "successPolicy", SPEC, errors);
+        ValueValidation.immutable(spec, before, "managedBy", SPEC, errors);
+        JobUpdateValidation.completions(spec, before, errors);
+        JobUpdateValidation.template(spec, old, errors);
     }
 
     @Override
     public void validateStatusUpdate(ObjectNode job, ObjectNode old, FieldErrors errors) {
         super.validateStatusUpdate(job, old, errors);
-        JobStatusRules.validate(job, old, errors);
+        JobStatusValidation.validate(job, old, errors);
     }
 }

@@ -100,12 +100,12 @@ public final class BuiltinCatalogue implements Catalogue {
         List<ResourceType> visible = new ArrayList<>();
         for (ResourceType type : types) {
             byKind.put(new Path(type.group(), type.version(), type.kind()), type);
-            if (type.exposure() != Exposure.SUBRESOURCE) {
+            if (type.exposure() != ResourceExposure.SUBRESOURCE) {
                 visible.add(type);
                 byResource.put(
                         new Path(type.group(), type.version(), type.resource().resource()), type);
             }
-            if (type.exposure() == Exposure.STORED && type.conversion() == null) {
+            if (type.exposure() == ResourceExposure.STORED && type.conversion() == null) {
                 storage.put(type.resource(), type);
             }
         }

@@ -34,7 +34,7 @@ public final class Columns {
             "",
             "Time since the object was created",
             0,
-            (object, now) -> node(age(Tree.text(object, "metadata", "creationTimestamp"), now)));
+            (object, now) -> node(age(JsonTree.text(object, "metadata", "creationTimestamp"), now)));
 
     private Columns() {}
 
@@ -72,7 +72,7 @@ public final class Columns {
     }
 
     public static String name(JsonNode object) {
-        return Tree.text(object, "metadata", "name");
+        return JsonTree.text(object, "metadata", "name");
     }
 
     /** The time since {@code timestamp}, or {@code <unknown>} if there is none. */
@@ -101,12 +101,12 @@ public final class Columns {
 
     /** A map as {@code a=1,b=2} in key order, or {@code <none>}. */
     public static String labels(JsonNode map) {
-        if (Tree.isEmpty(map)) {
+        if (JsonTree.isEmpty(map)) {
             return NONE;
         }
         List<String> pairs = map.properties().stream()
                 .sorted(Map.Entry.comparingByKey())
-                .map(e -> e.getKey() + "=" + Tree.scalar(e.getValue()))
+                .map(e -> e.getKey() + "=" + JsonTree.scalar(e.getValue()))
                 .toList();
         return String.join(",", pairs);
     }
@@ -115,15 +115,15 @@ public final class Columns {
     public static String selector(JsonNode selector) {
         StringJoiner text = new StringJoiner(",");
         JsonNode plain = selector.path("matchLabels");
-        if (!Tree.isEmpty(plain)) {
+        if (!JsonTree.isEmpty(plain)) {
             text.add(labels(plain));
         }
-        for (ObjectNode expression : Tree.objects(selector, "matchExpressions")) {
-            String key = Tree.text(expression, "key");
+        for (ObjectNode expression : JsonTree.objects(selector, "matchExpressions")) {
+            String key = JsonTree.text(expression, "key");
             StringJoiner values = new StringJoiner(",", "(", ")");
-            expression.path("values").forEach(v -> values.add(Tree.scalar(v)));
+            expression.path("values").forEach(v -> values.add(JsonTree.scalar(v)));
             text.add(
-                    switch (Tree.text(expression, "operator")) {
+                    switch (JsonTree.text(expression, "operator")) {
                         case "In" -> key + " in " + values;
                         case "NotIn" -> key + " notin " + values;
                         case "DoesNotExist" -> "!" + key;
@@ -136,8 +136,8 @@ public final class Columns {
     /** The names (or another field) of a list of objects, comma-separated. */
     public static String each(JsonNode list, String field) {
         StringJoiner text = new StringJoiner(",");
-        for (ObjectNode item : Tree.objects(list)) {
-            text.add(Tree.text(item, field));
+        for (ObjectNode item : JsonTree.objects(list)) {
+            text.add(JsonTree.text(item, field));
         }
         return text.toString();
     }
@@ -145,7 +145,7 @@ public final class Columns {
     /** The values of a list of scalars, comma-separated. */
     public static String joined(JsonNode list) {
         StringJoiner text = new StringJoiner(",");
-        list.forEach(item -> text.add(Tree.scalar(item)));
+        list.forEach(item -> text.add(JsonTree.scalar(item)));
         return text.toString();
     }
 }

@@ -6,7 +6,7 @@ import java.util.Map;
 import org.nakhoda.api.json.Json;
 import org.nakhoda.api.validation.FieldErrors;
 import org.nakhoda.api.validation.MetadataValidation;
-import org.nakhoda.api.validation.Names;
+import org.nakhoda.api.validation.NameValidation;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.MissingNode;
 import tools.jackson.databind.node.ObjectNode;
@@ -32,11 +32,11 @@ public class ObjectStrategy implements Strategy {
     public static final List<String> DESCRIPTION = List.of("annotations", "finalizers", "labels", "ownerReferences");
 
     private final Scope scope;
-    private final Names.Rule nameRule;
+    private final NameValidation.Rule nameRule;
     private final boolean status;
     private final boolean generation;
 
-    public ObjectStrategy(Scope scope, Shape shape, Names.Rule nameRule) {
+    public ObjectStrategy(Scope scope, Shape shape, NameValidation.Rule nameRule) {
         this.scope = scope;
         this.nameRule = nameRule;
         this.status = shape == Shape.STATUS || shape == Shape.SPEC_AND_STATUS;
@@ -45,7 +45,7 @@ public class ObjectStrategy implements Strategy {
 
     /** A namespaced kind whose names are DNS subdomains. */
     public ObjectStrategy(Shape shape) {
-        this(Scope.NAMESPACED, shape, Names::subdomain);
+        this(Scope.NAMESPACED, shape, NameValidation::subdomain);
     }
 
     @Override
@@ -59,7 +59,7 @@ public class ObjectStrategy implements Strategy {
             }
         }
         if (generation) {
-            Tree.child(object, "metadata").put("generation", 1);
+            JsonTree.child(object, "metadata").put("generation", 1);
         }
     }
 
@@ -70,24 +70,24 @@ public class ObjectStrategy implements Strategy {
 
     /** Whether an update has counted the generation up. */
     protected static boolean generationDiffers(ObjectNode object, ObjectNode old) {
-        return Tree.number(object.path("metadata"), "generation", 0)
-                != Tree.number(old.path("metadata"), "generation", 0);
+        return JsonTree.number(object.path("metadata"), "generation", 0)
+                != JsonTree.number(old.path("metadata"), "generation", 0);
     }
 
     @Override
     public void prepareForUpdate(ObjectNode object, ObjectNode old) {
         if (status) {
-            Tree.carry(old, object, "status");
+            JsonTree.carry(old, object, "status");
         }
         if (generation) {
-            long before = Tree.number(old.path("metadata"), "generation", 0);
+            long before = JsonTree.number(old.path("metadata"), "generation", 0);
             boolean beginsDeletion = object.path("metadata").has("deletionTimestamp")
                     && !old.path("metadata").has("deletionTimestamp");
             long after = specChanged(object, old) || beginsDeletion ? before + 1 : before;
             if (after == 0) {
-                Tree.child(object, "metadata").remove("generation");
+                JsonTree.child(object, "metadata").remove("generation");
             } else {
-                Tree.child(object, "metadata").put("generation", after);
+                JsonTree.child(object, "metadata").put("generation", after);
             }
         }
     }
@@ -95,10 +95,10 @@ public class ObjectStrategy implements Strategy {
     @Override
     public void prepareForStatusUpdate(ObjectNode object, ObjectNode old, Instant now) {
         JsonNode newStatus = object.get("status");
-        ObjectNode metadata = Tree.child(object, "metadata");
-        ObjectNode before = Tree.child(old, "metadata");
-        Tree.carry(before, metadata, "generation");
-        keptByStatusUpdates().forEach(field -> Tree.carry(before, metadata, field));
+        ObjectNode metadata = JsonTree.child(object, "metadata");
+        ObjectNode before = JsonTree.child(old, "metadata");
+        JsonTree.carry(before, metadata, "generation");
+        keptByStatusUpdates().forEach(field -> JsonTree.carry(before, metadata, field));
         object.removeAll();
         for (Map.Entry<String, JsonNode> field : old.properties()) {
             object.set(field.getKey(), field.getValue());

@@ -35,7 +35,7 @@ public final class ResourceType {
     private final Strategy strategy;
     private final List<Column> columns;
     private final Map<String, Function<ObjectNode, String>> selectableFields;
-    private final Exposure exposure;
+    private final ResourceExposure exposure;
     private final Conversion conversion;
     private final boolean updateNeedsRevision;
     private final boolean createdByUpdate;
@@ -149,7 +149,7 @@ public final class ResourceType {
         return selectableFields;
     }
 
-    public Exposure exposure() {
+    public ResourceExposure exposure() {
         return exposure;
     }
 
@@ -201,7 +201,7 @@ public final class ResourceType {
         private Strategy strategy = new Strategy() {};
         private List<Column> columns = List.of();
         private final Map<String, Function<ObjectNode, String>> selectableFields = new LinkedHashMap<>();
-        private Exposure exposure = Exposure.STORED;
+        private ResourceExposure exposure = ResourceExposure.STORED;
         private Conversion conversion;
         private boolean updateNeedsRevision;
         private boolean createdByUpdate;
@@ -282,14 +282,14 @@ public final class ResourceType {
 
         /** The kind is only asked, never stored. */
         public Builder requestOnly() {
-            this.exposure = Exposure.REQUEST;
+            this.exposure = ResourceExposure.REQUEST;
             this.verbs = List.of("create");
             return this;
         }
 
         /** The kind is only the body of other kinds' subresources. */
         public Builder subresourceOnly() {
-            this.exposure = Exposure.SUBRESOURCE;
+            this.exposure = ResourceExposure.SUBRESOURCE;
             this.verbs = List.of();
             return this;
         }

@@ -13,7 +13,7 @@ final class AddressFunctions {
 
     static void addTo(FunctionLibrary library) {
         library.global("ip", OpaqueTypes.IP, a -> ip((String) a[0]), STRING)
-                .global("isIP", BOOL, a -> Trial.succeeds(() -> ip((String) a[0])), STRING)
+                .global("isIP", BOOL, a -> ParseCheck.succeeds(() -> ip((String) a[0])), STRING)
                 .global(
                         "ip.isCanonical",
                         BOOL,
@@ -27,7 +27,7 @@ final class AddressFunctions {
                 .member("isLinkLocalUnicast", BOOL, a -> ((IpAddress) a[0]).isLinkLocalUnicast(), OpaqueTypes.IP)
                 .member("isGlobalUnicast", BOOL, a -> ((IpAddress) a[0]).isGlobalUnicast(), OpaqueTypes.IP)
                 .global("cidr", OpaqueTypes.CIDR, a -> cidr((String) a[0]), STRING)
-                .global("isCIDR", BOOL, a -> Trial.succeeds(() -> cidr((String) a[0])), STRING)
+                .global("isCIDR", BOOL, a -> ParseCheck.succeeds(() -> cidr((String) a[0])), STRING)
                 .global("string", STRING, a -> a[0].toString(), OpaqueTypes.CIDR)
                 .member("ip", OpaqueTypes.IP, a -> ((IpPrefix) a[0]).address(), OpaqueTypes.CIDR)
                 .member("masked", OpaqueTypes.CIDR, a -> ((IpPrefix) a[0]).masked(), OpaqueTypes.CIDR)

@@ -8,7 +8,7 @@ import dev.cel.runtime.CelEvaluationException;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import org.nakhoda.api.cel.Expressions.Compiled;
+import org.nakhoda.api.cel.ExpressionCompiler.Compiled;
 import tools.jackson.databind.JsonNode;
 
 /** An expression of a policy or of a match condition, understood or not. Immutable. */
@@ -27,7 +27,7 @@ public final class AdmissionExpression {
     }
 
     /** One that cannot be understood, and says so whenever its value is asked for. */
-    public static AdmissionExpression faulty(String text, ExpressionFault fault) {
+    public static AdmissionExpression faulty(String text, ExpressionException fault) {
         return new AdmissionExpression(text, Optional.empty(), fault.getMessage());
     }
 
@@ -40,31 +40,31 @@ public final class AdmissionExpression {
     }
 
     /** Whether the value is true. */
-    public boolean holds(Activation activation) throws ExpressionFault {
+    public boolean holds(PolicyActivation activation) throws ExpressionException {
         return Boolean.TRUE.equals(value(activation));
     }
 
     /** The value if it is a string; empty for null or anything else. */
-    public Optional<String> text(Activation activation) throws ExpressionFault {
+    public Optional<String> text(PolicyActivation activation) throws ExpressionException {
         return value(activation) instanceof String value ? Optional.of(value) : Optional.empty();
     }
 
     /**
      * What the expression makes, as JSON.
      *
-     * @throws ExpressionFault also if the names of the types of an object do not lead to where they stand
+     * @throws ExpressionException also if the names of the types of an object do not lead to where they stand
      */
-    public JsonNode json(Activation activation) throws ExpressionFault {
+    public JsonNode json(PolicyActivation activation) throws ExpressionException {
         Object value = value(activation);
         try {
             if (value instanceof ConstructedObject object) {
-                object.checkTypes(Constructions.OBJECT);
+                object.checkTypes(ObjectConstructors.OBJECT);
             } else if (value instanceof Iterable<?> patches) {
                 patches.forEach(AdmissionExpression::checkPatch);
             }
-            return JsonOfValues.of(value);
+            return CelValueToJson.of(value);
         } catch (IllegalArgumentException e) {
-            throw new ExpressionFault(e.getMessage());
+            throw new ExpressionException(e.getMessage());
         }
     }
 
@@ -75,23 +75,23 @@ public final class AdmissionExpression {
         }
     }
 
-    Object value(Activation activation) throws ExpressionFault {
+    Object value(PolicyActivation activation) throws ExpressionException {
         if (compiled.isEmpty()) {
-            throw new ExpressionFault(fault);
+            throw new ExpressionException(fault);
         }
         if (activation.cost().exhausted()) {
-            throw new ExpressionFault("validation failed due to running out of cost budget,"
+            throw new ExpressionException("validation failed due to running out of cost budget,"
                     + " no further validation rules will be run");
         }
         try {
             Object value = compiled.get().value(activation.variables(), activation.cost());
             return value == null ? NullValue.NULL_VALUE : value;
-        } catch (EvaluationFault e) {
-            throw new ExpressionFault("expression '" + text + "' resulted in error: " + why(e));
+        } catch (EvaluationFailure e) {
+            throw new ExpressionException("expression '" + text + "' resulted in error: " + why(e));
         }
     }
 
-    private static String why(EvaluationFault fault) {
+    private static String why(EvaluationFailure fault) {
         String message = POSITION.matcher(String.valueOf(fault.getMessage())).replaceFirst("");
         if (fault.getCause() instanceof CelEvaluationException cause) {
             Matcher quoted = QUOTED.matcher(message);

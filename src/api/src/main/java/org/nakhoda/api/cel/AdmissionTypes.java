@@ -63,8 +63,8 @@ final class AdmissionTypes implements CelTypeProvider {
         if (name.equals(VARIABLES)) {
             return Optional.of(struct(VARIABLES, variables));
         }
-        if (constructs && Constructions.isConstructed(name)) {
-            return Optional.of(Constructions.type(name, constructed));
+        if (constructs && ObjectConstructors.isConstructed(name)) {
+            return Optional.of(ObjectConstructors.type(name, constructed));
         }
         StructType known = KNOWN.get(name);
         return known == null ? kinds.find(name) : Optional.of(known);

@@ -23,18 +23,18 @@ final class AuthorizerFunctions {
 
     private AuthorizerFunctions() {}
 
-    private record PathCheck(Rights asker, String path) {
-        Rights.Answer check(String verb) {
+    private record PathCheck(CelAuthorizer asker, String path) {
+        CelAuthorizer.Answer check(String verb) {
             return asker.onPath(verb, path);
         }
     }
 
-    private record GroupCheck(Rights asker, String group) {}
+    private record GroupCheck(CelAuthorizer asker, String group) {}
 
     /** A question about a resource that lacks only the verb. */
     record ResourceCheck(
-            Rights asker, String group, String resource, String subresource, String namespace, String name) {
-        Rights.Answer check(String verb) {
+            CelAuthorizer asker, String group, String resource, String subresource, String namespace, String name) {
+        CelAuthorizer.Answer check(String verb) {
             return asker.onResource(verb, group, resource, subresource, namespace, name);
         }
 
@@ -71,12 +71,17 @@ final class AuthorizerFunctions {
 
     private static FunctionLibrary library() {
         return new FunctionLibrary()
-                .member("path", PATH_CHECK, a -> path((Rights) a[0], (String) a[1]), AUTHORIZER, STRING)
-                .member("group", GROUP_CHECK, a -> new GroupCheck((Rights) a[0], (String) a[1]), AUTHORIZER, STRING)
+                .member("path", PATH_CHECK, a -> path((CelAuthorizer) a[0], (String) a[1]), AUTHORIZER, STRING)
+                .member(
+                        "group",
+                        GROUP_CHECK,
+                        a -> new GroupCheck((CelAuthorizer) a[0], (String) a[1]),
+                        AUTHORIZER,
+                        STRING)
                 .member(
                         "serviceAccount",
                         AUTHORIZER,
-                        a -> ((Rights) a[0]).ofServiceAccount((String) a[1], (String) a[2]),
+                        a -> ((CelAuthorizer) a[0]).ofServiceAccount((String) a[1], (String) a[2]),
                         AUTHORIZER,
                         STRING,
                         STRING)
@@ -113,13 +118,13 @@ final class AuthorizerFunctions {
                         STRING)
                 .member("check", DECISION, a -> ((PathCheck) a[0]).check((String) a[1]), PATH_CHECK, STRING)
                 .member("check", DECISION, a -> ((ResourceCheck) a[0]).check((String) a[1]), RESOURCE_CHECK, STRING)
-                .member("allowed", BOOL, a -> ((Rights.Answer) a[0]).allowed(), DECISION)
-                .member("reason", STRING, a -> ((Rights.Answer) a[0]).reason(), DECISION)
+                .member("allowed", BOOL, a -> ((CelAuthorizer.Answer) a[0]).allowed(), DECISION)
+                .member("reason", STRING, a -> ((CelAuthorizer.Answer) a[0]).reason(), DECISION)
                 .member("errored", BOOL, a -> false, DECISION)
                 .member("error", STRING, a -> "", DECISION);
     }
 
-    private static PathCheck path(Rights asker, String path) {
+    private static PathCheck path(CelAuthorizer asker, String path) {
         if (path.isEmpty()) {
             throw new IllegalArgumentException("path must not be empty");
         }

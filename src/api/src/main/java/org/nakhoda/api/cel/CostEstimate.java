@@ -18,19 +18,19 @@ import java.util.List;
  */
 final class CostEstimate {
     private final CelAbstractSyntaxTree tree;
-    private final ValueSizes values;
+    private final ExpressionSizeEstimates values;
 
-    private CostEstimate(CelAbstractSyntaxTree tree, DeclaredSizes root) {
+    private CostEstimate(CelAbstractSyntaxTree tree, SchemaSizeEstimates root) {
         this.tree = tree;
-        this.values = new ValueSizes(tree, root);
+        this.values = new ExpressionSizeEstimates(tree, root);
     }
 
     /** @param root sizes of the value that is {@code self}, and {@code oldSelf}; null if nothing is known */
-    static long most(CelAbstractSyntaxTree tree, DeclaredSizes root) {
+    static long most(CelAbstractSyntaxTree tree, SchemaSizeEstimates root) {
         return new CostEstimate(tree, root).cost(tree.getExpr()).max();
     }
 
-    private Bounds cost(CelExpr expr) {
+    private CostRange cost(CelExpr expr) {
         return switch (expr.getKind()) {
             case IDENT -> ident(expr);
             case SELECT -> select(expr);
@@ -38,49 +38,50 @@ final class CostEstimate {
             case LIST -> list(expr);
             case MAP -> map(expr);
             case STRUCT -> {
-                Bounds sum = Bounds.exactly(CostPlan.STRUCT);
+                CostRange sum = CostRange.exactly(CostPlan.STRUCT);
                 for (CelExpr.CelStruct.Entry field : expr.struct().entries()) {
                     sum = sum.plus(cost(field.value()));
                 }
                 yield sum;
             }
             case COMPREHENSION -> isBinding(expr.comprehension()) ? binding(expr) : comprehension(expr);
-            default -> Bounds.NONE;
+            default -> CostRange.NONE;
         };
     }
 
-    private Bounds ident(CelExpr expr) {
+    private CostRange ident(CelExpr expr) {
         values.name(expr);
-        return Bounds.ONE;
+        return CostRange.ONE;
     }
 
-    private Bounds select(CelExpr expr) {
+    private CostRange select(CelExpr expr) {
         CelExpr operand = expr.select().operand();
-        Bounds sum = cost(operand);
+        CostRange sum = cost(operand);
         if (expr.select().testOnly()) {
             return sum;
         }
         values.reach(expr, operand, expr.select().field());
         CelKind kind = values.type(operand).kind();
         boolean looked = kind == CelKind.MAP || kind == CelKind.STRUCT || kind == CelKind.TYPE_PARAM;
-        return looked ? sum.plus(Bounds.ONE) : sum;
+        return looked ? sum.plus(CostRange.ONE) : sum;
     }
 
-    private Bounds list(CelExpr expr) {
-        Bounds sum = Bounds.exactly(CostPlan.LIST);
-        Bounds size = null;
+    private CostRange list(CelExpr expr) {
+        CostRange sum = CostRange.exactly(CostPlan.LIST);
+        CostRange size = null;
         for (CelExpr element : expr.list().elements()) {
             sum = sum.plus(cost(element));
             size = union(size, values.sizeOrUnknown(element));
         }
-        values.setEntries(expr, new ValueSizes.Entries(true, Bounds.ONE, size == null ? Bounds.NONE : size));
+        values.setEntries(
+                expr, new ExpressionSizeEstimates.Entries(true, CostRange.ONE, size == null ? CostRange.NONE : size));
         return sum;
     }
 
-    private Bounds map(CelExpr expr) {
-        Bounds sum = Bounds.exactly(CostPlan.MAP);
-        Bounds keys = null;
-        Bounds contents = null;
+    private CostRange map(CelExpr expr) {
+        CostRange sum = CostRange.exactly(CostPlan.MAP);
+        CostRange keys = null;
+        CostRange contents = null;
         for (CelExpr.CelMap.Entry entry : expr.map().entries()) {
             sum = sum.plus(cost(entry.key())).plus(cost(entry.value()));
             keys = union(keys, values.sizeOrUnknown(entry.key()));
@@ -88,18 +89,18 @@ final class CostEstimate {
         }
         values.setEntries(
                 expr,
-                new ValueSizes.Entries(
-                        false, keys == null ? Bounds.NONE : keys, contents == null ? Bounds.NONE : contents));
+                new ExpressionSizeEstimates.Entries(
+                        false, keys == null ? CostRange.NONE : keys, contents == null ? CostRange.NONE : contents));
         return sum;
     }
 
-    private static Bounds union(Bounds known, Bounds other) {
+    private static CostRange union(CostRange known, CostRange other) {
         return known == null ? other : known.or(other);
     }
 
-    private Bounds comprehension(CelExpr expr) {
+    private CostRange comprehension(CelExpr expr) {
         CelComprehension loop = expr.comprehension();
-        Bounds sum = cost(loop.iterRange()).plus(cost(loop.accuInit()));
+        CostRange sum = cost(loop.iterRange()).plus(cost(loop.accuInit()));
         values.push(loop.accuVar(), values.of(loop.accuInit()));
         boolean two = !loop.iterVar2().isEmpty();
         if (two) {
@@ -112,14 +113,14 @@ final class CostEstimate {
                             ? values.valueOf(loop.iterRange())
                             : values.keyOf(loop.iterRange()));
         }
-        Bounds once = cost(loop.loopCondition()).plus(cost(loop.loopStep()));
+        CostRange once = cost(loop.loopCondition()).plus(cost(loop.loopStep()));
         values.pop(loop.iterVar());
         if (two) {
             values.pop(loop.iterVar2());
         }
         sum = sum.plus(cost(loop.result()));
         values.pop(loop.accuVar());
-        Bounds times = values.sizeOrUnknown(loop.iterRange());
+        CostRange times = values.sizeOrUnknown(loop.iterRange());
         switch (loop.accuInit().getKind()) {
             case CONSTANT -> values.setSize(expr, values.size(loop.accuInit()));
             case LIST, MAP -> {
@@ -138,12 +139,12 @@ final class CostEstimate {
                 && loop.loopCondition().getKind() == Kind.CONSTANT
                 && loop.loopCondition().constant().getKind() == CelConstant.Kind.BOOLEAN_VALUE
                 && !loop.loopCondition().constant().booleanValue()
-                && !ValueSizes.isAccumulator(loop.accuVar());
+                && !ExpressionSizeEstimates.isAccumulator(loop.accuVar());
     }
 
-    private Bounds binding(CelExpr expr) {
+    private CostRange binding(CelExpr expr) {
         CelComprehension loop = expr.comprehension();
-        Bounds sum = cost(loop.iterRange()).plus(cost(loop.accuInit()));
+        CostRange sum = cost(loop.iterRange()).plus(cost(loop.accuInit()));
         values.push(loop.accuVar(), values.of(loop.accuInit()));
         sum = sum.plus(cost(loop.result()));
         values.pop(loop.accuVar());
@@ -152,46 +153,47 @@ final class CostEstimate {
         return sum;
     }
 
-    private Bounds call(CelExpr expr) {
+    private CostRange call(CelExpr expr) {
         CelCall call = expr.call();
         if (call.function().equals("dyn")) {
             CelExpr value = call.args().get(0);
-            Bounds sum = cost(value).plus(Bounds.ONE);
+            CostRange sum = cost(value).plus(CostRange.ONE);
             values.setSize(expr, values.size(value));
             values.setEntries(expr, values.entries(value));
             return sum;
         }
-        List<Bounds> costs = new ArrayList<>();
-        List<CallEstimates.Argument> arguments = new ArrayList<>();
+        List<CostRange> costs = new ArrayList<>();
+        List<EstimatedCallCosts.Argument> arguments = new ArrayList<>();
         for (CelExpr argument : call.args()) {
             costs.add(cost(argument));
             arguments.add(values.argument(argument));
         }
-        Bounds sum = Bounds.NONE;
-        CallEstimates.Argument target = null;
+        CostRange sum = CostRange.NONE;
+        EstimatedCallCosts.Argument target = null;
         if (call.target().isPresent()) {
             sum = cost(call.target().get());
             target = values.argument(call.target().get());
         }
-        Bounds most = null;
-        Bounds result = null;
+        CostRange most = null;
+        CostRange result = null;
         List<String> overloads = tree.getReference(expr.id())
                 .map(CelReference::overloadIds)
                 .map(List::copyOf)
                 .orElse(List.of());
         for (String overload : overloads) {
-            CallEstimates.Estimate estimate = CallEstimates.of(call.function(), target, arguments);
+            EstimatedCallCosts.Estimate estimate = EstimatedCallCosts.of(call.function(), target, arguments);
             if (estimate == null) {
                 estimate = standard(expr, overload, target, arguments, costs);
             } else {
-                estimate = new CallEstimates.Estimate(estimate.cost().plus(sum(costs)), estimate.result());
+                estimate = new EstimatedCallCosts.Estimate(estimate.cost().plus(sum(costs)), estimate.result());
             }
             most = union(most, estimate.cost());
             if (estimate.result() != null) {
                 result = union(result, estimate.result());
             }
             if (overload.equals("index_list") || overload.equals("index_map")) {
-                ValueSizes.Entries indexed = values.entries(call.args().get(0));
+                ExpressionSizeEstimates.Entries indexed =
+                        values.entries(call.args().get(0));
                 result = indexed == null ? null : indexed.value();
                 values.reach(expr, call.args().get(0), overload.equals("index_list") ? "@items" : "@values");
             }
@@ -200,53 +202,58 @@ final class CostEstimate {
             }
         }
         values.setSize(expr, result);
-        return most == null ? Bounds.NONE : sum.plus(most);
+        return most == null ? CostRange.NONE : sum.plus(most);
     }
 
-    private CallEstimates.Estimate standard(
+    private EstimatedCallCosts.Estimate standard(
             CelExpr expr,
             String overload,
-            CallEstimates.Argument target,
-            List<CallEstimates.Argument> arguments,
-            List<Bounds> costs) {
-        Bounds all = sum(costs);
-        Bounds first = arguments.isEmpty() ? Bounds.UNKNOWN : arguments.get(0).size();
-        Bounds second = arguments.size() < 2 ? Bounds.UNKNOWN : arguments.get(1).size();
+            EstimatedCallCosts.Argument target,
+            List<EstimatedCallCosts.Argument> arguments,
+            List<CostRange> costs) {
+        CostRange all = sum(costs);
+        CostRange first =
+                arguments.isEmpty() ? CostRange.UNKNOWN : arguments.get(0).size();
+        CostRange second =
+                arguments.size() < 2 ? CostRange.UNKNOWN : arguments.get(1).size();
         return switch (overload) {
-            case "string_to_bytes" -> estimate(first, all, new Bounds(first.min(), Bounds.product(first.max(), 4)));
-            case "bytes_to_string" -> estimate(first, all, new Bounds(first.min() / 4, first.max()));
+            case "string_to_bytes" ->
+                estimate(first, all, new CostRange(first.min(), CostRange.product(first.max(), 4)));
+            case "bytes_to_string" -> estimate(first, all, new CostRange(first.min() / 4, first.max()));
             case "strings_quote" ->
                 estimate(
                         first,
                         all,
-                        new Bounds(Bounds.sum(first.min(), 2), Bounds.sum(Bounds.product(first.max(), 2), 2)));
+                        new CostRange(
+                                CostRange.sum(first.min(), 2), CostRange.sum(CostRange.product(first.max(), 2), 2)));
             case "starts_with_string", "ends_with_string" -> estimate(first, all, null);
-            case "in_list" -> CallEstimates.Estimate.of(second.plus(all));
+            case "in_list" -> EstimatedCallCosts.Estimate.of(second.plus(all));
             case "matches", "matches_string" -> {
-                Bounds text = target == null ? first : target.size();
-                Bounds pattern = target == null ? second : first;
-                yield CallEstimates.Estimate.of(CallEstimates.characters(text.plus(Bounds.ONE))
-                        .times(pattern.times(CallCharges.PER_PATTERN_CHARACTER))
+                CostRange text = target == null ? first : target.size();
+                CostRange pattern = target == null ? second : first;
+                yield EstimatedCallCosts.Estimate.of(EstimatedCallCosts.characters(text.plus(CostRange.ONE))
+                        .times(pattern.times(RuntimeCallCosts.PER_PATTERN_CHARACTER))
                         .plus(all));
             }
             case "contains_string" ->
-                CallEstimates.Estimate.of(CallEstimates.characters(target.size())
-                        .times(CallEstimates.characters(first))
+                EstimatedCallCosts.Estimate.of(EstimatedCallCosts.characters(target.size())
+                        .times(EstimatedCallCosts.characters(first))
                         .plus(all));
             case "logical_or", "logical_and" ->
-                CallEstimates.Estimate.of(new Bounds(costs.get(0).min(), all.max()));
+                EstimatedCallCosts.Estimate.of(new CostRange(costs.get(0).min(), all.max()));
             case "conditional" -> conditional(expr, arguments, costs);
             case "add_string", "add_bytes" -> {
-                Bounds result = first.plus(second);
+                CostRange result = first.plus(second);
                 yield estimate(result, all, result);
             }
             case "add_list" -> {
                 CelCall call = expr.call();
-                ValueSizes.Entries left = values.entries(call.args().get(0));
+                ExpressionSizeEstimates.Entries left =
+                        values.entries(call.args().get(0));
                 values.setEntries(
                         expr,
                         left == null ? null : left.or(values.entries(call.args().get(1))));
-                yield new CallEstimates.Estimate(Bounds.ONE.plus(all), first.plus(second));
+                yield new EstimatedCallCosts.Estimate(CostRange.ONE.plus(all), first.plus(second));
             }
             case "less_string",
                     "greater_string",
@@ -259,28 +266,29 @@ final class CostEstimate {
                     "equals",
                     "not_equals" -> {
                 long most = Math.min(first.max(), second.max());
-                yield estimate(new Bounds(most > 0 ? 1 : 0, most), all, null);
+                yield estimate(new CostRange(most > 0 ? 1 : 0, most), all, null);
             }
-            default -> CallEstimates.Estimate.of(Bounds.ONE.plus(all));
+            default -> EstimatedCallCosts.Estimate.of(CostRange.ONE.plus(all));
         };
     }
 
-    private static CallEstimates.Estimate estimate(Bounds traversed, Bounds arguments, Bounds result) {
-        return new CallEstimates.Estimate(CallEstimates.characters(traversed).plus(arguments), result);
+    private static EstimatedCallCosts.Estimate estimate(CostRange traversed, CostRange arguments, CostRange result) {
+        return new EstimatedCallCosts.Estimate(
+                EstimatedCallCosts.characters(traversed).plus(arguments), result);
     }
 
-    private CallEstimates.Estimate conditional(
-            CelExpr expr, List<CallEstimates.Argument> arguments, List<Bounds> costs) {
-        ValueSizes.Entries yes = values.entries(expr.call().args().get(1));
+    private EstimatedCallCosts.Estimate conditional(
+            CelExpr expr, List<EstimatedCallCosts.Argument> arguments, List<CostRange> costs) {
+        ExpressionSizeEstimates.Entries yes = values.entries(expr.call().args().get(1));
         values.setEntries(
                 expr,
                 yes == null ? null : yes.or(values.entries(expr.call().args().get(2))));
-        return new CallEstimates.Estimate(
+        return new EstimatedCallCosts.Estimate(
                 costs.get(0).plus(costs.get(1).or(costs.get(2))),
                 arguments.get(1).size().or(arguments.get(2).size()));
     }
 
-    private static Bounds sum(List<Bounds> costs) {
-        return costs.stream().reduce(Bounds.NONE, Bounds::plus);
+    private static CostRange sum(List<CostRange> costs) {
+        return costs.stream().reduce(CostRange.NONE, CostRange::plus);
     }
 }

@@ -29,7 +29,7 @@ final class CostMeter implements CelEvaluationListener {
 
     /** To be asked when the evaluation is over as well: an operator of the language may have hidden the exception. */
     boolean exceeded() {
-        return spent > Cost.PER_EXPRESSION;
+        return spent > CostBudget.PER_EXPRESSION;
     }
 
     @Override

@@ -13,7 +13,7 @@ import java.util.Set;
 /**
  * What each step of a checked expression costs when it is taken: one to look up a variable or a field, a constant for each
  * value that is made, nothing for constants, for presence tests and for what only chooses between other steps, and for calls
- * what {@link CallCharges} says. Immutable; made once for an expression.
+ * what {@link RuntimeCallCosts} says. Immutable; made once for an expression.
  */
 final class CostPlan {
     static final long LIST = 10;
@@ -30,7 +30,7 @@ final class CostPlan {
      * @param charge null if the step has a fixed cost
      */
     @SuppressWarnings("ArrayRecordComponent") // never compared
-    private record Step(long fixed, int[] arguments, CallCharges.Charge charge) {
+    private record Step(long fixed, int[] arguments, RuntimeCallCosts.Charge charge) {
         static Step fixed(long cost) {
             return new Step(cost, null, null);
         }
@@ -83,7 +83,7 @@ final class CostPlan {
         return new Step(
                 0,
                 arguments.stream().mapToInt(argument -> (int) argument.id()).toArray(),
-                CallCharges.of(call.function(), overloads.size() == 1 ? overloads.get(0) : ""));
+                RuntimeCallCosts.of(call.function(), overloads.size() == 1 ? overloads.get(0) : ""));
     }
 
     /** What depends on constants alone is taken as computed before an evaluation begins. */

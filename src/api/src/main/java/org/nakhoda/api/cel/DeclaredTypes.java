@@ -13,7 +13,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
-import org.nakhoda.api.catalogue.Tree;
+import org.nakhoda.api.catalogue.JsonTree;
 import tools.jackson.databind.JsonNode;
 
 /**
@@ -36,19 +36,19 @@ final class DeclaredTypes implements CelTypeProvider {
     }
 
     private CelType type(JsonNode schema, String name, boolean resource) {
-        if (Tree.flag(schema, "x-kubernetes-int-or-string")) {
+        if (JsonTree.flag(schema, "x-kubernetes-int-or-string")) {
             return SimpleType.DYN;
         }
-        return switch (Tree.text(schema, "type")) {
+        return switch (JsonTree.text(schema, "type")) {
             case "boolean" -> SimpleType.BOOL;
             case "integer" -> SimpleType.INT;
             case "number" -> SimpleType.DOUBLE;
-            case "string" -> text(Tree.text(schema, "format"));
+            case "string" -> text(JsonTree.text(schema, "format"));
             case "array" -> {
                 CelType items = type(schema.path("items"), name + ".@idx", false);
                 yield items == null ? null : ListType.create(items);
             }
-            case "object" -> object(schema, name, resource || Tree.flag(schema, "x-kubernetes-embedded-resource"));
+            case "object" -> object(schema, name, resource || JsonTree.flag(schema, "x-kubernetes-embedded-resource"));
             default -> null;
         };
     }
@@ -72,7 +72,7 @@ final class DeclaredTypes implements CelTypeProvider {
         for (Map.Entry<String, JsonNode> property : schema.path("properties").properties()) {
             CelType type = type(property.getValue(), name + "." + property.getKey(), false);
             if (type != null) {
-                Identifiers.escaped(property.getKey()).ifPresent(id -> fields.put(id, type));
+                IdentifierEscaping.escaped(property.getKey()).ifPresent(id -> fields.put(id, type));
             }
         }
         if (resource) {

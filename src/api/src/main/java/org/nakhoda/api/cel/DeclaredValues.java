@@ -12,7 +12,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import org.nakhoda.api.apiextensions.FormattedDuration;
-import org.nakhoda.api.catalogue.Tree;
+import org.nakhoda.api.catalogue.JsonTree;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.MissingNode;
 
@@ -28,22 +28,22 @@ final class DeclaredValues {
     /** @param schema a missing node if nothing is known of the value */
     static Object of(JsonNode schema, JsonNode value, boolean resource) {
         if (value.isObject()) {
-            return object(schema, value, resource || Tree.flag(schema, "x-kubernetes-embedded-resource"));
+            return object(schema, value, resource || JsonTree.flag(schema, "x-kubernetes-embedded-resource"));
         }
         if (value.isArray()) {
             List<Object> items = new ArrayList<>(value.size());
             value.forEach(item -> items.add(of(schema.path("items"), item, false)));
-            return switch (Tree.text(schema, "x-kubernetes-list-type")) {
+            return switch (JsonTree.text(schema, "x-kubernetes-list-type")) {
                 case "set" -> UnorderedList.set(items);
                 case "map" -> UnorderedList.map(items, keys(schema));
                 default -> items;
             };
         }
         if (value.isString()) {
-            return text(Tree.text(schema, "format"), value.asString());
+            return text(JsonTree.text(schema, "format"), value.asString());
         }
         if (value.isNumber()) {
-            return number(Tree.text(schema, "type"), value);
+            return number(JsonTree.text(schema, "type"), value);
         }
         return value.isBoolean() ? (Object) value.asBoolean() : NullValue.NULL_VALUE;
     }
@@ -52,7 +52,7 @@ final class DeclaredValues {
         List<String> keys = new ArrayList<>();
         for (JsonNode key : schema.path("x-kubernetes-list-map-keys")) {
             String name = key.asString("");
-            keys.add(Identifiers.escaped(name).orElse(name));
+            keys.add(IdentifierEscaping.escaped(name).orElse(name));
         }
         return keys;
     }
@@ -91,7 +91,7 @@ final class DeclaredValues {
             } else if (resource && name.equals("metadata")) {
                 fields.put(name, names(entry.getValue()));
             } else if (properties.has(name) || resource && (name.equals("kind") || name.equals("apiVersion"))) {
-                Identifiers.escaped(name)
+                IdentifierEscaping.escaped(name)
                         .ifPresent(id -> fields.put(id, of(properties.path(name), entry.getValue(), false)));
             }
         }

@@ -1,7 +1,7 @@
 package org.nakhoda.api.cel;
 
 import java.util.Map;
-import org.nakhoda.api.apiextensions.SchemaRules;
+import org.nakhoda.api.apiextensions.CelValidationRules;
 import org.nakhoda.api.validation.FieldErrors;
 import org.nakhoda.api.validation.FieldPath;
 import tools.jackson.databind.JsonNode;
@@ -11,7 +11,7 @@ final class DefaultValues {
     private DefaultValues() {}
 
     static void judge(JsonNode schema, FieldPath path, FieldErrors errors) {
-        if (schema.hasNonNull("default") && SchemaRules.statedIn(schema)) {
+        if (schema.hasNonNull("default") && CelValidationRules.statedIn(schema)) {
             RuleCompiler.ofPart(schema).judge(schema.path("default"), path.child("default"), errors);
         }
         if (schema.path("items").isObject()) {

@@ -11,26 +11,26 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Function;
-import org.nakhoda.api.validation.Names;
+import org.nakhoda.api.validation.NameValidation;
 
 /**
  * A format that expressions know by its name.
  *
- * @param patternLength of the pattern that a text is charged for, see {@link CallCharges}
+ * @param patternLength of the pattern that a text is charged for, see {@link RuntimeCallCosts}
  * @param fault says what is wrong with a text, null if nothing is
  */
 record NamedFormat(String name, int patternLength, Function<String, String> fault) {
     static final Map<String, NamedFormat> ALL = new LinkedHashMap<>();
 
     static {
-        add("dns1123Label", 30, Names::label);
-        add("dns1123Subdomain", 60, Names::subdomain);
-        add("dns1035Label", 30, Names::dns1035Label);
-        add("qualifiedName", 60, Names::qualified);
-        add("labelValue", 40, Names::labelValue);
-        add("dns1123LabelPrefix", 30, text -> Names.label(withoutDash(text)));
-        add("dns1123SubdomainPrefix", 60, text -> Names.subdomain(withoutDash(text)));
-        add("dns1035LabelPrefix", 30, text -> Names.dns1035Label(withoutDash(text)));
+        add("dns1123Label", 30, NameValidation::label);
+        add("dns1123Subdomain", 60, NameValidation::subdomain);
+        add("dns1035Label", 30, NameValidation::dns1035Label);
+        add("qualifiedName", 60, NameValidation::qualified);
+        add("labelValue", 40, NameValidation::labelValue);
+        add("dns1123LabelPrefix", 30, text -> NameValidation.label(withoutDash(text)));
+        add("dns1123SubdomainPrefix", 60, text -> NameValidation.subdomain(withoutDash(text)));
+        add("dns1035LabelPrefix", 30, text -> NameValidation.dns1035Label(withoutDash(text)));
         add("uri", 1000, parsed("uri", NamedFormat::uri));
         add(
                 "uuid",

@@ -5,7 +5,7 @@ import dev.cel.common.types.OptionalType;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import org.nakhoda.api.catalogue.Tree;
+import org.nakhoda.api.catalogue.JsonTree;
 import org.nakhoda.api.validation.FieldErrors;
 import org.nakhoda.api.validation.FieldPath;
 import tools.jackson.databind.JsonNode;
@@ -27,7 +27,7 @@ final class RuleCompiler {
     private record Place(FieldPath path, boolean resource, FieldPath uncorrelatable, long times) {
         Place below(FieldPath other, long factor) {
             boolean unbounded = times == UNBOUNDED || factor == UNBOUNDED;
-            return new Place(other, false, uncorrelatable, unbounded ? UNBOUNDED : Bounds.product(times, factor));
+            return new Place(other, false, uncorrelatable, unbounded ? UNBOUNDED : CostRange.product(times, factor));
         }
 
         Place uncorrelated() {
@@ -81,7 +81,7 @@ final class RuleCompiler {
             tree.values(compile(additional, place.below(path.child("additionalProperties"), entries)));
         }
         if (schema.path("items").isObject()) {
-            boolean keyed = Tree.text(schema, "x-kubernetes-list-type").equals("map");
+            boolean keyed = JsonTree.text(schema, "x-kubernetes-list-type").equals("map");
             Place list = keyed ? place : place.uncorrelated();
             tree.items(compile(schema.path("items"), list.below(path.child("items"), stated(schema, "maxItems"))));
         }
@@ -101,17 +101,17 @@ final class RuleCompiler {
             errors.invalid(path, schema.path(RULES), "rules need a schema that says of which type the value is");
             return List.of();
         }
-        DeclaredSizes sizes = costs == null ? null : DeclaredSizes.of(schema, place.resource());
+        SchemaSizeEstimates sizes = costs == null ? null : SchemaSizeEstimates.of(schema, place.resource());
         List<SchemaRule> rules = new ArrayList<>();
-        Expressions plain = null;
-        Expressions optional = null;
+        ExpressionCompiler plain = null;
+        ExpressionCompiler optional = null;
         int at = 0;
         for (JsonNode stated : schema.path(RULES)) {
             FieldPath here = path.index(at++);
-            if (!StatedRule.check(stated, schema, here, errors)) {
+            if (!RuleFieldValidation.check(stated, schema, here, errors)) {
                 continue;
             }
-            boolean optionalOld = Tree.flag(stated, "optionalOldSelf");
+            boolean optionalOld = JsonTree.flag(stated, "optionalOldSelf");
             if (optionalOld && optional == null) {
                 optional = over(types, self, OptionalType.create(self));
             } else if (!optionalOld && plain == null) {
@@ -124,7 +124,7 @@ final class RuleCompiler {
                     estimate(rule, sizes, place.times(), here);
                 }
                 transition(rule, place, here);
-            } catch (Expressions.CompilationFault e) {
+            } catch (ExpressionCompiler.CompilationFault e) {
                 errors.invalid(here.child(e.field()), stated, e.getMessage());
             }
         }
@@ -132,11 +132,11 @@ final class RuleCompiler {
     }
 
     /** A message is computed once for an object at fault, a rule for each of its values. */
-    private void estimate(SchemaRule rule, DeclaredSizes sizes, long times, FieldPath path) {
+    private void estimate(SchemaRule rule, SchemaSizeEstimates sizes, long times, FieldPath path) {
         long once = CostEstimate.most(rule.rule().tree(), sizes);
         costs.add(
                 "rule",
-                Bounds.product(once, times == UNBOUNDED ? sizes.cardinality() : times),
+                CostRange.product(once, times == UNBOUNDED ? sizes.cardinality() : times),
                 path.child("rule"),
                 errors);
         if (rule.message() != null) {
@@ -163,7 +163,7 @@ final class RuleCompiler {
         }
     }
 
-    private static Expressions over(DeclaredTypes types, CelType self, CelType old) {
-        return Expressions.over(types, Map.of(SchemaRule.SELF, self, SchemaRule.OLD_SELF, old));
+    private static ExpressionCompiler over(DeclaredTypes types, CelType self, CelType old) {
+        return ExpressionCompiler.over(types, Map.of(SchemaRule.SELF, self, SchemaRule.OLD_SELF, old));
     }
 }

@@ -23,7 +23,7 @@ final class RuleCosts {
         if (cost > PER_RULE) {
             errors.forbidden(path, tooMuch("estimated " + what + " cost", cost, PER_RULE));
         }
-        total = Bounds.sum(total, cost);
+        total = CostRange.sum(total, cost);
         if (cost >= PER_SCHEMA / 100) {
             expensive.add(new Estimated(path, cost));
         }

@@ -3,8 +3,8 @@ package org.nakhoda.api.cel;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import org.nakhoda.api.apiextensions.Correlation;
-import org.nakhoda.api.catalogue.Tree;
+import org.nakhoda.api.apiextensions.CorrelatedValue;
+import org.nakhoda.api.catalogue.JsonTree;
 import org.nakhoda.api.validation.FieldErrors;
 import org.nakhoda.api.validation.FieldPath;
 import tools.jackson.databind.JsonNode;
@@ -43,12 +43,12 @@ final class RuleTree {
     }
 
     void judge(JsonNode object, JsonNode old, FieldErrors errors) {
-        judge(object, Correlation.of(schema, object, old), FieldPath.ROOT, new Cost(), errors);
+        judge(object, CorrelatedValue.of(schema, object, old), FieldPath.ROOT, new CostBudget(), errors);
     }
 
     /** Of a part of an object that is new. */
     void judge(JsonNode value, FieldPath path, FieldErrors errors) {
-        judge(value, Correlation.NONE, path, new Cost(), errors);
+        judge(value, CorrelatedValue.NONE, path, new CostBudget(), errors);
     }
 
     /**
@@ -56,7 +56,7 @@ final class RuleTree {
      *
      * @return false if nothing more can be evaluated
      */
-    private boolean judge(JsonNode value, Correlation before, FieldPath path, Cost cost, FieldErrors errors) {
+    private boolean judge(JsonNode value, CorrelatedValue before, FieldPath path, CostBudget cost, FieldErrors errors) {
         if (value.isNull()) {
             return true;
         }
@@ -79,7 +79,8 @@ final class RuleTree {
         return more;
     }
 
-    private boolean judgeRules(JsonNode value, Correlation before, FieldPath path, Cost cost, FieldErrors errors) {
+    private boolean judgeRules(
+            JsonNode value, CorrelatedValue before, FieldPath path, CostBudget cost, FieldErrors errors) {
         Object self = null;
         Object old = null;
         for (SchemaRule rule : rules) {
@@ -90,7 +91,7 @@ final class RuleTree {
                 self = DeclaredValues.of(schema, value, resource);
                 old = before.old() == null ? null : DeclaredValues.of(schema, before.old(), resource);
             }
-            if (!rule.judge(self, old, Tree.text(schema, "type"), path, cost, errors)) {
+            if (!rule.judge(self, old, JsonTree.text(schema, "type"), path, cost, errors)) {
                 return false;
             }
         }

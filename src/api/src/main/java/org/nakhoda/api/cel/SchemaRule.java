@@ -6,7 +6,7 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import org.nakhoda.api.apiextensions.SchemaPath;
-import org.nakhoda.api.catalogue.Tree;
+import org.nakhoda.api.catalogue.JsonTree;
 import org.nakhoda.api.validation.FieldErrors;
 import org.nakhoda.api.validation.FieldPath;
 import tools.jackson.databind.JsonNode;
@@ -24,8 +24,8 @@ record SchemaRule(
         boolean transition,
         boolean optionalOld,
         String below,
-        Expressions.Compiled rule,
-        Expressions.Compiled message) {
+        ExpressionCompiler.Compiled rule,
+        ExpressionCompiler.Compiled message) {
     static final String SELF = "self";
     static final String OLD_SELF = "oldSelf";
     private static final int MESSAGE_LENGTH = 5 * 1024;
@@ -35,20 +35,20 @@ record SchemaRule(
      * @param schema of the values that the rule judges
      * @param expressions over {@code self} and {@code oldSelf}
      */
-    static SchemaRule compile(JsonNode stated, JsonNode schema, Expressions expressions)
-            throws Expressions.CompilationFault {
-        Expressions.Compiled rule = expressions.compile("rule", Tree.text(stated, "rule"), SimpleType.BOOL);
+    static SchemaRule compile(JsonNode stated, JsonNode schema, ExpressionCompiler expressions)
+            throws ExpressionCompiler.CompilationFault {
+        ExpressionCompiler.Compiled rule = expressions.compile("rule", JsonTree.text(stated, "rule"), SimpleType.BOOL);
         if (!rule.result().equals(SimpleType.BOOL)) {
-            throw new Expressions.CompilationFault("cel expression must evaluate to a bool", null, "rule");
+            throw new ExpressionCompiler.CompilationFault("cel expression must evaluate to a bool", null, "rule");
         }
-        String message = Tree.text(stated, "messageExpression");
-        String below = SchemaPath.parse(Tree.text(stated, "fieldPath"), schema)
+        String message = JsonTree.text(stated, "messageExpression");
+        String below = SchemaPath.parse(JsonTree.text(stated, "fieldPath"), schema)
                 .map(SchemaPath::text)
                 .orElse("");
         return new SchemaRule(
                 stated,
                 rule.mentions(OLD_SELF),
-                Tree.flag(stated, "optionalOldSelf"),
+                JsonTree.flag(stated, "optionalOldSelf"),
                 below,
                 rule,
                 message.isEmpty() ? null : expressions.compile("messageExpression", message, SimpleType.STRING));
@@ -59,7 +59,7 @@ record SchemaRule(
      * @param type what the schema calls the type of the value, which faults show in its place
      * @return false if nothing more can be evaluated
      */
-    boolean judge(Object self, Object old, String type, FieldPath path, Cost cost, FieldErrors errors) {
+    boolean judge(Object self, Object old, String type, FieldPath path, CostBudget cost, FieldErrors errors) {
         if (transition && !optionalOld && old == null) {
             return true;
         }
@@ -73,13 +73,13 @@ record SchemaRule(
         try {
             return Boolean.TRUE.equals(rule.value(variables, cost))
                     || refuse(variables, StringNode.valueOf(type), path, cost, errors);
-        } catch (EvaluationFault e) {
+        } catch (EvaluationFailure e) {
             errors.invalid(whole(path), StringNode.valueOf(type), said(e));
-            return e.kind() == EvaluationFault.Kind.FAILED;
+            return e.kind() == EvaluationFailure.Kind.FAILED;
         }
     }
 
-    private String said(EvaluationFault fault) {
+    private String said(EvaluationFailure fault) {
         return switch (fault.kind()) {
             case BUDGET -> "validation failed due to running out of cost budget" + NO_MORE;
             case LIMIT ->
@@ -95,23 +95,23 @@ record SchemaRule(
     }
 
     private String name() {
-        String message = Tree.text(stated, "message");
+        String message = JsonTree.text(stated, "message");
         return message.isEmpty() ? rule.text().strip() : message.strip();
     }
 
     private boolean refuse(
-            Map<String, Object> variables, JsonNode shown, FieldPath path, Cost cost, FieldErrors errors) {
+            Map<String, Object> variables, JsonNode shown, FieldPath path, CostBudget cost, FieldErrors errors) {
         String field = below.isEmpty() ? whole(path) : path == FieldPath.ROOT ? below : path + "." + below;
-        String text = Tree.text(stated, "message").isEmpty() ? "failed rule: " + name() : name();
+        String text = JsonTree.text(stated, "message").isEmpty() ? "failed rule: " + name() : name();
         if (message != null) {
             try {
                 text = usable(message.value(variables, cost)).orElse(text);
-            } catch (EvaluationFault e) {
-                if (e.kind() != EvaluationFault.Kind.FAILED) {
+            } catch (EvaluationFailure e) {
+                if (e.kind() != EvaluationFailure.Kind.FAILED) {
                     errors.invalid(
                             field,
                             shown,
-                            e.kind() == EvaluationFault.Kind.BUDGET
+                            e.kind() == EvaluationFailure.Kind.BUDGET
                                     ? "messageExpression evaluation failed due to running out of cost budget" + NO_MORE
                                     : "no further validation rules will be run due to call cost exceeds limit for"
                                             + " messageExpression: \"" + message.text() + "\"");
@@ -119,7 +119,7 @@ record SchemaRule(
                 }
             }
         }
-        switch (Tree.text(stated, "reason")) {
+        switch (JsonTree.text(stated, "reason")) {
             case "FieldValueForbidden" -> errors.forbidden(field, text);
             case "FieldValueRequired" -> errors.required(field, text);
             case "FieldValueDuplicate" -> errors.duplicate(field, shown);

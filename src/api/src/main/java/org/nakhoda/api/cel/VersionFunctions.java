@@ -12,8 +12,8 @@ final class VersionFunctions {
     static void addTo(FunctionLibrary library) {
         library.global("semver", SEMVER, a -> parse(a), STRING)
                 .global("semver", SEMVER, a -> parse(a), STRING, BOOL)
-                .global("isSemver", BOOL, a -> Trial.succeeds(() -> parse(a)), STRING)
-                .global("isSemver", BOOL, a -> Trial.succeeds(() -> parse(a)), STRING, BOOL)
+                .global("isSemver", BOOL, a -> ParseCheck.succeeds(() -> parse(a)), STRING)
+                .global("isSemver", BOOL, a -> ParseCheck.succeeds(() -> parse(a)), STRING, BOOL)
                 .member("major", INT, a -> ((SemanticVersion) a[0]).major(), SEMVER)
                 .member("minor", INT, a -> ((SemanticVersion) a[0]).minor(), SEMVER)
                 .member("patch", INT, a -> ((SemanticVersion) a[0]).patch(), SEMVER)

@@ -5,10 +5,10 @@ import java.time.temporal.ChronoUnit;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
-import org.nakhoda.api.catalogue.Tree;
+import org.nakhoda.api.catalogue.JsonTree;
 import org.nakhoda.api.validation.FieldErrors;
 import org.nakhoda.api.validation.FieldPath;
-import org.nakhoda.api.validation.Values;
+import org.nakhoda.api.validation.ValueValidation;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -20,8 +20,8 @@ final class CertificateConditions {
     private CertificateConditions() {}
 
     static boolean has(JsonNode request, String type) {
-        for (ObjectNode condition : Tree.objects(request.path("status"), "conditions")) {
-            if (Tree.text(condition, "type").equals(type)) {
+        for (ObjectNode condition : JsonTree.objects(request.path("status"), "conditions")) {
+            if (JsonTree.text(condition, "type").equals(type)) {
                 return true;
             }
         }
@@ -31,20 +31,20 @@ final class CertificateConditions {
     /** Gives new and changed conditions their times. */
     static void complete(ObjectNode request, ObjectNode old, Instant now) {
         String time = now.truncatedTo(ChronoUnit.SECONDS).toString();
-        for (ObjectNode condition : Tree.objects(request.path("status"), "conditions")) {
-            Tree.defaultText(condition, "lastUpdateTime", time);
-            if (Tree.text(condition, "lastTransitionTime").isEmpty()) {
-                ObjectNode before = of(old, Tree.text(condition, "type"));
+        for (ObjectNode condition : JsonTree.objects(request.path("status"), "conditions")) {
+            JsonTree.defaultText(condition, "lastUpdateTime", time);
+            if (JsonTree.text(condition, "lastTransitionTime").isEmpty()) {
+                ObjectNode before = of(old, JsonTree.text(condition, "type"));
                 boolean same = before != null && before.path("status").equals(condition.path("status"));
-                String since = same ? Tree.text(before, "lastTransitionTime") : "";
+                String since = same ? JsonTree.text(before, "lastTransitionTime") : "";
                 condition.put("lastTransitionTime", since.isEmpty() ? time : since);
             }
         }
     }
 
     private static ObjectNode of(ObjectNode request, String type) {
-        for (ObjectNode condition : Tree.objects(request.path("status"), "conditions")) {
-            if (Tree.text(condition, "type").equals(type)) {
+        for (ObjectNode condition : JsonTree.objects(request.path("status"), "conditions")) {
+            if (JsonTree.text(condition, "type").equals(type)) {
                 return condition;
             }
         }
@@ -54,17 +54,17 @@ final class CertificateConditions {
     static void validate(ObjectNode request, FieldErrors errors) {
         Set<String> seen = new HashSet<>();
         int index = 0;
-        for (ObjectNode condition : Tree.objects(request.path("status"), "conditions")) {
+        for (ObjectNode condition : JsonTree.objects(request.path("status"), "conditions")) {
             FieldPath at = PATH.index(index++);
-            String type = Tree.text(condition, "type");
+            String type = JsonTree.text(condition, "type");
             if (type.isEmpty()) {
                 errors.required(at.child("type"), "");
             } else if (!seen.add(type)) {
                 errors.duplicate(at.child("type"), condition.path("type"));
             }
-            if (Values.required(condition, "status", at, errors)) {
+            if (ValueValidation.required(condition, "status", at, errors)) {
                 boolean verdict = VERDICTS.contains(type) || type.equals("Failed");
-                Values.oneOf(
+                ValueValidation.oneOf(
                         condition,
                         "status",
                         verdict ? List.of("True") : List.of("True", "False", "Unknown"),

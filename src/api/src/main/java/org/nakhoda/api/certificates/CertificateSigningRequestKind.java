@@ -3,8 +3,8 @@ package org.nakhoda.api.certificates;
 import java.time.Duration;
 import org.nakhoda.api.catalogue.Columns;
 import org.nakhoda.api.catalogue.HumanDuration;
+import org.nakhoda.api.catalogue.JsonTree;
 import org.nakhoda.api.catalogue.ResourceType;
-import org.nakhoda.api.catalogue.Tree;
 import org.nakhoda.api.schema.BuiltinSchemas;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -20,12 +20,12 @@ public final class CertificateSigningRequestKind {
                 .subresources("approval", "status")
                 .schema(BuiltinSchemas.of("io.k8s.api.certificates.v1.CertificateSigningRequest"))
                 .strategy(new CertificateSigningRequestStrategy())
-                .selectable("spec.signerName", o -> Tree.text(o, "spec", "signerName"))
+                .selectable("spec.signerName", o -> JsonTree.text(o, "spec", "signerName"))
                 .columns(
                         Columns.NAME,
                         Columns.AGE,
-                        Columns.text("SignerName", "Who shall sign", o -> Tree.text(o, "spec", "signerName")),
-                        Columns.text("Requestor", "Who asks", o -> Tree.text(o, "spec", "username")),
+                        Columns.text("SignerName", "Who shall sign", o -> JsonTree.text(o, "spec", "signerName")),
+                        Columns.text("Requestor", "Who asks", o -> JsonTree.text(o, "spec", "username")),
                         Columns.text(
                                 "RequestedDuration",
                                 "How long the certificate shall be valid",
@@ -35,7 +35,7 @@ public final class CertificateSigningRequestKind {
     }
 
     private static String duration(ObjectNode request) {
-        long seconds = Tree.number(request.path("spec"), "expirationSeconds", 0);
+        long seconds = JsonTree.number(request.path("spec"), "expirationSeconds", 0);
         return seconds == 0 ? Columns.NONE : HumanDuration.of(Duration.ofSeconds(seconds));
     }
 
@@ -46,6 +46,6 @@ public final class CertificateSigningRequestKind {
         if (CertificateConditions.has(request, "Failed")) {
             text += ",Failed";
         }
-        return Tree.text(request, "status", "certificate").isEmpty() ? text : text + ",Issued";
+        return JsonTree.text(request, "status", "certificate").isEmpty() ? text : text + ",Issued";
     }
 }

@@ -6,14 +6,14 @@ import java.time.Instant;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import org.nakhoda.api.catalogue.JsonTree;
 import org.nakhoda.api.catalogue.ObjectStrategy;
 import org.nakhoda.api.catalogue.Scope;
-import org.nakhoda.api.catalogue.Tree;
 import org.nakhoda.api.json.Json;
 import org.nakhoda.api.validation.FieldErrors;
 import org.nakhoda.api.validation.FieldPath;
-import org.nakhoda.api.validation.Names;
-import org.nakhoda.api.validation.Values;
+import org.nakhoda.api.validation.NameValidation;
+import org.nakhoda.api.validation.ValueValidation;
 import org.nakhoda.api.x509.CertificateRequest;
 import org.nakhoda.api.x509.Pem;
 import tools.jackson.databind.JsonNode;
@@ -54,7 +54,7 @@ public final class CertificateSigningRequestStrategy extends ObjectStrategy {
             "timestamping");
 
     CertificateSigningRequestStrategy() {
-        super(Scope.CLUSTER, Shape.STATUS, Names::pathSegment);
+        super(Scope.CLUSTER, Shape.STATUS, NameValidation::pathSegment);
     }
 
     @Override
@@ -62,11 +62,11 @@ public final class CertificateSigningRequestStrategy extends ObjectStrategy {
         super.validate(request, errors);
         JsonNode spec = request.path("spec");
         try {
-            CertificateRequest.parse(Tree.text(spec, "request"));
+            CertificateRequest.parse(JsonTree.text(spec, "request"));
         } catch (CertificateParsingException e) {
             errors.invalid(SPEC.child("request"), spec.path("request"), e.getMessage());
         }
-        if (Values.required(spec, "usages", SPEC, errors)) {
+        if (ValueValidation.required(spec, "usages", SPEC, errors)) {
             Set<String> seen = new HashSet<>();
             int index = 0;
             for (JsonNode usage : spec.path("usages")) {
@@ -79,7 +79,7 @@ public final class CertificateSigningRequestStrategy extends ObjectStrategy {
             }
         }
         signerName(spec, errors);
-        if (Tree.number(spec, "expirationSeconds", LEAST_SECONDS) < LEAST_SECONDS) {
+        if (JsonTree.number(spec, "expirationSeconds", LEAST_SECONDS) < LEAST_SECONDS) {
             errors.invalid(
                     SPEC.child("expirationSeconds"),
                     spec.path("expirationSeconds"),
@@ -89,19 +89,19 @@ public final class CertificateSigningRequestStrategy extends ObjectStrategy {
 
     /** A fully qualified name: a domain of two labels at least, a slash, and a path. */
     private static void signerName(JsonNode spec, FieldErrors errors) {
-        if (!Values.required(spec, "signerName", SPEC, errors)) {
+        if (!ValueValidation.required(spec, "signerName", SPEC, errors)) {
             return;
         }
-        String name = Tree.text(spec, "signerName");
+        String name = JsonTree.text(spec, "signerName");
         int slash = name.indexOf('/');
         String fault = null;
         if (name.equals(LEGACY_SIGNER)) {
             fault = "the legacy signerName is not allowed via this API version";
         } else if (slash < 0) {
             fault = "must be a fully qualified domain and path of the form 'example.com/signer-name'";
-        } else if (name.indexOf('/', slash + 1) >= 0 || Names.subdomain(name.substring(slash + 1)) != null) {
+        } else if (name.indexOf('/', slash + 1) >= 0 || NameValidation.subdomain(name.substring(slash + 1)) != null) {
             fault = "path must be a lowercase RFC 1123 subdomain";
-        } else if (Names.subdomain(name.substring(0, slash)) != null
+        } else if (NameValidation.subdomain(name.substring(0, slash)) != null
                 || name.indexOf('.') > slash
                 || name.indexOf('.') < 0) {
             fault = "should be a domain with at least two segments separated by dots";
@@ -129,7 +129,7 @@ public final class CertificateSigningRequestStrategy extends ObjectStrategy {
     @Override
     public void prepareForUpdate(ObjectNode request, ObjectNode old) {
         super.prepareForUpdate(request, old);
-        Tree.carry(old, request, "spec");
+        JsonTree.carry(old, request, "spec");
     }
 
     /** Everything but the verdicts, which only the approval subresource writes. */
@@ -137,18 +137,18 @@ public final class CertificateSigningRequestStrategy extends ObjectStrategy {
     public void prepareForStatusUpdate(ObjectNode request, ObjectNode old, Instant now) {
         super.prepareForStatusUpdate(request, old, now);
         ArrayNode conditions = Json.array();
-        for (ObjectNode condition : Tree.objects(old.path("status"), "conditions")) {
-            if (CertificateConditions.VERDICTS.contains(Tree.text(condition, "type"))) {
+        for (ObjectNode condition : JsonTree.objects(old.path("status"), "conditions")) {
+            if (CertificateConditions.VERDICTS.contains(JsonTree.text(condition, "type"))) {
                 conditions.add(condition);
             }
         }
-        for (ObjectNode condition : Tree.objects(request.path("status"), "conditions")) {
-            if (!CertificateConditions.VERDICTS.contains(Tree.text(condition, "type"))) {
+        for (ObjectNode condition : JsonTree.objects(request.path("status"), "conditions")) {
+            if (!CertificateConditions.VERDICTS.contains(JsonTree.text(condition, "type"))) {
                 conditions.add(condition);
             }
         }
         if (!conditions.isEmpty()) {
-            Tree.child(request, "status").set("conditions", conditions);
+            JsonTree.child(request, "status").set("conditions", conditions);
         }
     }
 
@@ -159,7 +159,7 @@ public final class CertificateSigningRequestStrategy extends ObjectStrategy {
         CertificateConditions.kept(request, old, Set.of("Failed"), errors);
         JsonNode certificate = request.path("status").path("certificate");
         FieldPath path = FieldPath.of("status").child("certificate");
-        String before = Tree.text(old, "status", "certificate");
+        String before = JsonTree.text(old, "status", "certificate");
         if (!before.isEmpty() && !before.equals(certificate.asString(""))) {
             errors.forbidden(path, "updates may not change or remove a certificate");
         } else if (!before.equals(certificate.asString(""))) {
@@ -174,9 +174,9 @@ public final class CertificateSigningRequestStrategy extends ObjectStrategy {
         ObjectNode request = old.deepCopy();
         JsonNode conditions = wanted.path("status").path("conditions");
         if (conditions.isEmpty()) {
-            Tree.child(request, "status").remove("conditions");
+            JsonTree.child(request, "status").remove("conditions");
         } else {
-            Tree.child(request, "status").set("conditions", conditions.deepCopy());
+            JsonTree.child(request, "status").set("conditions", conditions.deepCopy());
         }
         CertificateConditions.complete(request, old, now);
         return request;

@@ -1,8 +1,8 @@
 package org.nakhoda.api.coordination;
 
 import org.nakhoda.api.catalogue.Columns;
+import org.nakhoda.api.catalogue.JsonTree;
 import org.nakhoda.api.catalogue.ResourceType;
-import org.nakhoda.api.catalogue.Tree;
 import org.nakhoda.api.schema.BuiltinSchemas;
 
 /** A claim that lapses unless it is renewed: heartbeats and leader election. */
@@ -18,7 +18,7 @@ public final class LeaseKind {
                 .strategy(new LeaseStrategy())
                 .columns(
                         Columns.NAME,
-                        Columns.text("Holder", "Who holds it", o -> Tree.text(o.path("spec"), "holderIdentity")),
+                        Columns.text("Holder", "Who holds it", o -> JsonTree.text(o.path("spec"), "holderIdentity")),
                         Columns.AGE)
                 .build();
     }

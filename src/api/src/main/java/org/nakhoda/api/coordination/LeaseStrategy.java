@@ -1,11 +1,11 @@
 package org.nakhoda.api.coordination;
 
 import java.util.List;
+import org.nakhoda.api.catalogue.JsonTree;
 import org.nakhoda.api.catalogue.ObjectStrategy;
-import org.nakhoda.api.catalogue.Tree;
 import org.nakhoda.api.validation.FieldErrors;
 import org.nakhoda.api.validation.FieldPath;
-import org.nakhoda.api.validation.Values;
+import org.nakhoda.api.validation.ValueValidation;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -21,13 +21,13 @@ final class LeaseStrategy extends ObjectStrategy {
     public void validate(ObjectNode lease, FieldErrors errors) {
         super.validate(lease, errors);
         JsonNode spec = lease.path("spec");
-        Values.positive(spec, "leaseDurationSeconds", SPEC, errors);
-        Values.notNegative(spec, "leaseTransitions", SPEC, errors);
-        String strategy = Tree.text(spec, "strategy");
+        ValueValidation.positive(spec, "leaseDurationSeconds", SPEC, errors);
+        ValueValidation.notNegative(spec, "leaseTransitions", SPEC, errors);
+        String strategy = JsonTree.text(spec, "strategy");
         if (spec.has("strategy") && !strategy.equals("OldestEmulationVersion") && strategy.indexOf('/') < 0) {
             errors.notSupported(SPEC.child("strategy"), spec.path("strategy"), List.of("OldestEmulationVersion"));
         }
-        if (!Tree.text(spec, "preferredHolder").isEmpty() && strategy.isEmpty()) {
+        if (!JsonTree.text(spec, "preferredHolder").isEmpty() && strategy.isEmpty()) {
             errors.forbidden(SPEC.child("preferredHolder"), "may only be specified if `strategy` is defined");
         }
     }

@@ -1,11 +1,11 @@
 package org.nakhoda.api.core;
 
 import java.util.List;
-import org.nakhoda.api.catalogue.Tree;
+import org.nakhoda.api.catalogue.JsonTree;
 import org.nakhoda.api.validation.FieldErrors;
 import org.nakhoda.api.validation.FieldPath;
-import org.nakhoda.api.validation.Names;
-import org.nakhoda.api.validation.Values;
+import org.nakhoda.api.validation.NameValidation;
+import org.nakhoda.api.validation.ValueValidation;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -29,7 +29,7 @@ public final class AffinityValidation {
             nodeSelector(node.path(REQUIRED), at.child(REQUIRED), errors);
         }
         int index = 0;
-        for (ObjectNode preferred : Tree.objects(node, PREFERRED)) {
+        for (ObjectNode preferred : JsonTree.objects(node, PREFERRED)) {
             FieldPath one = at.child(PREFERRED).index(index++);
             weight(preferred, one, errors);
             nodeTerm(preferred.path("preference"), one.child("preference"), errors);
@@ -38,20 +38,20 @@ public final class AffinityValidation {
 
     /** A NodeSelector, of a pod or of a volume. */
     public static void nodeSelector(JsonNode selector, FieldPath path, FieldErrors errors) {
-        if (Tree.isEmpty(selector.path("nodeSelectorTerms"))) {
+        if (JsonTree.isEmpty(selector.path("nodeSelectorTerms"))) {
             errors.required(path.child("nodeSelectorTerms"), "must have at least one node selector term");
         }
         int index = 0;
-        for (ObjectNode term : Tree.objects(selector, "nodeSelectorTerms")) {
+        for (ObjectNode term : JsonTree.objects(selector, "nodeSelectorTerms")) {
             nodeTerm(term, path.child("nodeSelectorTerms").index(index++), errors);
         }
     }
 
     private static void nodeTerm(JsonNode term, FieldPath path, FieldErrors errors) {
         int index = 0;
-        for (ObjectNode expression : Tree.objects(term, "matchExpressions")) {
+        for (ObjectNode expression : JsonTree.objects(term, "matchExpressions")) {
             FieldPath at = path.child("matchExpressions").index(index++);
-            String fault = Names.qualified(Tree.text(expression, "key"));
+            String fault = NameValidation.qualified(JsonTree.text(expression, "key"));
             if (fault != null) {
                 errors.invalid(at.child("key"), expression.path("key"), fault);
             }
@@ -59,14 +59,14 @@ public final class AffinityValidation {
             SelectorValidation.values(expression, at, errors);
         }
         index = 0;
-        for (ObjectNode field : Tree.objects(term, "matchFields")) {
+        for (ObjectNode field : JsonTree.objects(term, "matchFields")) {
             nodeField(field, path.child("matchFields").index(index++), errors);
         }
     }
 
     /** Of a node's fields only its name can be asked for, and only whether it is a certain one. */
     private static void nodeField(ObjectNode field, FieldPath path, FieldErrors errors) {
-        String operator = Tree.text(field, "operator");
+        String operator = JsonTree.text(field, "operator");
         if (!operator.equals("In") && !operator.equals("NotIn")) {
             errors.invalid(path.child("operator"), operator, "not a valid selector operator");
         } else if (field.path("values").size() != 1) {
@@ -74,18 +74,18 @@ public final class AffinityValidation {
                     path.child("values"),
                     "must be only one value when `operator` is 'In' or 'NotIn' for node field selector");
         }
-        if (!Tree.text(field, "key").equals("metadata.name")) {
-            errors.invalid(path.child("key"), Tree.text(field, "key"), "not a valid field selector key");
+        if (!JsonTree.text(field, "key").equals("metadata.name")) {
+            errors.invalid(path.child("key"), JsonTree.text(field, "key"), "not a valid field selector key");
         }
     }
 
     private static void pods(JsonNode affinity, FieldPath path, FieldErrors errors) {
         int index = 0;
-        for (ObjectNode term : Tree.objects(affinity, REQUIRED)) {
+        for (ObjectNode term : JsonTree.objects(affinity, REQUIRED)) {
             podTerm(term, path.child(REQUIRED).index(index++), errors);
         }
         index = 0;
-        for (ObjectNode preferred : Tree.objects(affinity, PREFERRED)) {
+        for (ObjectNode preferred : JsonTree.objects(affinity, PREFERRED)) {
             FieldPath at = path.child(PREFERRED).index(index++);
             weight(preferred, at, errors);
             podTerm(preferred.path("podAffinityTerm"), at.child("podAffinityTerm"), errors);
@@ -95,15 +95,15 @@ public final class AffinityValidation {
     private static void podTerm(JsonNode term, FieldPath path, FieldErrors errors) {
         SelectorValidation.selector(term.path("labelSelector"), path.child("labelSelector"), errors);
         SelectorValidation.selector(term.path("namespaceSelector"), path.child("namespaceSelector"), errors);
-        Values.required(term, "topologyKey", path, errors);
-        String fault = Names.qualified(Tree.text(term, "topologyKey"));
+        ValueValidation.required(term, "topologyKey", path, errors);
+        String fault = NameValidation.qualified(JsonTree.text(term, "topologyKey"));
         if (fault != null) {
             errors.invalid(path.child("topologyKey"), term.path("topologyKey"), fault);
         }
     }
 
     private static void weight(JsonNode preferred, FieldPath path, FieldErrors errors) {
-        long weight = Tree.number(preferred, "weight", 0);
+        long weight = JsonTree.number(preferred, "weight", 0);
         if (weight < 1 || weight > 100) {
             errors.invalid(path.child("weight"), preferred.path("weight"), "must be in the range 1-100");
         }

@@ -1,12 +1,12 @@
 package org.nakhoda.api.core;
 
 import org.nakhoda.api.catalogue.Columns;
+import org.nakhoda.api.catalogue.JsonTree;
 import org.nakhoda.api.catalogue.ObjectStrategy;
 import org.nakhoda.api.catalogue.ResourceType;
 import org.nakhoda.api.catalogue.Scope;
-import org.nakhoda.api.catalogue.Tree;
 import org.nakhoda.api.schema.BuiltinSchemas;
-import org.nakhoda.api.validation.Names;
+import org.nakhoda.api.validation.NameValidation;
 import tools.jackson.databind.node.ObjectNode;
 
 /** Whether the parts of the control plane are well: asked, never stored, and deprecated. */
@@ -21,7 +21,7 @@ public final class ComponentStatusKind {
                 .verbs("get", "list")
                 .deprecated("v1 ComponentStatus is deprecated in v1.19+")
                 .schema(BuiltinSchemas.of("io.k8s.api.core.v1.ComponentStatus"))
-                .strategy(new ObjectStrategy(Scope.CLUSTER, ObjectStrategy.Shape.PLAIN, Names::subdomain))
+                .strategy(new ObjectStrategy(Scope.CLUSTER, ObjectStrategy.Shape.PLAIN, NameValidation::subdomain))
                 .columns(
                         Columns.NAME,
                         Columns.text(
@@ -38,9 +38,9 @@ public final class ComponentStatusKind {
     }
 
     private static String of(ObjectNode component, String field) {
-        for (ObjectNode condition : Tree.objects(component, "conditions")) {
-            if (Tree.text(condition, "type").equals("Healthy")) {
-                return Tree.text(condition, field);
+        for (ObjectNode condition : JsonTree.objects(component, "conditions")) {
+            if (JsonTree.text(condition, "type").equals("Healthy")) {
+                return JsonTree.text(condition, field);
             }
         }
         return "";

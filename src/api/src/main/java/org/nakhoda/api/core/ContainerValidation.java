@@ -4,11 +4,11 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import org.nakhoda.api.catalogue.Tree;
+import org.nakhoda.api.catalogue.JsonTree;
 import org.nakhoda.api.validation.FieldErrors;
 import org.nakhoda.api.validation.FieldPath;
-import org.nakhoda.api.validation.Names;
-import org.nakhoda.api.validation.Values;
+import org.nakhoda.api.validation.NameValidation;
+import org.nakhoda.api.validation.ValueValidation;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 import tools.jackson.databind.node.StringNode;
@@ -37,8 +37,9 @@ final class ContainerValidation {
 
     void validate(ObjectNode container, FieldPath path, boolean probes) {
         image(container, path);
-        Values.oneOf(container, "imagePullPolicy", PULL_POLICIES, path, errors);
-        Values.oneOf(container, "terminationMessagePolicy", List.of("File", "FallbackToLogsOnError"), path, errors);
+        ValueValidation.oneOf(container, "imagePullPolicy", PULL_POLICIES, path, errors);
+        ValueValidation.oneOf(
+                container, "terminationMessagePolicy", List.of("File", "FallbackToLogsOnError"), path, errors);
         ports(container.path("ports"), path.child("ports"));
         env.variables(container.path("env"), path.child("env"));
         env.envFrom(container.path("envFrom"), path.child("envFrom"));
@@ -64,7 +65,7 @@ final class ContainerValidation {
     /** Of init and main containers. */
     void restarts(ObjectNode container, FieldPath path) {
         JsonNode rules = container.path("restartPolicyRules");
-        Values.oneOf(container, "restartPolicy", List.of("Always", "Never", "OnFailure"), path, errors);
+        ValueValidation.oneOf(container, "restartPolicy", List.of("Always", "Never", "OnFailure"), path, errors);
         if (!rules.isEmpty() && !container.has("restartPolicy")) {
             errors.required(path.child("restartPolicy"), "must specify restartPolicy when restart rules are used");
         }
@@ -90,14 +91,14 @@ final class ContainerValidation {
 
     /** One that is left out counts as empty. */
     private void choice(JsonNode parent, String field, List<String> supported, FieldPath path) {
-        String value = Tree.text(parent, field);
+        String value = JsonTree.text(parent, field);
         if (!supported.contains(value)) {
             errors.notSupported(path.child(field), StringNode.valueOf(value), supported);
         }
     }
 
     private void image(ObjectNode container, FieldPath path) {
-        String image = Tree.text(container, "image");
+        String image = JsonTree.text(container, "image");
         if (image.isEmpty()) {
             errors.required(path.child("image"), "");
         } else if (!image.strip().equals(image)) {
@@ -110,24 +111,24 @@ final class ContainerValidation {
         int index = 0;
         for (JsonNode port : ports) {
             FieldPath at = path.index(index++);
-            String name = Tree.text(port, "name");
+            String name = JsonTree.text(port, "name");
             if (!name.isEmpty()) {
-                String fault = Names.portName(name);
+                String fault = NameValidation.portName(name);
                 if (fault != null) {
                     errors.invalid(at.child("name"), name, fault);
                 } else if (!names.add(name)) {
                     errors.duplicate(at.child("name"), port.path("name"));
                 }
             }
-            if (Tree.number(port, "containerPort", 0) == 0) {
+            if (JsonTree.number(port, "containerPort", 0) == 0) {
                 errors.required(at.child("containerPort"), "");
             } else {
-                Values.port(port.path("containerPort"), at.child("containerPort"), errors);
+                ValueValidation.port(port.path("containerPort"), at.child("containerPort"), errors);
             }
-            if (Tree.number(port, "hostPort", 0) != 0) {
-                Values.port(port.path("hostPort"), at.child("hostPort"), errors);
+            if (JsonTree.number(port, "hostPort", 0) != 0) {
+                ValueValidation.port(port.path("hostPort"), at.child("hostPort"), errors);
             }
-            Values.oneOf(port, "protocol", PROTOCOLS, at, errors);
+            ValueValidation.oneOf(port, "protocol", PROTOCOLS, at, errors);
         }
     }
 
@@ -137,14 +138,14 @@ final class ContainerValidation {
         int index = 0;
         for (JsonNode policy : policies) {
             FieldPath at = path.index(index++);
-            if (Values.required(policy, "resourceName", at, errors)) {
-                Values.oneOf(policy, "resourceName", List.of("cpu", "memory"), at, errors);
+            if (ValueValidation.required(policy, "resourceName", at, errors)) {
+                ValueValidation.oneOf(policy, "resourceName", List.of("cpu", "memory"), at, errors);
             }
-            if (!resources.add(Tree.text(policy, "resourceName"))) {
+            if (!resources.add(JsonTree.text(policy, "resourceName"))) {
                 errors.duplicate(at, policy.path("resourceName"));
             }
-            if (Values.required(policy, "restartPolicy", at, errors)) {
-                Values.oneOf(policy, "restartPolicy", List.of("NotRequired", "RestartContainer"), at, errors);
+            if (ValueValidation.required(policy, "restartPolicy", at, errors)) {
+                ValueValidation.oneOf(policy, "restartPolicy", List.of("NotRequired", "RestartContainer"), at, errors);
             }
         }
     }

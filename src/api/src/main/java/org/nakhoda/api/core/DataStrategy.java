@@ -1,12 +1,12 @@
 package org.nakhoda.api.core;
 
 import java.util.Map;
+import org.nakhoda.api.catalogue.JsonTree;
 import org.nakhoda.api.catalogue.ObjectStrategy;
-import org.nakhoda.api.catalogue.Tree;
 import org.nakhoda.api.validation.FieldErrors;
 import org.nakhoda.api.validation.FieldPath;
-import org.nakhoda.api.validation.Names;
-import org.nakhoda.api.validation.Values;
+import org.nakhoda.api.validation.NameValidation;
+import org.nakhoda.api.validation.ValueValidation;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -39,7 +39,7 @@ class DataStrategy extends ObjectStrategy {
     private long keys(ObjectNode object, String field, FieldErrors errors) {
         long total = 0;
         for (Map.Entry<String, JsonNode> entry : object.path(field).properties()) {
-            String fault = Names.configKey(entry.getKey());
+            String fault = NameValidation.configKey(entry.getKey());
             if (fault != null) {
                 errors.invalid(FieldPath.of(field).key(entry.getKey()), entry.getKey(), fault);
             }
@@ -57,15 +57,15 @@ class DataStrategy extends ObjectStrategy {
     @Override
     public void validateUpdate(ObjectNode object, ObjectNode old, FieldErrors errors) {
         super.validateUpdate(object, old, errors);
-        if (!Tree.flag(old, "immutable")) {
+        if (!JsonTree.flag(old, "immutable")) {
             return;
         }
         String rule = "field is immutable when `immutable` is set";
-        if (!Tree.flag(object, "immutable")) {
+        if (!JsonTree.flag(object, "immutable")) {
             errors.forbidden("immutable", rule);
         }
         for (String field : new String[] {"data", "binaryData"}) {
-            if (!Values.same(object.path(field), old.path(field))) {
+            if (!ValueValidation.same(object.path(field), old.path(field))) {
                 errors.forbidden(field, rule);
             }
         }

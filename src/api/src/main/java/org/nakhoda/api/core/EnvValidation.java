@@ -4,11 +4,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.regex.Pattern;
-import org.nakhoda.api.catalogue.Tree;
+import org.nakhoda.api.catalogue.JsonTree;
 import org.nakhoda.api.validation.FieldErrors;
 import org.nakhoda.api.validation.FieldPath;
-import org.nakhoda.api.validation.Names;
-import org.nakhoda.api.validation.Values;
+import org.nakhoda.api.validation.NameValidation;
+import org.nakhoda.api.validation.ValueValidation;
 import tools.jackson.databind.JsonNode;
 
 /** The environment of a container: names, and where values come from. */
@@ -66,11 +66,11 @@ final class EnvValidation {
         int index = 0;
         for (JsonNode variable : variables) {
             FieldPath at = path.index(index++);
-            String name = Tree.text(variable, "name");
+            String name = JsonTree.text(variable, "name");
             if (name.isEmpty()) {
                 errors.required(at.child("name"), "");
             } else {
-                String fault = Names.envVar(name);
+                String fault = NameValidation.envVar(name);
                 if (fault != null) {
                     errors.invalid(at.child("name"), name, fault);
                 }
@@ -90,7 +90,7 @@ final class EnvValidation {
                     "",
                     "must specify one of: `fieldRef`, `resourceFieldRef`, `configMapKeyRef`, `secretKeyRef` or "
                             + "`fileKeyRef`");
-        } else if (!Tree.text(variable, "value").isEmpty()) {
+        } else if (!JsonTree.text(variable, "value").isEmpty()) {
             errors.invalid(path, "", "may not be specified when `value` is not empty");
         } else if (given > 1) {
             errors.invalid(path, "", "may not have more than one field specified at a time");
@@ -108,14 +108,14 @@ final class EnvValidation {
     }
 
     private void file(JsonNode reference, FieldPath path) {
-        if (Values.required(reference, "key", path, errors)) {
-            String fault = Names.envVar(Tree.text(reference, "key"));
+        if (ValueValidation.required(reference, "key", path, errors)) {
+            String fault = NameValidation.envVar(JsonTree.text(reference, "key"));
             if (fault != null) {
                 errors.invalid(path.child("key"), reference.path("key"), fault);
             }
         }
-        if (Values.required(reference, "volumeName", path, errors)) {
-            JsonNode volume = volumes.get(Tree.text(reference, "volumeName"));
+        if (ValueValidation.required(reference, "volumeName", path, errors)) {
+            JsonNode volume = volumes.get(JsonTree.text(reference, "volumeName"));
             if (volume == null) {
                 errors.notFound(path.child("volumeName"), reference.path("volumeName"));
             } else if (!volume.has("emptyDir")) {
@@ -125,19 +125,19 @@ final class EnvValidation {
                         "referenced volume must be of type emptyDir");
             }
         }
-        if (Values.required(reference, "path", path, errors)
-                && List.of(Tree.text(reference, "path").split("/")).contains("..")) {
+        if (ValueValidation.required(reference, "path", path, errors)
+                && List.of(JsonTree.text(reference, "path").split("/")).contains("..")) {
             errors.invalid(path.child("path"), reference.path("path"), "must not contain '..'");
         }
     }
 
     private void key(JsonNode reference, FieldPath path) {
-        String fault = Names.subdomain(Tree.text(reference, "name"));
+        String fault = NameValidation.subdomain(JsonTree.text(reference, "name"));
         if (fault != null) {
-            errors.invalid(path.child("name"), Tree.text(reference, "name"), fault);
+            errors.invalid(path.child("name"), JsonTree.text(reference, "name"), fault);
         }
-        if (Values.required(reference, "key", path, errors)) {
-            String badKey = Names.configKey(Tree.text(reference, "key"));
+        if (ValueValidation.required(reference, "key", path, errors)) {
+            String badKey = NameValidation.configKey(JsonTree.text(reference, "key"));
             if (badKey != null) {
                 errors.invalid(path.child("key"), reference.path("key"), badKey);
             }
@@ -153,15 +153,15 @@ final class EnvValidation {
         if (!reference.isObject()) {
             return;
         }
-        Values.required(reference, "apiVersion", path, errors);
-        if (!Values.required(reference, "fieldPath", path, errors)) {
+        ValueValidation.required(reference, "apiVersion", path, errors);
+        if (!ValueValidation.required(reference, "fieldPath", path, errors)) {
             return;
         }
-        String field = Tree.text(reference, "fieldPath");
+        String field = JsonTree.text(reference, "fieldPath");
         var entry = ENTRY.matcher(field);
         if (entry.matches()) {
             String key = entry.group(2);
-            String fault = Names.qualified(
+            String fault = NameValidation.qualified(
                     entry.group(1).equals("annotations") ? key.toLowerCase(java.util.Locale.ROOT) : key);
             if (fault != null) {
                 errors.invalid(path, key, fault);
@@ -175,8 +175,8 @@ final class EnvValidation {
 
     /** An amount of a container's resources. */
     static void resource(JsonNode reference, FieldPath path, FieldErrors errors) {
-        if (reference.isObject() && Values.required(reference, "resource", path, errors)) {
-            String name = Tree.text(reference, "resource");
+        if (reference.isObject() && ValueValidation.required(reference, "resource", path, errors)) {
+            String name = JsonTree.text(reference, "resource");
             boolean pages = name.startsWith("limits.hugepages-") || name.startsWith("requests.hugepages-");
             if (!pages && !RESOURCES.contains(name)) {
                 errors.notSupported(path.child("resource"), reference.path("resource"), RESOURCES);
@@ -188,9 +188,9 @@ final class EnvValidation {
         int index = 0;
         for (JsonNode source : sources) {
             FieldPath at = path.index(index++);
-            String prefix = Tree.text(source, "prefix");
-            if (!prefix.isEmpty() && Names.envVar(prefix) != null) {
-                errors.invalid(at.child("prefix"), prefix, Names.envVar(prefix));
+            String prefix = JsonTree.text(source, "prefix");
+            if (!prefix.isEmpty() && NameValidation.envVar(prefix) != null) {
+                errors.invalid(at.child("prefix"), prefix, NameValidation.envVar(prefix));
             }
             boolean configMap = source.path("configMapRef").isObject();
             boolean secret = source.path("secretRef").isObject();
@@ -203,9 +203,9 @@ final class EnvValidation {
                                 : "must specify one of: `configMapRef` or `secretRef`");
             } else {
                 String reference = configMap ? "configMapRef" : "secretRef";
-                if (Values.required(source.path(reference), "name", at.child(reference), errors)) {
-                    String name = Tree.text(source.path(reference), "name");
-                    String fault = Names.subdomain(name);
+                if (ValueValidation.required(source.path(reference), "name", at.child(reference), errors)) {
+                    String name = JsonTree.text(source.path(reference), "name");
+                    String fault = NameValidation.subdomain(name);
                     if (fault != null) {
                         errors.invalid(at.child(reference, "name"), name, fault);
                     }

@@ -4,7 +4,7 @@ import java.time.Instant;
 import java.util.Locale;
 import org.nakhoda.api.catalogue.Column;
 import org.nakhoda.api.catalogue.Columns;
-import org.nakhoda.api.catalogue.Tree;
+import org.nakhoda.api.catalogue.JsonTree;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -15,13 +15,13 @@ public final class EventColumns {
     public static Column[] columns() {
         return new Column[] {
             Columns.timed("Last Seen", "Time since it happened last", EventColumns::lastSeen),
-            Columns.text("Type", "Normal or Warning", e -> Tree.text(e, "type")),
-            Columns.text("Reason", "Why, in one word", e -> Tree.text(e, "reason")),
+            Columns.text("Type", "Normal or Warning", e -> JsonTree.text(e, "type")),
+            Columns.text("Reason", "Why, in one word", e -> JsonTree.text(e, "reason")),
             Columns.text("Object", "What it happened to", EventColumns::object),
-            Columns.wide("Subobject", "Which part of it", e -> Tree.text(e.path("involvedObject"), "fieldPath")),
+            Columns.wide("Subobject", "Which part of it", e -> JsonTree.text(e.path("involvedObject"), "fieldPath")),
             Columns.wide("Source", "Who reported it", EventColumns::source),
             Columns.text(
-                    "Message", "What happened", e -> Tree.text(e, "message").strip()),
+                    "Message", "What happened", e -> JsonTree.text(e, "message").strip()),
             new Column(
                     "First Seen",
                     "string",
@@ -36,37 +36,37 @@ public final class EventColumns {
     }
 
     private static long count(ObjectNode event) {
-        long series = Tree.number(event.path("series"), "count", 0);
-        return series > 0 ? series : Math.max(1, Tree.number(event, "count", 1));
+        long series = JsonTree.number(event.path("series"), "count", 0);
+        return series > 0 ? series : Math.max(1, JsonTree.number(event, "count", 1));
     }
 
     private static String lastSeen(ObjectNode event, Instant now) {
-        String series = Tree.text(event.path("series"), "lastObservedTime");
-        String last = series.isEmpty() ? Tree.text(event, "lastTimestamp") : series;
+        String series = JsonTree.text(event.path("series"), "lastObservedTime");
+        String last = series.isEmpty() ? JsonTree.text(event, "lastTimestamp") : series;
         return last.isEmpty() ? firstSeen(event, now) : Columns.age(last, now);
     }
 
     private static String firstSeen(ObjectNode event, Instant now) {
-        String first = Tree.text(event, "firstTimestamp");
-        return Columns.age(first.isEmpty() ? Tree.text(event, "eventTime") : first, now);
+        String first = JsonTree.text(event, "firstTimestamp");
+        return Columns.age(first.isEmpty() ? JsonTree.text(event, "eventTime") : first, now);
     }
 
     private static String object(ObjectNode event) {
         JsonNode object = event.path("involvedObject");
-        String kind = Tree.text(object, "kind").toLowerCase(Locale.ROOT);
-        String name = Tree.text(object, "name");
+        String kind = JsonTree.text(object, "kind").toLowerCase(Locale.ROOT);
+        String name = JsonTree.text(object, "name");
         return name.isEmpty() ? kind : kind + "/" + name;
     }
 
     private static String source(ObjectNode event) {
         JsonNode source = event.path("source");
-        String component = Tree.text(source, "component");
+        String component = JsonTree.text(source, "component");
         if (component.isEmpty()) {
-            component = Tree.text(event, "reportingComponent");
+            component = JsonTree.text(event, "reportingComponent");
         }
-        String host = Tree.text(source, "host");
+        String host = JsonTree.text(source, "host");
         if (host.isEmpty()) {
-            host = Tree.text(event, "reportingInstance");
+            host = JsonTree.text(event, "reportingInstance");
         }
         return host.isEmpty() ? component : component + ", " + host;
     }

@@ -1,7 +1,7 @@
 package org.nakhoda.api.core;
 
+import org.nakhoda.api.catalogue.JsonTree;
 import org.nakhoda.api.catalogue.ResourceType;
-import org.nakhoda.api.catalogue.Tree;
 import org.nakhoda.api.schema.BuiltinSchemas;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -17,23 +17,24 @@ public final class EventKind {
                 .schema(BuiltinSchemas.of("io.k8s.api.core.v1.Event"))
                 .strategy(new EventStrategy())
                 .columns(EventColumns.columns())
-                .selectable("involvedObject.kind", o -> Tree.text(o.path("involvedObject"), "kind"))
-                .selectable("involvedObject.namespace", o -> Tree.text(o.path("involvedObject"), "namespace"))
-                .selectable("involvedObject.name", o -> Tree.text(o.path("involvedObject"), "name"))
-                .selectable("involvedObject.uid", o -> Tree.text(o.path("involvedObject"), "uid"))
-                .selectable("involvedObject.apiVersion", o -> Tree.text(o.path("involvedObject"), "apiVersion"))
+                .selectable("involvedObject.kind", o -> JsonTree.text(o.path("involvedObject"), "kind"))
+                .selectable("involvedObject.namespace", o -> JsonTree.text(o.path("involvedObject"), "namespace"))
+                .selectable("involvedObject.name", o -> JsonTree.text(o.path("involvedObject"), "name"))
+                .selectable("involvedObject.uid", o -> JsonTree.text(o.path("involvedObject"), "uid"))
+                .selectable("involvedObject.apiVersion", o -> JsonTree.text(o.path("involvedObject"), "apiVersion"))
                 .selectable(
-                        "involvedObject.resourceVersion", o -> Tree.text(o.path("involvedObject"), "resourceVersion"))
-                .selectable("involvedObject.fieldPath", o -> Tree.text(o.path("involvedObject"), "fieldPath"))
-                .selectable("reason", o -> Tree.text(o, "reason"))
-                .selectable("type", o -> Tree.text(o, "type"))
-                .selectable("reportingComponent", o -> Tree.text(o, "reportingComponent"))
+                        "involvedObject.resourceVersion",
+                        o -> JsonTree.text(o.path("involvedObject"), "resourceVersion"))
+                .selectable("involvedObject.fieldPath", o -> JsonTree.text(o.path("involvedObject"), "fieldPath"))
+                .selectable("reason", o -> JsonTree.text(o, "reason"))
+                .selectable("type", o -> JsonTree.text(o, "type"))
+                .selectable("reportingComponent", o -> JsonTree.text(o, "reportingComponent"))
                 .selectable("source", EventKind::source)
                 .build();
     }
 
     private static String source(ObjectNode event) {
-        String component = Tree.text(event.path("source"), "component");
-        return component.isEmpty() ? Tree.text(event, "reportingComponent") : component;
+        String component = JsonTree.text(event.path("source"), "component");
+        return component.isEmpty() ? JsonTree.text(event, "reportingComponent") : component;
     }
 }

@@ -1,16 +1,16 @@
 package org.nakhoda.api.core;
 
+import org.nakhoda.api.catalogue.JsonTree;
 import org.nakhoda.api.catalogue.ObjectStrategy;
 import org.nakhoda.api.catalogue.Scope;
-import org.nakhoda.api.catalogue.Tree;
 import org.nakhoda.api.validation.FieldErrors;
-import org.nakhoda.api.validation.Names;
+import org.nakhoda.api.validation.NameValidation;
 import tools.jackson.databind.node.ObjectNode;
 
 /** What is special about events in the older shape: they live where their object does. */
 final class EventStrategy extends ObjectStrategy {
     EventStrategy() {
-        super(Scope.NAMESPACED, Shape.PLAIN, Names::pathSegment);
+        super(Scope.NAMESPACED, Shape.PLAIN, NameValidation::pathSegment);
     }
 
     /** Whoever writes events in the older shape was never asked for more than its place. */
@@ -25,16 +25,16 @@ final class EventStrategy extends ObjectStrategy {
     /** What the older shape always shows. */
     @Override
     public void setDefaults(ObjectNode event) {
-        Tree.child(event, "source");
-        Tree.defaultText(event, "reportingComponent", "");
-        Tree.defaultText(event, "reportingInstance", "");
+        JsonTree.child(event, "source");
+        JsonTree.defaultText(event, "reportingComponent", "");
+        JsonTree.defaultText(event, "reportingInstance", "");
     }
 
     @Override
     public void validate(ObjectNode event, FieldErrors errors) {
         super.validate(event, errors);
-        String namespace = Tree.text(event, "metadata", "namespace");
-        String involved = Tree.text(event, "involvedObject", "namespace");
+        String namespace = JsonTree.text(event, "metadata", "namespace");
+        String involved = JsonTree.text(event, "involvedObject", "namespace");
         if (involved.isEmpty()
                 ? !namespace.equals("default") && !clusterWide(event, namespace)
                 : !involved.equals(namespace)) {
@@ -45,6 +45,6 @@ final class EventStrategy extends ObjectStrategy {
     /** Events about objects without a namespace also come from agents that write into kube-system. */
     private static boolean clusterWide(ObjectNode event, String namespace) {
         return namespace.equals("kube-system")
-                || Tree.text(event, "involvedObject", "kind").isEmpty();
+                || JsonTree.text(event, "involvedObject", "kind").isEmpty();
     }
 }

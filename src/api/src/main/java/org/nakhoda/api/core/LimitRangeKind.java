@@ -1,8 +1,8 @@
 package org.nakhoda.api.core;
 
 import org.nakhoda.api.catalogue.Columns;
+import org.nakhoda.api.catalogue.JsonTree;
 import org.nakhoda.api.catalogue.ResourceType;
-import org.nakhoda.api.catalogue.Tree;
 import org.nakhoda.api.schema.BuiltinSchemas;
 
 /** Bounds and defaults for what pods of a namespace ask for. */
@@ -21,7 +21,7 @@ public final class LimitRangeKind {
                         Columns.text(
                                         "Created At",
                                         "Time of creation",
-                                        o -> Tree.text(o, "metadata", "creationTimestamp"))
+                                        o -> JsonTree.text(o, "metadata", "creationTimestamp"))
                                 .as("date"))
                 .build();
     }

@@ -4,11 +4,11 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import org.nakhoda.api.catalogue.JsonTree;
 import org.nakhoda.api.catalogue.ObjectStrategy;
-import org.nakhoda.api.catalogue.Tree;
 import org.nakhoda.api.validation.FieldErrors;
 import org.nakhoda.api.validation.FieldPath;
-import org.nakhoda.api.validation.Names;
+import org.nakhoda.api.validation.NameValidation;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -24,9 +24,9 @@ final class LimitRangeStrategy extends ObjectStrategy {
 
     @Override
     public void setDefaults(ObjectNode range) {
-        for (ObjectNode limit : Tree.objects(range.path("spec"), "limits")) {
-            LimitOrder.FIELDS.forEach(field -> ResourceValidation.roundUp(limit.path(field)));
-            if (Tree.text(limit, "type").equals("Container")) {
+        for (ObjectNode limit : JsonTree.objects(range.path("spec"), "limits")) {
+            LimitRangeItemValidation.FIELDS.forEach(field -> ResourceValidation.roundUp(limit.path(field)));
+            if (JsonTree.text(limit, "type").equals("Container")) {
                 fill(limit, "max", "default");
                 fill(limit, "default", "defaultRequest");
                 fill(limit, "min", "defaultRequest");
@@ -36,7 +36,7 @@ final class LimitRangeStrategy extends ObjectStrategy {
 
     private static void fill(ObjectNode limit, String from, String to) {
         for (Map.Entry<String, JsonNode> amount : limit.path(from).properties()) {
-            ObjectNode target = Tree.child(limit, to);
+            ObjectNode target = JsonTree.child(limit, to);
             if (!target.has(amount.getKey())) {
                 target.set(amount.getKey(), amount.getValue());
             }
@@ -48,19 +48,19 @@ final class LimitRangeStrategy extends ObjectStrategy {
         super.validate(range, errors);
         int index = 0;
         Set<String> types = new HashSet<>();
-        for (ObjectNode limit : Tree.objects(range.path("spec"), "limits")) {
+        for (ObjectNode limit : JsonTree.objects(range.path("spec"), "limits")) {
             FieldPath at = LIMITS.index(index++);
             type(limit, types, at, errors);
             names(limit, at, errors);
-            LimitOrder.validate(limit, at, errors);
+            LimitRangeItemValidation.validate(limit, at, errors);
         }
     }
 
     private static void names(ObjectNode limit, FieldPath path, FieldErrors errors) {
-        boolean runs = List.of("Container", "Pod").contains(Tree.text(limit, "type"));
-        for (String field : LimitOrder.FIELDS) {
+        boolean runs = List.of("Container", "Pod").contains(JsonTree.text(limit, "type"));
+        for (String field : LimitRangeItemValidation.FIELDS) {
             for (String name : limit.path(field).propertyNames()) {
-                String fault = runs ? ResourceValidation.containerFault(name) : QuotaNames.quotaFault(name);
+                String fault = runs ? ResourceValidation.containerFault(name) : QuotaResourceNames.quotaFault(name);
                 if (fault != null) {
                     errors.invalid(path.child(field).key(name), name, fault);
                 }
@@ -69,8 +69,8 @@ final class LimitRangeStrategy extends ObjectStrategy {
     }
 
     private static void type(ObjectNode limit, Set<String> types, FieldPath path, FieldErrors errors) {
-        String type = Tree.text(limit, "type");
-        String fault = Names.qualified(type);
+        String type = JsonTree.text(limit, "type");
+        String fault = NameValidation.qualified(type);
         if (fault == null && type.indexOf('/') < 0 && !TYPES.contains(type)) {
             fault = "must be a standard limit type or fully qualified";
         }
@@ -82,7 +82,7 @@ final class LimitRangeStrategy extends ObjectStrategy {
         }
         if (type.equals("Pod")) {
             for (String field : List.of("default", "defaultRequest")) {
-                if (!Tree.isEmpty(limit.path(field))) {
+                if (!JsonTree.isEmpty(limit.path(field))) {
                     errors.forbidden(path.child(field), "may not be specified when `type` is 'Pod'");
                 }
             }

@@ -4,10 +4,10 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import org.nakhoda.api.catalogue.Tree;
+import org.nakhoda.api.catalogue.JsonTree;
 import org.nakhoda.api.validation.FieldErrors;
 import org.nakhoda.api.validation.FieldPath;
-import org.nakhoda.api.validation.Values;
+import org.nakhoda.api.validation.ValueValidation;
 import tools.jackson.databind.JsonNode;
 
 /** Where a container mounts the pod's volumes, as folders or as block devices. */
@@ -25,13 +25,13 @@ final class MountValidation {
     void validate(JsonNode container, FieldPath path) {
         Set<String> devices = values(container.path("volumeDevices"), "devicePath");
         Set<String> folders = new HashSet<>();
-        boolean privileged = Tree.flag(container.path("securityContext"), "privileged");
+        boolean privileged = JsonTree.flag(container.path("securityContext"), "privileged");
         int index = 0;
         for (JsonNode mount : container.path("volumeMounts")) {
             FieldPath at = path.child("volumeMounts").index(index++);
             volume(mount, at);
-            if (Values.required(mount, "mountPath", at, errors)) {
-                String folder = Tree.text(mount, "mountPath");
+            if (ValueValidation.required(mount, "mountPath", at, errors)) {
+                String folder = JsonTree.text(mount, "mountPath");
                 if (!folders.add(folder)) {
                     errors.invalid(at.child("mountPath"), mount.path("mountPath"), "must be unique");
                 }
@@ -50,12 +50,12 @@ final class MountValidation {
 
     private static Set<String> values(JsonNode list, String field) {
         Set<String> values = new HashSet<>();
-        list.forEach(one -> values.add(Tree.text(one, field)));
+        list.forEach(one -> values.add(JsonTree.text(one, field)));
         return values;
     }
 
     private void volume(JsonNode mount, FieldPath at) {
-        String name = Tree.text(mount, "name");
+        String name = JsonTree.text(mount, "name");
         if (name.isEmpty()) {
             errors.required(at.child("name"), "");
         }
@@ -68,8 +68,8 @@ final class MountValidation {
         for (String field : List.of("subPath", "subPathExpr")) {
             VolumeValidation.localPath(mount.path(field), at.child(field), errors);
         }
-        if (!Tree.text(mount, "subPath").isEmpty()
-                && !Tree.text(mount, "subPathExpr").isEmpty()) {
+        if (!JsonTree.text(mount, "subPath").isEmpty()
+                && !JsonTree.text(mount, "subPathExpr").isEmpty()) {
             errors.invalid(
                     at.child("subPathExpr"),
                     mount.path("subPathExpr"),
@@ -78,19 +78,19 @@ final class MountValidation {
     }
 
     private void propagation(JsonNode mount, boolean privileged, FieldPath at) {
-        Values.oneOf(mount, "mountPropagation", PROPAGATIONS, at, errors);
-        String propagation = Tree.text(mount, "mountPropagation");
+        ValueValidation.oneOf(mount, "mountPropagation", PROPAGATIONS, at, errors);
+        String propagation = JsonTree.text(mount, "mountPropagation");
         if (propagation.equals("Bidirectional") && !privileged) {
             errors.forbidden(
                     at.child("mountPropagation"),
                     "Bidirectional mount propagation is available only to privileged containers");
         }
-        Values.oneOf(mount, "recursiveReadOnly", List.of("Disabled", "Enabled", "IfPossible"), at, errors);
-        String recursive = Tree.text(mount, "recursiveReadOnly");
+        ValueValidation.oneOf(mount, "recursiveReadOnly", List.of("Disabled", "Enabled", "IfPossible"), at, errors);
+        String recursive = JsonTree.text(mount, "recursiveReadOnly");
         if (recursive.isEmpty() || recursive.equals("Disabled")) {
             return;
         }
-        if (!Tree.flag(mount, "readOnly")) {
+        if (!JsonTree.flag(mount, "readOnly")) {
             errors.forbidden(at.child("recursiveReadOnly"), "may only be specified when readOnly is true");
         }
         if (!propagation.isEmpty() && !propagation.equals("None")) {
@@ -107,8 +107,8 @@ final class MountValidation {
         for (JsonNode device : devices) {
             FieldPath at = path.index(index++);
             volume(device, at);
-            JsonNode volume = volumes.get(Tree.text(device, "name"));
-            if (!names.add(Tree.text(device, "name"))) {
+            JsonNode volume = volumes.get(JsonTree.text(device, "name"));
+            if (!names.add(JsonTree.text(device, "name"))) {
                 errors.invalid(at.child("name"), device.path("name"), "must be unique");
             }
             if (volume != null && !volume.has("persistentVolumeClaim") && !volume.has("ephemeral")) {
@@ -117,10 +117,10 @@ final class MountValidation {
                         device.path("name"),
                         "can only use volume source type of PersistentVolumeClaim or Ephemeral for block mode");
             }
-            if (!Values.required(device, "devicePath", at, errors)) {
+            if (!ValueValidation.required(device, "devicePath", at, errors)) {
                 continue;
             }
-            String devicePath = Tree.text(device, "devicePath");
+            String devicePath = JsonTree.text(device, "devicePath");
             if (!paths.add(devicePath)) {
                 errors.invalid(at.child("devicePath"), device.path("devicePath"), "must be unique");
             }

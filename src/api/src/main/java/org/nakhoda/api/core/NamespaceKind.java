@@ -1,8 +1,8 @@
 package org.nakhoda.api.core;
 
 import org.nakhoda.api.catalogue.Columns;
+import org.nakhoda.api.catalogue.JsonTree;
 import org.nakhoda.api.catalogue.ResourceType;
-import org.nakhoda.api.catalogue.Tree;
 import org.nakhoda.api.schema.BuiltinSchemas;
 
 /** A scope for names, access and quotas. */
@@ -15,7 +15,7 @@ public final class NamespaceKind {
                 .shortNames("ns")
                 .clusterScoped()
                 .subresources("finalize", "status")
-                .selectable("status.phase", o -> Tree.text(o, "status", "phase"))
+                .selectable("status.phase", o -> JsonTree.text(o, "status", "phase"))
                 .verbs("create", "delete", "get", "list", "patch", "update", "watch")
                 .schema(BuiltinSchemas.of("io.k8s.api.core.v1.Namespace"))
                 .strategy(new NamespaceStrategy())
@@ -24,7 +24,7 @@ public final class NamespaceKind {
                         Columns.text(
                                 "Status",
                                 "Active, or Terminating while it is being emptied",
-                                o -> Tree.text(o.path("status"), "phase")),
+                                o -> JsonTree.text(o.path("status"), "phase")),
                         Columns.AGE)
                 .build();
     }

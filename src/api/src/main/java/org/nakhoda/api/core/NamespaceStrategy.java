@@ -1,13 +1,13 @@
 package org.nakhoda.api.core;
 
 import java.time.Instant;
+import org.nakhoda.api.catalogue.JsonTree;
 import org.nakhoda.api.catalogue.ObjectStrategy;
 import org.nakhoda.api.catalogue.Scope;
-import org.nakhoda.api.catalogue.Tree;
 import org.nakhoda.api.validation.FieldErrors;
 import org.nakhoda.api.validation.FieldPath;
 import org.nakhoda.api.validation.MetadataValidation;
-import org.nakhoda.api.validation.Names;
+import org.nakhoda.api.validation.NameValidation;
 import tools.jackson.databind.node.ObjectNode;
 
 /** Namespaces: each carries its own name as a label, and stays until its controller has emptied it. */
@@ -15,18 +15,18 @@ final class NamespaceStrategy extends ObjectStrategy {
     private static final String NAME_LABEL = "kubernetes.io/metadata.name";
 
     NamespaceStrategy() {
-        super(Scope.CLUSTER, Shape.STATUS, Names::label);
+        super(Scope.CLUSTER, Shape.STATUS, NameValidation::label);
     }
 
     @Override
     public void setDefaults(ObjectNode namespace) {
         if (namespace.get("status") instanceof ObjectNode status) {
-            Tree.defaultText(status, "phase", "Active");
+            JsonTree.defaultText(status, "phase", "Active");
         }
-        ObjectNode metadata = Tree.child(namespace, "metadata");
-        String name = Tree.text(metadata, "name");
+        ObjectNode metadata = JsonTree.child(namespace, "metadata");
+        String name = JsonTree.text(metadata, "name");
         if (!name.isEmpty()) {
-            Tree.child(metadata, "labels").put(NAME_LABEL, name);
+            JsonTree.child(metadata, "labels").put(NAME_LABEL, name);
         }
     }
 
@@ -34,13 +34,13 @@ final class NamespaceStrategy extends ObjectStrategy {
     public void prepareForCreate(ObjectNode namespace, Instant now) {
         super.prepareForCreate(namespace, now);
         namespace.putObject("status").put("phase", "Active");
-        ObjectNode spec = Tree.child(namespace, "spec");
+        ObjectNode spec = JsonTree.child(namespace, "spec");
         for (var finalizer : spec.path("finalizers")) {
             if (finalizer.asString("").equals("kubernetes")) {
                 return;
             }
         }
-        Tree.list(spec, "finalizers").add("kubernetes");
+        JsonTree.list(spec, "finalizers").add("kubernetes");
     }
 
     @Override
@@ -54,18 +54,18 @@ final class NamespaceStrategy extends ObjectStrategy {
     @Override
     public void prepareForUpdate(ObjectNode namespace, ObjectNode old) {
         super.prepareForUpdate(namespace, old);
-        Tree.carry(old, namespace, "spec");
+        JsonTree.carry(old, namespace, "spec");
     }
 
     /** It may go once its controller has taken the last finalizer away. */
     @Override
     public boolean deletionPending(ObjectNode namespace) {
-        return !Tree.isEmpty(namespace.path("spec").path("finalizers"));
+        return !JsonTree.isEmpty(namespace.path("spec").path("finalizers"));
     }
 
     @Override
     public void prepareForDelete(ObjectNode namespace) {
-        Tree.child(namespace, "status").put("phase", "Terminating");
+        JsonTree.child(namespace, "status").put("phase", "Terminating");
     }
 
     /** The phase tells whether the namespace is being deleted, and nothing else. */
@@ -73,7 +73,7 @@ final class NamespaceStrategy extends ObjectStrategy {
     public void validateStatusUpdate(ObjectNode namespace, ObjectNode old, FieldErrors errors) {
         super.validateStatusUpdate(namespace, old, errors);
         boolean going = old.path("metadata").has("deletionTimestamp");
-        String phase = Tree.text(namespace, "status", "phase");
+        String phase = JsonTree.text(namespace, "status", "phase");
         if (!phase.equals(going ? "Terminating" : "Active")) {
             errors.invalid(
                     FieldPath.of("status").child("Phase"),

@@ -4,7 +4,7 @@ import java.util.Map;
 import java.util.TreeSet;
 import org.nakhoda.api.catalogue.Column;
 import org.nakhoda.api.catalogue.Columns;
-import org.nakhoda.api.catalogue.Tree;
+import org.nakhoda.api.catalogue.JsonTree;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -32,12 +32,12 @@ final class NodeColumns {
 
     private static String status(ObjectNode node) {
         String ready = "Unknown";
-        for (ObjectNode condition : Tree.objects(node.path("status"), "conditions")) {
-            if (Tree.text(condition, "type").equals("Ready")) {
-                ready = Tree.text(condition, "status").equals("True") ? "Ready" : "NotReady";
+        for (ObjectNode condition : JsonTree.objects(node.path("status"), "conditions")) {
+            if (JsonTree.text(condition, "type").equals("Ready")) {
+                ready = JsonTree.text(condition, "status").equals("True") ? "Ready" : "NotReady";
             }
         }
-        return Tree.flag(node.path("spec"), "unschedulable") ? ready + ",SchedulingDisabled" : ready;
+        return JsonTree.flag(node.path("spec"), "unschedulable") ? ready + ",SchedulingDisabled" : ready;
     }
 
     private static String roles(ObjectNode node) {
@@ -47,15 +47,15 @@ final class NodeColumns {
             if (label.getKey().startsWith(ROLE_PREFIX) && label.getKey().length() > ROLE_PREFIX.length()) {
                 roles.add(label.getKey().substring(ROLE_PREFIX.length()));
             } else if (label.getKey().equals(ROLE_LABEL)
-                    && !Tree.scalar(label.getValue()).isEmpty()) {
-                roles.add(Tree.scalar(label.getValue()));
+                    && !JsonTree.scalar(label.getValue()).isEmpty()) {
+                roles.add(JsonTree.scalar(label.getValue()));
             }
         }
         return Columns.orNone(String.join(",", roles));
     }
 
     private static String info(ObjectNode node, String field) {
-        return Tree.text(node.path("status").path("nodeInfo"), field);
+        return JsonTree.text(node.path("status").path("nodeInfo"), field);
     }
 
     private static String known(String text) {
@@ -63,9 +63,9 @@ final class NodeColumns {
     }
 
     private static String address(ObjectNode node, String type) {
-        for (ObjectNode address : Tree.objects(node.path("status"), "addresses")) {
-            if (Tree.text(address, "type").equals(type)) {
-                return Tree.text(address, "address");
+        for (ObjectNode address : JsonTree.objects(node.path("status"), "addresses")) {
+            if (JsonTree.text(address, "type").equals(type)) {
+                return JsonTree.text(address, "address");
             }
         }
         return Columns.NONE;

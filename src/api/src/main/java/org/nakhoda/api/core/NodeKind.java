@@ -1,7 +1,7 @@
 package org.nakhoda.api.core;
 
+import org.nakhoda.api.catalogue.JsonTree;
 import org.nakhoda.api.catalogue.ResourceType;
-import org.nakhoda.api.catalogue.Tree;
 import org.nakhoda.api.schema.BuiltinSchemas;
 
 /** A machine that runs pods. */
@@ -14,7 +14,7 @@ public final class NodeKind {
                 .shortNames("no")
                 .clusterScoped()
                 .subresources("proxy", "status")
-                .selectable("spec.unschedulable", o -> Boolean.toString(Tree.flag(o.path("spec"), "unschedulable")))
+                .selectable("spec.unschedulable", o -> Boolean.toString(JsonTree.flag(o.path("spec"), "unschedulable")))
                 .schema(BuiltinSchemas.of("io.k8s.api.core.v1.Node"))
                 .strategy(new NodeStrategy())
                 .columns(NodeColumns.columns())

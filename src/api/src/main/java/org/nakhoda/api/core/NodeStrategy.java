@@ -6,15 +6,15 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
+import org.nakhoda.api.catalogue.JsonTree;
 import org.nakhoda.api.catalogue.ObjectStrategy;
 import org.nakhoda.api.catalogue.Scope;
-import org.nakhoda.api.catalogue.Tree;
 import org.nakhoda.api.net.IpPrefix;
 import org.nakhoda.api.validation.FieldErrors;
 import org.nakhoda.api.validation.FieldPath;
-import org.nakhoda.api.validation.IpRules;
-import org.nakhoda.api.validation.Names;
-import org.nakhoda.api.validation.Values;
+import org.nakhoda.api.validation.IpFieldValidation;
+import org.nakhoda.api.validation.NameValidation;
+import org.nakhoda.api.validation.ValueValidation;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -28,7 +28,7 @@ final class NodeStrategy extends ObjectStrategy {
     private static final int LONGEST_FEATURE = 253;
 
     NodeStrategy() {
-        super(Scope.CLUSTER, Shape.STATUS, Names::subdomain);
+        super(Scope.CLUSTER, Shape.STATUS, NameValidation::subdomain);
     }
 
     /** A node registers itself with its status. */
@@ -37,10 +37,10 @@ final class NodeStrategy extends ObjectStrategy {
 
     @Override
     public void setDefaults(ObjectNode node) {
-        ranges(Tree.child(node, "spec"));
+        ranges(JsonTree.child(node, "spec"));
         ResourceValidation.roundUp(node.path("status").path("capacity"));
         ResourceValidation.roundUp(node.path("status").path("allocatable"));
-        if (node.get("status") instanceof ObjectNode status && Tree.absent(status, "allocatable")) {
+        if (node.get("status") instanceof ObjectNode status && JsonTree.absent(status, "allocatable")) {
             if (status.has("capacity")) {
                 status.set("allocatable", status.get("capacity").deepCopy());
             }
@@ -49,7 +49,7 @@ final class NodeStrategy extends ObjectStrategy {
 
     /** The older field is the first of the newer list, and wins. */
     private static void ranges(ObjectNode spec) {
-        String one = Tree.text(spec, "podCIDR");
+        String one = JsonTree.text(spec, "podCIDR");
         String first = spec.path("podCIDRs").path(0).asString("");
         if (one.isEmpty() && !first.isEmpty()) {
             spec.put("podCIDR", first);
@@ -67,34 +67,35 @@ final class NodeStrategy extends ObjectStrategy {
         Set<Integer> families = new HashSet<>();
         int index = 0;
         for (JsonNode cidr : spec.path("podCIDRs")) {
-            Optional<IpPrefix> network =
-                    IpRules.network(cidr.asString(""), SPEC.child("podCIDRs").index(index++), errors);
+            Optional<IpPrefix> network = IpFieldValidation.network(
+                    cidr.asString(""), SPEC.child("podCIDRs").index(index++), errors);
             if (network.isPresent() && !families.add(network.get().address().bits())) {
                 errors.invalid(SPEC.child("podCIDRs"), cidr, "may specify no more than one CIDR for each IP family");
             }
         }
-        Values.positive(node.at("/status/nodeInfo/swap"), "capacity", STATUS.child("nodeInfo", "swap"), errors);
+        ValueValidation.positive(
+                node.at("/status/nodeInfo/swap"), "capacity", STATUS.child("nodeInfo", "swap"), errors);
         status(node, errors);
     }
 
     private static void taints(JsonNode taints, FieldPath path, FieldErrors errors) {
         int index = 0;
         Set<String> seen = new HashSet<>();
-        for (ObjectNode taint : Tree.objects(taints)) {
+        for (ObjectNode taint : JsonTree.objects(taints)) {
             FieldPath at = path.index(index++);
-            String badKey = Names.qualified(Tree.text(taint, "key"));
+            String badKey = NameValidation.qualified(JsonTree.text(taint, "key"));
             if (badKey != null) {
                 errors.invalid(at.child("key"), taint.path("key"), badKey);
             }
-            if (!seen.add(Tree.text(taint, "key") + ":" + Tree.text(taint, "effect"))) {
+            if (!seen.add(JsonTree.text(taint, "key") + ":" + JsonTree.text(taint, "effect"))) {
                 errors.duplicate(at, taint);
             }
-            String fault = Names.labelValue(Tree.text(taint, "value"));
+            String fault = NameValidation.labelValue(JsonTree.text(taint, "value"));
             if (fault != null) {
                 errors.invalid(at.child("value"), taint.path("value"), fault);
             }
-            if (Values.required(taint, "effect", at, errors)) {
-                Values.oneOf(taint, "effect", TolerationValidation.EFFECTS, at, errors);
+            if (ValueValidation.required(taint, "effect", at, errors)) {
+                ValueValidation.oneOf(taint, "effect", TolerationValidation.EFFECTS, at, errors);
             }
         }
     }
@@ -103,25 +104,25 @@ final class NodeStrategy extends ObjectStrategy {
     public void validateUpdate(ObjectNode node, ObjectNode old, FieldErrors errors) {
         super.validateUpdate(node, old, errors);
         JsonNode ranges = old.path("spec").path("podCIDRs");
-        if (!Tree.isEmpty(ranges) && !ranges.equals(node.path("spec").path("podCIDRs"))) {
+        if (!JsonTree.isEmpty(ranges) && !ranges.equals(node.path("spec").path("podCIDRs"))) {
             errors.forbidden(SPEC.child("podCIDRs"), "node updates may not change podCIDR except from \"\" to valid");
         }
         setOnce(node, old, "providerID", "node updates may not change providerID except from \"\" to valid", errors);
-        if (!Tree.text(node, "spec", "externalID").equals(Tree.text(old, "spec", "externalID"))) {
+        if (!JsonTree.text(node, "spec", "externalID").equals(JsonTree.text(old, "spec", "externalID"))) {
             errors.forbidden(SPEC.child("externalID"), "may not be updated");
         }
     }
 
     private static void setOnce(ObjectNode node, ObjectNode old, String field, String rule, FieldErrors errors) {
-        String was = Tree.text(old, "spec", field);
-        if (!was.isEmpty() && !was.equals(Tree.text(node, "spec", field))) {
+        String was = JsonTree.text(old, "spec", field);
+        if (!was.isEmpty() && !was.equals(JsonTree.text(node, "spec", field))) {
             errors.forbidden(SPEC.child(field), rule);
         }
     }
 
     @Override
     public List<String> warnings(ObjectNode node) {
-        return Tree.text(node, "spec", "externalID").isEmpty()
+        return JsonTree.text(node, "spec", "externalID").isEmpty()
                 ? List.of()
                 : List.of("spec.externalID: this field is deprecated, and is unused by Kubernetes");
     }
@@ -163,7 +164,7 @@ final class NodeStrategy extends ObjectStrategy {
         Set<List<String>> seen = new HashSet<>();
         int index = 0;
         for (JsonNode address : node.path("status").path("addresses")) {
-            if (!seen.add(List.of(Tree.text(address, "type"), Tree.text(address, "address")))) {
+            if (!seen.add(List.of(JsonTree.text(address, "type"), JsonTree.text(address, "address")))) {
                 errors.duplicate(STATUS.child("addresses").index(index), address);
             }
             index++;
@@ -173,14 +174,14 @@ final class NodeStrategy extends ObjectStrategy {
     private static void annotations(JsonNode node, FieldErrors errors) {
         JsonNode annotations = node.path("metadata").path("annotations");
         FieldPath path = FieldPath.of("metadata").child("annotations");
-        if (!Tree.text(annotations, TAINTS).isEmpty()) {
-            AnnotationJson.parse(Tree.text(annotations, TAINTS))
+        if (!JsonTree.text(annotations, TAINTS).isEmpty()) {
+            AnnotationJson.parse(JsonTree.text(annotations, TAINTS))
                     .filter(AnnotationJson::isListOfObjects)
                     .ifPresentOrElse(
                             list -> taints(list, path.child(TAINTS), errors),
                             () -> errors.invalid(path, TAINTS, "must be a JSON list of taints"));
         }
-        String avoided = Tree.text(annotations, AVOID_PODS);
+        String avoided = JsonTree.text(annotations, AVOID_PODS);
         if (!avoided.isEmpty()
                 && AnnotationJson.parse(avoided)
                         .filter(NodeStrategy::namesControllers)
@@ -196,6 +197,7 @@ final class NodeStrategy extends ObjectStrategy {
         return avoided.isObject()
                 && avoided.path("preferAvoidPods")
                         .valueStream()
-                        .allMatch(entry -> Tree.flag(entry.path("podSignature").path("podController"), "controller"));
+                        .allMatch(entry ->
+                                JsonTree.flag(entry.path("podSignature").path("podController"), "controller"));
     }
 }

@@ -3,13 +3,13 @@ package org.nakhoda.api.core;
 import java.time.Instant;
 import java.util.List;
 import java.util.Set;
+import org.nakhoda.api.catalogue.JsonTree;
 import org.nakhoda.api.catalogue.ObjectStrategy;
-import org.nakhoda.api.catalogue.Tree;
 import org.nakhoda.api.quantity.Quantity;
 import org.nakhoda.api.validation.FieldErrors;
 import org.nakhoda.api.validation.FieldPath;
-import org.nakhoda.api.validation.Names;
-import org.nakhoda.api.validation.Values;
+import org.nakhoda.api.validation.NameValidation;
+import org.nakhoda.api.validation.ValueValidation;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
@@ -37,7 +37,7 @@ final class PersistentVolumeClaimStrategy extends ObjectStrategy {
 
     @Override
     public void setDefaults(ObjectNode claim) {
-        ClaimTemplates.setDefaults(claim);
+        ClaimSpecValidation.setDefaults(claim);
     }
 
     @Override
@@ -55,7 +55,7 @@ final class PersistentVolumeClaimStrategy extends ObjectStrategy {
     }
 
     private static String kindOf(JsonNode source) {
-        return Tree.text(source, "apiGroup") + "/" + Tree.text(source, "kind");
+        return JsonTree.text(source, "apiGroup") + "/" + JsonTree.text(source, "kind");
     }
 
     /** What a volume is filled from is told under the older and the newer name, unless it is in another namespace. */
@@ -66,7 +66,7 @@ final class PersistentVolumeClaimStrategy extends ObjectStrategy {
             spec.set("dataSourceRef", older.deepCopy());
         } else if (newer.isObject()
                 && !older.isObject()
-                && Tree.text(newer, "namespace").isEmpty()) {
+                && JsonTree.text(newer, "namespace").isEmpty()) {
             ObjectNode source = newer.deepCopy().asObject();
             source.remove("namespace");
             spec.set("dataSource", source);
@@ -92,11 +92,11 @@ final class PersistentVolumeClaimStrategy extends ObjectStrategy {
     /** The specification of a claim, also of one that a pod brings with it. */
     static void specRules(JsonNode spec, FieldPath path, FieldErrors errors) {
         accessModes(spec, path, errors);
-        if (Tree.isEmpty(spec.path("accessModes"))) {
+        if (JsonTree.isEmpty(spec.path("accessModes"))) {
             errors.required(path.child("accessModes"), "at least 1 access mode is required");
         }
         SelectorValidation.selector(spec.path("selector"), path.child("selector"), errors);
-        Values.oneOf(spec, "volumeMode", List.of("Block", "Filesystem"), path, errors);
+        ValueValidation.oneOf(spec, "volumeMode", List.of("Block", "Filesystem"), path, errors);
         JsonNode requests = spec.path("resources").path("requests");
         if (!requests.has("storage")) {
             errors.required(path.child("resources").key("storage"), "");
@@ -117,12 +117,12 @@ final class PersistentVolumeClaimStrategy extends ObjectStrategy {
         if (!older.isObject() || !newer.isObject()) {
             return;
         }
-        if (!Tree.text(newer, "namespace").isEmpty()) {
+        if (!JsonTree.text(newer, "namespace").isEmpty()) {
             errors.invalid(
                     path,
                     path.child("dataSource").toString(),
                     "may not be specified when dataSourceRef.namespace is specified");
-        } else if (!Values.same(older, newer)) {
+        } else if (!ValueValidation.same(older, newer)) {
             errors.invalid(path, path.child("dataSource").toString(), "must match dataSourceRef");
         }
     }
@@ -135,8 +135,8 @@ final class PersistentVolumeClaimStrategy extends ObjectStrategy {
     }
 
     static void className(JsonNode spec, String field, FieldPath path, FieldErrors errors) {
-        String name = Tree.text(spec, field);
-        String fault = name.isEmpty() ? null : Names.subdomain(name);
+        String name = JsonTree.text(spec, field);
+        String fault = name.isEmpty() ? null : NameValidation.subdomain(name);
         if (fault != null) {
             errors.invalid(path.child(field), name, fault);
         }
@@ -147,17 +147,17 @@ final class PersistentVolumeClaimStrategy extends ObjectStrategy {
         if (!source.isObject()) {
             return;
         }
-        Values.required(source, "name", path, errors);
-        Values.required(source, "kind", path, errors);
-        String group = Tree.text(source, "apiGroup");
-        if (group.isEmpty() && !Tree.text(source, "kind").equals("PersistentVolumeClaim")) {
+        ValueValidation.required(source, "name", path, errors);
+        ValueValidation.required(source, "kind", path, errors);
+        String group = JsonTree.text(source, "apiGroup");
+        if (group.isEmpty() && !JsonTree.text(source, "kind").equals("PersistentVolumeClaim")) {
             errors.invalid(
                     path,
-                    Tree.text(source, "kind"),
+                    JsonTree.text(source, "kind"),
                     "must be 'PersistentVolumeClaim' when referencing the default apiGroup");
         }
-        if (!group.isEmpty() && Names.subdomain(group) != null) {
-            errors.invalid(path.child("apiGroup"), group, Names.subdomain(group));
+        if (!group.isEmpty() && NameValidation.subdomain(group) != null) {
+            errors.invalid(path.child("apiGroup"), group, NameValidation.subdomain(group));
         }
     }
 
@@ -185,7 +185,7 @@ final class PersistentVolumeClaimStrategy extends ObjectStrategy {
             return;
         }
         ObjectNode rest = spec.deepCopy();
-        boolean bound = Tree.text(old, "status", "phase").equals("Bound");
+        boolean bound = JsonTree.text(old, "status", "phase").equals("Bound");
         if (bound
                 && rest.path("resources").get("requests") instanceof ObjectNode requests
                 && before.path("resources").path("requests").has("storage")) {
@@ -193,26 +193,26 @@ final class PersistentVolumeClaimStrategy extends ObjectStrategy {
         }
         resized(spec, before, old.path("status"), errors);
         if (bound) {
-            Tree.carry(before, rest, ATTRIBUTES);
+            JsonTree.carry(before, rest, ATTRIBUTES);
         }
-        if (Tree.text(before, "volumeName").isEmpty()) {
+        if (JsonTree.text(before, "volumeName").isEmpty()) {
             rest.remove("volumeName");
         }
         JsonNode annotated = old.path("metadata").path("annotations").path(CLASS_ANNOTATION);
-        boolean movesToField = Tree.absent(before, "storageClassName")
+        boolean movesToField = JsonTree.absent(before, "storageClassName")
                 && annotated.isString()
                 && annotated.equals(spec.path("storageClassName"));
-        if (movesToField || Tree.absent(before, "storageClassName") && annotated.isMissingNode()) {
-            Tree.carry(before, rest, "storageClassName");
+        if (movesToField || JsonTree.absent(before, "storageClassName") && annotated.isMissingNode()) {
+            JsonTree.carry(before, rest, "storageClassName");
         }
         classAnnotation(claim, annotated.asString(""), movesToField, errors);
-        if (!Values.same(rest, before)) {
+        if (!ValueValidation.same(rest, before)) {
             errors.forbidden(
                     SPEC,
                     "spec is immutable after creation except resources.requests and volumeAttributesClassName for "
                             + "bound claims");
         }
-        if (!Tree.text(before, "volumeMode").equals(Tree.text(spec, "volumeMode"))) {
+        if (!JsonTree.text(before, "volumeMode").equals(JsonTree.text(spec, "volumeMode"))) {
             errors.invalid("volumeMode", spec.get("volumeMode"), "field is immutable");
         }
         attributes(spec, before, old.path("status"), errors);
@@ -235,10 +235,10 @@ final class PersistentVolumeClaimStrategy extends ObjectStrategy {
                 || !status.hasNonNull("currentVolumeAttributesClassName")) {
             return;
         }
-        if (Tree.text(spec, ATTRIBUTES).isEmpty()) {
+        if (JsonTree.text(spec, ATTRIBUTES).isEmpty()) {
             errors.forbidden(
                     SPEC.child(ATTRIBUTES),
-                    "update to " + (Tree.absent(spec, ATTRIBUTES) ? "nil" : "empty string")
+                    "update to " + (JsonTree.absent(spec, ATTRIBUTES) ? "nil" : "empty string")
                             + " is forbidden when status.currentVolumeAttributesClassName is not nil");
         }
     }

@@ -3,13 +3,13 @@ package org.nakhoda.api.core;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
+import org.nakhoda.api.catalogue.JsonTree;
 import org.nakhoda.api.catalogue.ObjectStrategy;
 import org.nakhoda.api.catalogue.Scope;
-import org.nakhoda.api.catalogue.Tree;
 import org.nakhoda.api.validation.FieldErrors;
 import org.nakhoda.api.validation.FieldPath;
-import org.nakhoda.api.validation.Names;
-import org.nakhoda.api.validation.Values;
+import org.nakhoda.api.validation.NameValidation;
+import org.nakhoda.api.validation.ValueValidation;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -19,18 +19,18 @@ final class PersistentVolumeStrategy extends ObjectStrategy {
     private static final String SINCE = "lastPhaseTransitionTime";
 
     PersistentVolumeStrategy() {
-        super(Scope.CLUSTER, Shape.STATUS, Names::subdomain);
+        super(Scope.CLUSTER, Shape.STATUS, NameValidation::subdomain);
     }
 
     @Override
     public void setDefaults(ObjectNode volume) {
         if (volume.get("spec") instanceof ObjectNode spec) {
-            Tree.defaultText(spec, "persistentVolumeReclaimPolicy", "Retain");
-            Tree.defaultChoice(spec, "volumeMode", "Filesystem");
+            JsonTree.defaultText(spec, "persistentVolumeReclaimPolicy", "Retain");
+            JsonTree.defaultChoice(spec, "volumeMode", "Filesystem");
             VolumeDefaults.sources(spec);
             ResourceValidation.roundUp(spec.path("capacity"));
         }
-        Tree.defaultText(Tree.child(volume, "status"), "phase", "Pending");
+        JsonTree.defaultText(JsonTree.child(volume, "status"), "phase", "Pending");
     }
 
     @Override
@@ -45,12 +45,12 @@ final class PersistentVolumeStrategy extends ObjectStrategy {
     @Override
     public void prepareForStatusUpdate(ObjectNode volume, ObjectNode old, Instant now) {
         super.prepareForStatusUpdate(volume, old, now);
-        ObjectNode status = Tree.child(volume, "status");
-        ObjectNode before = Tree.child(old, "status");
-        boolean told = !Tree.absent(status, SINCE);
-        if (Tree.text(status, "phase").equals(Tree.text(before, "phase"))) {
+        ObjectNode status = JsonTree.child(volume, "status");
+        ObjectNode before = JsonTree.child(old, "status");
+        boolean told = !JsonTree.absent(status, SINCE);
+        if (JsonTree.text(status, "phase").equals(JsonTree.text(before, "phase"))) {
             if (!told) {
-                Tree.carry(before, status, SINCE);
+                JsonTree.carry(before, status, SINCE);
             }
         } else if (!told || status.path(SINCE).equals(before.path(SINCE))) {
             status.put(SINCE, now.truncatedTo(ChronoUnit.SECONDS).toString());
@@ -62,11 +62,11 @@ final class PersistentVolumeStrategy extends ObjectStrategy {
         super.validate(volume, errors);
         JsonNode spec = volume.path("spec");
         PersistentVolumeClaimStrategy.accessModes(spec, SPEC, errors);
-        if (Tree.isEmpty(spec.path("accessModes"))) {
+        if (JsonTree.isEmpty(spec.path("accessModes"))) {
             errors.required(SPEC.child("accessModes"), "");
         }
         JsonNode capacity = spec.path("capacity");
-        if (Tree.isEmpty(capacity)) {
+        if (JsonTree.isEmpty(capacity)) {
             errors.required(SPEC.child("capacity"), "");
         }
         if (!capacity.has("storage") || capacity.size() > 1) {
@@ -77,8 +77,9 @@ final class PersistentVolumeStrategy extends ObjectStrategy {
         PersistentVolumeClaimStrategy.className(spec, "storageClassName", SPEC, errors);
         VolumeSourceValidation.validate(spec, SPEC, errors);
         ResourceValidation.amounts(spec.path("capacity"), SPEC.child("capacity"), errors);
-        Values.oneOf(spec, "persistentVolumeReclaimPolicy", List.of("Delete", "Recycle", "Retain"), SPEC, errors);
-        Values.oneOf(spec, "volumeMode", List.of("Block", "Filesystem"), SPEC, errors);
+        ValueValidation.oneOf(
+                spec, "persistentVolumeReclaimPolicy", List.of("Delete", "Recycle", "Retain"), SPEC, errors);
+        ValueValidation.oneOf(spec, "volumeMode", List.of("Block", "Filesystem"), SPEC, errors);
         if (spec.path("nodeAffinity").isObject()
                 && !spec.path("nodeAffinity").path("required").isObject()) {
             errors.required(SPEC.child("nodeAffinity", "required"), "must specify required node constraints");
@@ -92,13 +93,13 @@ final class PersistentVolumeStrategy extends ObjectStrategy {
     @Override
     public void validateUpdate(ObjectNode volume, ObjectNode old, FieldErrors errors) {
         super.validateUpdate(volume, old, errors);
-        Values.immutable(volume.path("spec"), old.path("spec"), "volumeMode", FieldPath.ROOT, errors);
+        ValueValidation.immutable(volume.path("spec"), old.path("spec"), "volumeMode", FieldPath.ROOT, errors);
         if (!VolumeSourceValidation.same(volume.path("spec"), old.path("spec"))) {
             errors.forbidden(
                     SPEC.child("persistentvolumesource"), "spec.persistentvolumesource is immutable after creation");
         }
         if (old.path("spec").has("nodeAffinity")) {
-            Values.immutable(volume.path("spec"), old.path("spec"), "nodeAffinity", FieldPath.ROOT, errors);
+            ValueValidation.immutable(volume.path("spec"), old.path("spec"), "nodeAffinity", FieldPath.ROOT, errors);
         }
     }
 

@@ -5,7 +5,7 @@ import java.time.Instant;
 import org.nakhoda.api.catalogue.Column;
 import org.nakhoda.api.catalogue.Columns;
 import org.nakhoda.api.catalogue.HumanDuration;
-import org.nakhoda.api.catalogue.Tree;
+import org.nakhoda.api.catalogue.JsonTree;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -25,11 +25,12 @@ final class PodColumns {
             Columns.timed("Restarts", "How often containers were restarted, and when last", PodColumns::restarts),
             Columns.AGE,
             Columns.wide("IP", "Address of the pod", PodColumns::ip),
-            Columns.wide("Node", "Node that runs the pod", pod -> Columns.orNone(Tree.text(pod, "spec", "nodeName"))),
+            Columns.wide(
+                    "Node", "Node that runs the pod", pod -> Columns.orNone(JsonTree.text(pod, "spec", "nodeName"))),
             Columns.wide(
                     "Nominated Node",
                     "Node on which room is being made for the pod",
-                    pod -> Columns.orNone(Tree.text(pod, "status", "nominatedNodeName"))),
+                    pod -> Columns.orNone(JsonTree.text(pod, "status", "nominatedNodeName"))),
             Columns.wide("Readiness Gates", "Gates that have opened, of all", PodColumns::gates)
         };
     }
@@ -44,18 +45,18 @@ final class PodColumns {
 
     private static String ip(ObjectNode pod) {
         JsonNode status = pod.path("status");
-        String first = Tree.text(status.path("podIPs").path(0), "ip");
-        return Columns.orNone(first.isEmpty() ? Tree.text(status, "podIP") : first);
+        String first = JsonTree.text(status.path("podIPs").path(0), "ip");
+        return Columns.orNone(first.isEmpty() ? JsonTree.text(status, "podIP") : first);
     }
 
     private static String gates(ObjectNode pod) {
         JsonNode gates = pod.path("spec").path("readinessGates");
-        if (Tree.isEmpty(gates)) {
+        if (JsonTree.isEmpty(gates)) {
             return Columns.NONE;
         }
         int open = 0;
-        for (ObjectNode gate : Tree.objects(gates)) {
-            if (PodSummary.conditionTrue(pod, Tree.text(gate, "conditionType"))) {
+        for (ObjectNode gate : JsonTree.objects(gates)) {
+            if (PodSummary.conditionTrue(pod, JsonTree.text(gate, "conditionType"))) {
                 open++;
             }
         }

@@ -2,7 +2,7 @@ package org.nakhoda.api.core;
 
 import java.util.List;
 import java.util.Map;
-import org.nakhoda.api.catalogue.Tree;
+import org.nakhoda.api.catalogue.JsonTree;
 import org.nakhoda.api.pod.PodResources;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
@@ -19,13 +19,13 @@ public final class PodDefaults {
             return;
         }
         applyToSpec(spec);
-        if (Tree.number(spec, "terminationGracePeriodSeconds", 0) < 0) {
+        if (JsonTree.number(spec, "terminationGracePeriodSeconds", 0) < 0) {
             spec.put("terminationGracePeriodSeconds", 1);
         }
-        Tree.defaultFlag(spec, "enableServiceLinks", true);
-        boolean hostNetwork = Tree.flag(spec, "hostNetwork");
+        JsonTree.defaultFlag(spec, "enableServiceLinks", true);
+        boolean hostNetwork = JsonTree.flag(spec, "hostNetwork");
         for (String list : CONTAINER_LISTS) {
-            for (ObjectNode container : Tree.objects(spec, list)) {
+            for (ObjectNode container : JsonTree.objects(spec, list)) {
                 ContainerDefaults.requestsFromLimits(container);
                 if (hostNetwork) {
                     ContainerDefaults.hostPorts(container);
@@ -41,7 +41,7 @@ public final class PodDefaults {
      */
     private static void podLevel(ObjectNode spec) {
         if (!(spec.get("resources") instanceof ObjectNode resources)
-                || Tree.isEmpty(resources.path("limits")) && Tree.isEmpty(resources.path("requests"))) {
+                || JsonTree.isEmpty(resources.path("limits")) && JsonTree.isEmpty(resources.path("requests"))) {
             return;
         }
         PodResources asked = PodResources.ofSpec(spec);
@@ -49,7 +49,7 @@ public final class PodDefaults {
                 .only(name -> hugePages(name) && !resources.path("requests").has(name))
                 .asMap()
                 .forEach((name, amount) -> defaultAmount(resources, "limits", name, amount.toString()));
-        if (Tree.isEmpty(resources.path("limits"))) {
+        if (JsonTree.isEmpty(resources.path("limits"))) {
             return;
         }
         asked.containerRequests()
@@ -58,14 +58,14 @@ public final class PodDefaults {
                 .forEach((name, amount) -> defaultAmount(resources, "requests", name, amount.toString()));
         for (Map.Entry<String, JsonNode> limit : resources.path("limits").properties()) {
             if (PodResources.ofWholePod(limit.getKey())) {
-                defaultAmount(resources, "requests", limit.getKey(), Tree.scalar(limit.getValue()));
+                defaultAmount(resources, "requests", limit.getKey(), JsonTree.scalar(limit.getValue()));
             }
         }
     }
 
     private static void defaultAmount(ObjectNode resources, String list, String name, String amount) {
         if (!resources.path(list).has(name)) {
-            Tree.child(resources, list).put(name, amount);
+            JsonTree.child(resources, list).put(name, amount);
         }
     }
 
@@ -81,27 +81,27 @@ public final class PodDefaults {
     }
 
     private static void applyToSpec(ObjectNode spec) {
-        Tree.defaultText(spec, "restartPolicy", "Always");
-        Tree.defaultText(spec, "dnsPolicy", "ClusterFirst");
-        Tree.defaultText(spec, "schedulerName", "default-scheduler");
-        Tree.defaultNumber(spec, "terminationGracePeriodSeconds", 30);
-        Tree.child(spec, "securityContext");
+        JsonTree.defaultText(spec, "restartPolicy", "Always");
+        JsonTree.defaultText(spec, "dnsPolicy", "ClusterFirst");
+        JsonTree.defaultText(spec, "schedulerName", "default-scheduler");
+        JsonTree.defaultNumber(spec, "terminationGracePeriodSeconds", 30);
+        JsonTree.child(spec, "securityContext");
         serviceAccount(spec);
         for (String list : CONTAINER_LISTS) {
-            for (ObjectNode container : Tree.objects(spec, list)) {
+            for (ObjectNode container : JsonTree.objects(spec, list)) {
                 ContainerDefaults.apply(container);
             }
         }
-        for (ObjectNode volume : Tree.objects(spec, "volumes")) {
+        for (ObjectNode volume : JsonTree.objects(spec, "volumes")) {
             VolumeDefaults.apply(volume);
         }
     }
 
     /** {@code serviceAccount} is the older name of {@code serviceAccountName}; both are shown. */
     private static void serviceAccount(ObjectNode spec) {
-        String name = Tree.text(spec, "serviceAccountName");
+        String name = JsonTree.text(spec, "serviceAccountName");
         if (name.isEmpty()) {
-            name = Tree.text(spec, "serviceAccount");
+            name = JsonTree.text(spec, "serviceAccount");
         }
         if (!name.isEmpty()) {
             spec.put("serviceAccountName", name).put("serviceAccount", name);

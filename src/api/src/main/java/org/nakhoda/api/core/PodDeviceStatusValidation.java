@@ -6,11 +6,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.UnaryOperator;
-import org.nakhoda.api.catalogue.Tree;
+import org.nakhoda.api.catalogue.JsonTree;
 import org.nakhoda.api.validation.FieldErrors;
 import org.nakhoda.api.validation.FieldPath;
-import org.nakhoda.api.validation.Names;
-import org.nakhoda.api.validation.Values;
+import org.nakhoda.api.validation.NameValidation;
+import org.nakhoda.api.validation.ValueValidation;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -26,22 +26,22 @@ final class PodDeviceStatusValidation {
     static void validate(ObjectNode pod, FieldErrors errors) {
         Map<String, JsonNode> containers = new HashMap<>();
         for (String list : List.of("containers", "initContainers")) {
-            Tree.objects(pod.path("spec"), list).forEach(one -> containers.put(Tree.text(one, "name"), one));
+            JsonTree.objects(pod.path("spec"), list).forEach(one -> containers.put(JsonTree.text(one, "name"), one));
         }
         claims(pod, errors);
         extendedClaim(pod.path("status").path("extendedResourceClaimStatus"), containers, errors);
         for (String list : List.of("containerStatuses", "initContainerStatuses", "ephemeralContainerStatuses")) {
             int index = 0;
-            for (ObjectNode status : Tree.objects(pod.path("status"), list)) {
+            for (ObjectNode status : JsonTree.objects(pod.path("status"), list)) {
                 JsonNode allocated = status.path("allocatedResourcesStatus");
                 FieldPath path = STATUS.child(list).index(index++).child("allocatedResourcesStatus");
-                if (list.startsWith("ephemeral") && !Tree.isEmpty(allocated)) {
+                if (list.startsWith("ephemeral") && !JsonTree.isEmpty(allocated)) {
                     errors.forbidden(path, "must not be specified in container status");
                     continue;
                 }
-                JsonNode container = containers.get(Tree.text(status, "name"));
+                JsonNode container = containers.get(JsonTree.text(status, "name"));
                 for (int i = 0; i < allocated.size(); i++) {
-                    String name = Tree.text(allocated.get(i), "name");
+                    String name = JsonTree.text(allocated.get(i), "name");
                     if (container != null && !uses(container, name)) {
                         errors.invalid(
                                 path.index(i).child("name"),
@@ -56,22 +56,23 @@ final class PodDeviceStatusValidation {
 
     private static void claims(ObjectNode pod, FieldErrors errors) {
         Set<String> declared = new HashSet<>();
-        Tree.objects(pod.path("spec"), "resourceClaims").forEach(claim -> declared.add(Tree.text(claim, "name")));
+        JsonTree.objects(pod.path("spec"), "resourceClaims")
+                .forEach(claim -> declared.add(JsonTree.text(claim, "name")));
         Set<String> seen = new HashSet<>();
         int index = 0;
-        for (ObjectNode claim : Tree.objects(pod.path("status"), "resourceClaimStatuses")) {
+        for (ObjectNode claim : JsonTree.objects(pod.path("status"), "resourceClaimStatuses")) {
             FieldPath at = STATUS.child("resourceClaimStatuses").index(index++);
-            if (!declared.contains(Tree.text(claim, "name"))) {
+            if (!declared.contains(JsonTree.text(claim, "name"))) {
                 errors.invalid(
                         at.child("name"),
                         claim.path("name"),
                         "must match the name of an entry in `spec.resourceClaims`");
             }
-            if (!seen.add(Tree.text(claim, "name"))) {
+            if (!seen.add(JsonTree.text(claim, "name"))) {
                 errors.duplicate(at.child("name"), claim.path("name"));
             }
             if (claim.hasNonNull("resourceClaimName")) {
-                name(claim, "resourceClaimName", Names::subdomain, at, errors);
+                name(claim, "resourceClaimName", NameValidation::subdomain, at, errors);
             }
         }
     }
@@ -81,28 +82,28 @@ final class PodDeviceStatusValidation {
             return;
         }
         FieldPath path = STATUS.child("extendedResourceClaimStatus");
-        if (Values.required(claim, "resourceClaimName", path, errors)) {
-            name(claim, "resourceClaimName", Names::subdomain, path, errors);
+        if (ValueValidation.required(claim, "resourceClaimName", path, errors)) {
+            name(claim, "resourceClaimName", NameValidation::subdomain, path, errors);
         }
-        if (Tree.isEmpty(claim.path("requestMappings"))) {
+        if (JsonTree.isEmpty(claim.path("requestMappings"))) {
             errors.required(path.child("requestMappings"), "at least one request mapping is required");
         }
         Set<JsonNode> seen = new HashSet<>();
         int index = 0;
-        for (ObjectNode mapping : Tree.objects(claim, "requestMappings")) {
+        for (ObjectNode mapping : JsonTree.objects(claim, "requestMappings")) {
             FieldPath at = path.child("requestMappings").index(index++);
-            JsonNode container = containers.get(Tree.text(mapping, "containerName"));
+            JsonNode container = containers.get(JsonTree.text(mapping, "containerName"));
             if (container == null) {
                 errors.invalid(
                         at.child("containerName"), mapping.path("containerName"), "must match the name of a container");
-            } else if (!container.path("resources").path("requests").has(Tree.text(mapping, "resourceName"))) {
+            } else if (!container.path("resources").path("requests").has(JsonTree.text(mapping, "resourceName"))) {
                 errors.invalid(
                         at.child("resourceName"),
                         mapping.path("resourceName"),
                         "must match one of the container's resource requests");
             }
             // Kubernetes reports this one without the index
-            name(mapping, "requestName", Names::label, path, errors);
+            name(mapping, "requestName", NameValidation::label, path, errors);
             if (!seen.add(mapping)) {
                 List.of("containerName", "resourceName", "requestName")
                         .forEach(field -> errors.duplicate(at.child(field), mapping.path(field)));
@@ -112,9 +113,9 @@ final class PodDeviceStatusValidation {
 
     private static void name(
             JsonNode parent, String field, UnaryOperator<String> rule, FieldPath path, FieldErrors errors) {
-        String error = rule.apply(Tree.text(parent, field));
+        String error = rule.apply(JsonTree.text(parent, field));
         if (error != null) {
-            errors.invalid(path.child(field), Tree.text(parent, field), error);
+            errors.invalid(path.child(field), JsonTree.text(parent, field), error);
         }
     }
 
@@ -122,26 +123,26 @@ final class PodDeviceStatusValidation {
         JsonNode resources = container.path("resources");
         return resources.path("requests").has(resource)
                 || resources.path("claims").valueStream().anyMatch(claim -> {
-                    String request = Tree.text(claim, "request");
+                    String request = JsonTree.text(claim, "request");
                     return resource.equals(
-                            "claim:" + Tree.text(claim, "name") + (request.isEmpty() ? "" : "/" + request));
+                            "claim:" + JsonTree.text(claim, "name") + (request.isEmpty() ? "" : "/" + request));
                 });
     }
 
     private static void health(JsonNode resource, FieldPath path, FieldErrors errors) {
         Set<String> seen = new HashSet<>();
         int index = 0;
-        for (ObjectNode device : Tree.objects(resource, "resources")) {
+        for (ObjectNode device : JsonTree.objects(resource, "resources")) {
             FieldPath at = path.child("resources").index(index++);
-            if (!HEALTH.contains(Tree.text(device, "health"))) {
+            if (!HEALTH.contains(JsonTree.text(device, "health"))) {
                 errors.notSupported(at.child("health"), device.path("health"), HEALTH);
             }
             if (device.hasNonNull("message")
-                    && Values.required(device, "message", at, errors)
-                    && Tree.text(device, "message").codePoints().count() > MAX_MESSAGE) {
+                    && ValueValidation.required(device, "message", at, errors)
+                    && JsonTree.text(device, "message").codePoints().count() > MAX_MESSAGE) {
                 errors.tooLong(at.child("message"), MAX_MESSAGE);
             }
-            if (!seen.add(Tree.text(device, "resourceID"))) {
+            if (!seen.add(JsonTree.text(device, "resourceID"))) {
                 errors.duplicate(at.child("resourceID"), device.path("resourceID"));
             }
         }

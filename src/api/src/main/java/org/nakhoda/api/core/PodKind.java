@@ -1,7 +1,7 @@
 package org.nakhoda.api.core;
 
+import org.nakhoda.api.catalogue.JsonTree;
 import org.nakhoda.api.catalogue.ResourceType;
-import org.nakhoda.api.catalogue.Tree;
 import org.nakhoda.api.schema.BuiltinSchemas;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
@@ -30,21 +30,21 @@ public final class PodKind {
                 .schema(BuiltinSchemas.of("io.k8s.api.core.v1.Pod"))
                 .strategy(new PodStrategy())
                 .columns(PodColumns.columns())
-                .selectable("spec.nodeName", pod -> Tree.text(pod, "spec", "nodeName"))
-                .selectable("spec.restartPolicy", pod -> Tree.text(pod, "spec", "restartPolicy"))
-                .selectable("spec.schedulerName", pod -> Tree.text(pod, "spec", "schedulerName"))
-                .selectable("spec.serviceAccountName", pod -> Tree.text(pod, "spec", "serviceAccountName"))
-                .selectable("spec.hostNetwork", pod -> Boolean.toString(Tree.flag(pod.path("spec"), "hostNetwork")))
-                .selectable("status.phase", pod -> Tree.text(pod, "status", "phase"))
+                .selectable("spec.nodeName", pod -> JsonTree.text(pod, "spec", "nodeName"))
+                .selectable("spec.restartPolicy", pod -> JsonTree.text(pod, "spec", "restartPolicy"))
+                .selectable("spec.schedulerName", pod -> JsonTree.text(pod, "spec", "schedulerName"))
+                .selectable("spec.serviceAccountName", pod -> JsonTree.text(pod, "spec", "serviceAccountName"))
+                .selectable("spec.hostNetwork", pod -> Boolean.toString(JsonTree.flag(pod.path("spec"), "hostNetwork")))
+                .selectable("status.phase", pod -> JsonTree.text(pod, "status", "phase"))
                 .selectable("status.podIP", PodKind::podIp)
                 .selectable("status.podIPs", PodKind::podIp)
-                .selectable("status.nominatedNodeName", pod -> Tree.text(pod, "status", "nominatedNodeName"))
+                .selectable("status.nominatedNodeName", pod -> JsonTree.text(pod, "status", "nominatedNodeName"))
                 .build();
     }
 
     private static String podIp(ObjectNode pod) {
         JsonNode status = pod.path("status");
-        String first = Tree.text(status.path("podIPs").path(0), "ip");
-        return first.isEmpty() ? Tree.text(status, "podIP") : first;
+        String first = JsonTree.text(status.path("podIPs").path(0), "ip");
+        return first.isEmpty() ? JsonTree.text(status, "podIP") : first;
     }
 }

@@ -4,13 +4,13 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import org.nakhoda.api.catalogue.Tree;
+import org.nakhoda.api.catalogue.JsonTree;
 import org.nakhoda.api.validation.FieldErrors;
 import org.nakhoda.api.validation.FieldPath;
-import org.nakhoda.api.validation.IpRules;
+import org.nakhoda.api.validation.IpFieldValidation;
 import org.nakhoda.api.validation.MetadataValidation;
-import org.nakhoda.api.validation.Names;
-import org.nakhoda.api.validation.Values;
+import org.nakhoda.api.validation.NameValidation;
+import org.nakhoda.api.validation.ValueValidation;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -59,7 +59,7 @@ public final class PodSpecValidation {
         if (!policy.isMissingNode() && !restartPolicies.contains(policy.asString(""))) {
             errors.notSupported(path.child("spec", "restartPolicy"), policy, restartPolicies);
         }
-        if (!Tree.isEmpty(template.path("spec").path("ephemeralContainers"))) {
+        if (!JsonTree.isEmpty(template.path("spec").path("ephemeralContainers"))) {
             errors.forbidden(
                     path.child("spec", "ephemeralContainers"), "ephemeral containers not allowed in pod template");
         }
@@ -76,27 +76,27 @@ public final class PodSpecValidation {
 
     private void run() {
         Map<String, JsonNode> volumes = VolumeValidation.validate(spec.path("volumes"), path.child("volumes"), errors);
-        long gracePeriod = Tree.number(spec, "terminationGracePeriodSeconds", DEFAULT_GRACE_PERIOD);
+        long gracePeriod = JsonTree.number(spec, "terminationGracePeriodSeconds", DEFAULT_GRACE_PERIOD);
         containers(new ContainerValidation(volumes, gracePeriod < 0 ? 1 : gracePeriod, errors));
-        Values.oneOf(spec, "restartPolicy", List.of("Always", "OnFailure", "Never"), path, errors);
-        Values.oneOf(spec, "dnsPolicy", DNS_POLICIES, path, errors);
-        Values.within(spec, "activeDeadlineSeconds", 1, Integer.MAX_VALUE, path, errors);
-        name("nodeName", Names::subdomain);
-        name("serviceAccountName", Names::subdomain);
-        name("schedulerName", Names::qualified);
-        name("hostname", Names::label);
-        name("subdomain", Names::label);
+        ValueValidation.oneOf(spec, "restartPolicy", List.of("Always", "OnFailure", "Never"), path, errors);
+        ValueValidation.oneOf(spec, "dnsPolicy", DNS_POLICIES, path, errors);
+        ValueValidation.within(spec, "activeDeadlineSeconds", 1, Integer.MAX_VALUE, path, errors);
+        name("nodeName", NameValidation::subdomain);
+        name("serviceAccountName", NameValidation::subdomain);
+        name("schedulerName", NameValidation::qualified);
+        name("hostname", NameValidation::label);
+        name("subdomain", NameValidation::label);
         hostnameOverride();
-        name("priorityClassName", Names::subdomain);
-        name("runtimeClassName", Names::subdomain);
-        Values.oneOf(spec, "preemptionPolicy", List.of("Never", "PreemptLowerPriority"), path, errors);
+        name("priorityClassName", NameValidation::subdomain);
+        name("runtimeClassName", NameValidation::subdomain);
+        ValueValidation.oneOf(spec, "preemptionPolicy", List.of("Never", "PreemptLowerPriority"), path, errors);
         ResourceValidation.amounts(spec.path("overhead"), path.child("overhead"), errors);
         gates("readinessGates", "conditionType");
         gates("schedulingGates", "name");
         MetadataValidation.labels(spec.path("nodeSelector"), path.child("nodeSelector"), errors);
         TolerationValidation.validate(spec.path("tolerations"), path.child("tolerations"), errors);
         AffinityValidation.validate(spec.path("affinity"), path.child("affinity"), errors);
-        SpreadValidation.validate(
+        TopologySpreadValidation.validate(
                 spec.path("topologySpreadConstraints"), path.child("topologySpreadConstraints"), errors);
         dns(spec.path("dnsConfig"), path.child("dnsConfig"));
         hostAliases();
@@ -114,11 +114,11 @@ public final class PodSpecValidation {
                 errors.forbidden(at, "may not be specified when " + rival + " is true");
             }
         }
-        String name = Tree.text(spec, "hostnameOverride");
+        String name = JsonTree.text(spec, "hostnameOverride");
         if (name.length() > LONGEST_HOST_NAME) {
             errors.tooLong(at, LONGEST_HOST_NAME);
         }
-        String fault = Names.subdomain(name);
+        String fault = NameValidation.subdomain(name);
         if (fault != null) {
             errors.invalid(at, name, fault);
         }
@@ -128,10 +128,10 @@ public final class PodSpecValidation {
     private void gates(String list, String field) {
         Set<String> seen = new HashSet<>();
         int index = 0;
-        for (ObjectNode gate : Tree.objects(spec, list)) {
+        for (ObjectNode gate : JsonTree.objects(spec, list)) {
             FieldPath at = path.child(list).index(index++);
-            String name = Tree.text(gate, field);
-            String fault = Names.qualified(name);
+            String name = JsonTree.text(gate, field);
+            String fault = NameValidation.qualified(name);
             boolean readiness = list.equals("readinessGates");
             if (fault != null) {
                 errors.invalid(readiness ? at.child(field) : at, name, fault);
@@ -141,8 +141,8 @@ public final class PodSpecValidation {
         }
     }
 
-    private void name(String field, Names.Rule rule) {
-        String value = Tree.text(spec, field);
+    private void name(String field, NameValidation.Rule rule) {
+        String value = JsonTree.text(spec, field);
         String fault = value.isEmpty() ? null : rule.fault(value);
         if (fault != null) {
             errors.invalid(path.child(field), value, fault);
@@ -150,19 +150,19 @@ public final class PodSpecValidation {
     }
 
     private void containers(ContainerValidation validation) {
-        if (Tree.isEmpty(spec.path("containers"))) {
+        if (JsonTree.isEmpty(spec.path("containers"))) {
             errors.required(path.child("containers"), "");
         }
         Set<String> names = new HashSet<>();
         for (String list : List.of("containers", "initContainers", "ephemeralContainers")) {
             int index = 0;
-            for (ObjectNode container : Tree.objects(spec, list)) {
+            for (ObjectNode container : JsonTree.objects(spec, list)) {
                 FieldPath at = path.child(list).index(index++);
-                String name = Tree.text(container, "name");
+                String name = JsonTree.text(container, "name");
                 if (name.isEmpty()) {
                     errors.required(at.child("name"), "");
                 } else {
-                    String fault = Names.label(name);
+                    String fault = NameValidation.label(name);
                     if (fault != null) {
                         errors.invalid(at.child("name"), name, fault);
                     } else if (!names.add(name)) {
@@ -176,7 +176,7 @@ public final class PodSpecValidation {
                 }
                 boolean probes = list.equals("containers")
                         || list.equals("initContainers")
-                                && Tree.text(container, "restartPolicy").equals("Always");
+                                && JsonTree.text(container, "restartPolicy").equals("Always");
                 validation.validate(container, at, probes);
                 validation.restarts(container, at);
             }
@@ -184,7 +184,7 @@ public final class PodSpecValidation {
         for (String list : List.of("containers", "initContainers")) {
             conflicts(list);
         }
-        if (Tree.flag(spec, "hostNetwork")) {
+        if (JsonTree.flag(spec, "hostNetwork")) {
             hostPorts();
         }
     }
@@ -200,19 +200,19 @@ public final class PodSpecValidation {
             errors.forbidden(at.child("restartPolicy"), NOT_EPHEMERAL_RULE);
         }
         int index = 0;
-        for (ObjectNode mount : Tree.objects(container, "volumeMounts")) {
+        for (ObjectNode mount : JsonTree.objects(container, "volumeMounts")) {
             FieldPath one = at.child("volumeMounts").index(index++);
             for (String field : List.of("subPath", "subPathExpr")) {
-                if (!Tree.text(mount, field).isEmpty()) {
+                if (!JsonTree.text(mount, field).isEmpty()) {
                     errors.forbidden(one.child(field), NOT_EPHEMERAL_RULE);
                 }
             }
         }
-        String target = Tree.text(container, "targetContainerName");
+        String target = JsonTree.text(container, "targetContainerName");
         boolean known = target.isEmpty();
         for (String list : List.of("containers", "initContainers")) {
-            for (ObjectNode other : Tree.objects(spec, list)) {
-                known |= Tree.text(other, "name").equals(target);
+            for (ObjectNode other : JsonTree.objects(spec, list)) {
+                known |= JsonTree.text(other, "name").equals(target);
             }
         }
         if (!known) {
@@ -224,14 +224,15 @@ public final class PodSpecValidation {
     private void conflicts(String list) {
         Set<String> taken = new HashSet<>();
         int index = 0;
-        for (ObjectNode container : Tree.objects(spec, list)) {
+        for (ObjectNode container : JsonTree.objects(spec, list)) {
             FieldPath at = path.child(list).index(index++).child("ports");
             int position = 0;
-            for (ObjectNode port : Tree.objects(container, "ports")) {
+            for (ObjectNode port : JsonTree.objects(container, "ports")) {
                 FieldPath one = at.index(position++).child("hostPort");
-                String protocol = Tree.text(port, "protocol");
-                long number = Tree.number(port, "hostPort", 0);
-                String shown = (protocol.isEmpty() ? "TCP" : protocol) + "/" + Tree.text(port, "hostIP") + "/" + number;
+                String protocol = JsonTree.text(port, "protocol");
+                long number = JsonTree.number(port, "hostPort", 0);
+                String shown =
+                        (protocol.isEmpty() ? "TCP" : protocol) + "/" + JsonTree.text(port, "hostIP") + "/" + number;
                 if (number != 0 && !taken.add(shown)) {
                     errors.duplicate(one, port.stringNode(shown));
                 }
@@ -242,11 +243,11 @@ public final class PodSpecValidation {
     /** On the host's network a container port is a host port, whatever else was said. */
     private void hostPorts() {
         int container = 0;
-        for (ObjectNode one : Tree.objects(spec, "containers")) {
+        for (ObjectNode one : JsonTree.objects(spec, "containers")) {
             int index = 0;
-            for (ObjectNode port : Tree.objects(one, "ports")) {
-                long host = Tree.number(port, "hostPort", 0);
-                if (host != 0 && host != Tree.number(port, "containerPort", 0)) {
+            for (ObjectNode port : JsonTree.objects(one, "ports")) {
+                long host = JsonTree.number(port, "hostPort", 0);
+                if (host != 0 && host != JsonTree.number(port, "containerPort", 0)) {
                     errors.invalid(
                             path.child("containers")
                                     .index(container)
@@ -263,10 +264,10 @@ public final class PodSpecValidation {
     }
 
     private void dns(JsonNode config, FieldPath at) {
-        if (Tree.text(spec, "dnsPolicy").equals("None")) {
+        if (JsonTree.text(spec, "dnsPolicy").equals("None")) {
             if (!config.isObject()) {
                 errors.required(at, "must provide `dnsConfig` when `dnsPolicy` is None");
-            } else if (Tree.isEmpty(config.path("nameservers"))) {
+            } else if (JsonTree.isEmpty(config.path("nameservers"))) {
                 errors.required(
                         at.child("nameservers"), "must provide at least one DNS nameserver when `dnsPolicy` is None");
             }
@@ -279,12 +280,13 @@ public final class PodSpecValidation {
         }
         int index = 0;
         for (JsonNode server : config.path("nameservers")) {
-            IpRules.address(server.asString(""), at.child("nameservers").index(index++), errors);
+            IpFieldValidation.address(
+                    server.asString(""), at.child("nameservers").index(index++), errors);
         }
         searches(config.path("searches"), at.child("searches"));
         index = 0;
-        for (ObjectNode option : Tree.objects(config, "options")) {
-            if (Tree.text(option, "name").isEmpty()) {
+        for (ObjectNode option : JsonTree.objects(config, "options")) {
+            if (JsonTree.text(option, "name").isEmpty()) {
                 errors.required(at.child("options").index(index), "must not be empty");
             }
             index++;
@@ -301,7 +303,7 @@ public final class PodSpecValidation {
             String text = search.asString("");
             total += text.length();
             String plain = text.endsWith(".") && text.length() > 1 ? text.substring(0, text.length() - 1) : text;
-            String fault = text.equals(".") ? null : Names.subdomain(plain.replace('_', 'x'));
+            String fault = text.equals(".") ? null : NameValidation.subdomain(plain.replace('_', 'x'));
             if (fault != null) {
                 errors.invalid(at.index(index), search, fault);
             }
@@ -318,12 +320,12 @@ public final class PodSpecValidation {
 
     private void hostAliases() {
         int index = 0;
-        for (ObjectNode alias : Tree.objects(spec, "hostAliases")) {
+        for (ObjectNode alias : JsonTree.objects(spec, "hostAliases")) {
             FieldPath at = path.child("hostAliases").index(index++);
-            IpRules.address(Tree.text(alias, "ip"), at.child("ip"), errors);
+            IpFieldValidation.address(JsonTree.text(alias, "ip"), at.child("ip"), errors);
             int name = 0;
             for (JsonNode hostname : alias.path("hostnames")) {
-                String fault = Names.subdomain(hostname.asString(""));
+                String fault = NameValidation.subdomain(hostname.asString(""));
                 if (fault != null) {
                     errors.invalid(at.child("hostnames").index(name), hostname, fault);
                 }

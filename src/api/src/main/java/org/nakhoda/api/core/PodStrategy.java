@@ -2,8 +2,8 @@ package org.nakhoda.api.core;
 
 import java.time.Instant;
 import java.util.List;
+import org.nakhoda.api.catalogue.JsonTree;
 import org.nakhoda.api.catalogue.ObjectStrategy;
-import org.nakhoda.api.catalogue.Tree;
 import org.nakhoda.api.pod.PodResources;
 import org.nakhoda.api.validation.FieldErrors;
 import org.nakhoda.api.validation.FieldPath;
@@ -28,8 +28,8 @@ final class PodStrategy extends ObjectStrategy {
 
     /** The older field is the first of the newer list, and wins. */
     private static void addresses(ObjectNode status) {
-        String one = Tree.text(status, "podIP");
-        String first = Tree.text(status.path("podIPs").path(0), "ip");
+        String one = JsonTree.text(status, "podIP");
+        String first = JsonTree.text(status.path("podIPs").path(0), "ip");
         if (one.isEmpty() && !first.isEmpty()) {
             status.put("podIP", first);
         } else if (!one.isEmpty() && !one.equals(first)) {
@@ -40,11 +40,11 @@ final class PodStrategy extends ObjectStrategy {
     @Override
     public void prepareForCreate(ObjectNode pod, Instant now) {
         super.prepareForCreate(pod, now);
-        LabelKeys.merge(pod);
+        MatchLabelKeys.merge(pod);
         ObjectNode status = pod.putObject("status");
         status.put("phase", "Pending");
         status.put("qosClass", PodResources.ofSpec(pod.path("spec")).qosClass().text());
-        if (!Tree.isEmpty(pod.path("spec").path("schedulingGates"))) {
+        if (!JsonTree.isEmpty(pod.path("spec").path("schedulingGates"))) {
             status.putArray("conditions")
                     .addObject()
                     .put("type", "PodScheduled")
@@ -64,9 +64,9 @@ final class PodStrategy extends ObjectStrategy {
     @Override
     public void prepareForStatusUpdate(ObjectNode pod, ObjectNode old, Instant now) {
         super.prepareForStatusUpdate(pod, old, now);
-        ObjectNode status = Tree.child(pod, "status");
-        if (Tree.text(status, "qosClass").isEmpty()) {
-            Tree.carry(Tree.child(old, "status"), status, "qosClass");
+        ObjectNode status = JsonTree.child(pod, "status");
+        if (JsonTree.text(status, "qosClass").isEmpty()) {
+            JsonTree.carry(JsonTree.child(old, "status"), status, "qosClass");
         }
     }
 
@@ -75,7 +75,7 @@ final class PodStrategy extends ObjectStrategy {
         super.validate(pod, errors);
         PodAnnotationValidation.validate(pod, ANNOTATIONS, errors);
         PodSpecValidation.validate(pod.path("spec"), FieldPath.of("spec"), errors);
-        if (Tree.text(pod, "spec", "serviceAccountName").isEmpty()) {
+        if (JsonTree.text(pod, "spec", "serviceAccountName").isEmpty()) {
             tokensOfNobody(pod.path("spec").path("volumes"), errors);
         }
     }
@@ -105,13 +105,13 @@ final class PodStrategy extends ObjectStrategy {
         FieldPath path = FieldPath.of("spec");
         JsonNode mirror = pod.path("metadata").path("annotations").path(PodAnnotationValidation.MIRROR);
         PodAnnotationValidation.matchFieldsOfPod(pod, path, errors);
-        if (!mirror.isMissingNode() && !Tree.isEmpty(spec.path("resourceClaims"))) {
+        if (!mirror.isMissingNode() && !JsonTree.isEmpty(spec.path("resourceClaims"))) {
             errors.forbidden(path.child("resourceClaims"), "cannot be set in a mirror pod");
         }
-        if (!Tree.isEmpty(spec.path("ephemeralContainers"))) {
+        if (!JsonTree.isEmpty(spec.path("ephemeralContainers"))) {
             errors.forbidden(path.child("ephemeralContainers"), "cannot be set on create");
         }
-        if (!Tree.text(spec, "nodeName").isEmpty() && !Tree.isEmpty(spec.path("schedulingGates"))) {
+        if (!JsonTree.text(spec, "nodeName").isEmpty() && !JsonTree.isEmpty(spec.path("schedulingGates"))) {
             errors.forbidden(path.child("nodeName"), "cannot be set until all schedulingGates have been cleared");
         }
     }
@@ -130,14 +130,14 @@ final class PodStrategy extends ObjectStrategy {
     @Override
     public void validateUpdate(ObjectNode pod, ObjectNode old, FieldErrors errors) {
         super.validateUpdate(pod, old, errors);
-        PodUpdate.validate(pod, old, errors);
+        PodUpdateValidation.validate(pod, old, errors);
     }
 
     @Override
     public void validateStatusUpdate(ObjectNode pod, ObjectNode old, FieldErrors errors) {
         super.validateStatusUpdate(pod, old, errors);
-        PodUpdate.annotationsOfSubresource(pod, old, errors);
-        PodStatusRules.validate(pod, old, errors);
+        PodUpdateValidation.annotationsOfSubresource(pod, old, errors);
+        PodStatusValidation.validate(pod, old, errors);
     }
 
     @Override
@@ -149,10 +149,10 @@ final class PodStrategy extends ObjectStrategy {
     @Override
     public long gracePeriodSeconds(ObjectNode pod, Long requested) {
         long period =
-                requested != null ? requested : Tree.number(pod.path("spec"), "terminationGracePeriodSeconds", 30);
-        String phase = Tree.text(pod, "status", "phase");
+                requested != null ? requested : JsonTree.number(pod.path("spec"), "terminationGracePeriodSeconds", 30);
+        String phase = JsonTree.text(pod, "status", "phase");
         boolean nobodyWaits =
-                Tree.text(pod, "spec", "nodeName").isEmpty() || phase.equals("Succeeded") || phase.equals("Failed");
+                JsonTree.text(pod, "spec", "nodeName").isEmpty() || phase.equals("Succeeded") || phase.equals("Failed");
         return nobodyWaits ? 0 : period < 0 ? 1 : period;
     }
 }

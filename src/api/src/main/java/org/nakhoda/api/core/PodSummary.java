@@ -4,7 +4,7 @@ import java.time.Instant;
 import java.util.HashSet;
 import java.util.Set;
 import org.nakhoda.api.catalogue.Columns;
-import org.nakhoda.api.catalogue.Tree;
+import org.nakhoda.api.catalogue.JsonTree;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -21,12 +21,12 @@ record PodSummary(String reason, int ready, int total, long restarts, Instant la
     }
 
     static boolean conditionTrue(JsonNode pod, String type) {
-        return Tree.text(condition(pod, type), "status").equals("True");
+        return JsonTree.text(condition(pod, type), "status").equals("True");
     }
 
     private static JsonNode condition(JsonNode pod, String type) {
-        for (ObjectNode condition : Tree.objects(pod.path("status"), "conditions")) {
-            if (Tree.text(condition, "type").equals(type)) {
+        for (ObjectNode condition : JsonTree.objects(pod.path("status"), "conditions")) {
+            if (JsonTree.text(condition, "type").equals(type)) {
                 return condition;
             }
         }
@@ -51,15 +51,15 @@ record PodSummary(String reason, int ready, int total, long restarts, Instant la
 
         PodSummary read() {
             JsonNode spec = pod.path("spec");
-            for (ObjectNode container : Tree.objects(spec, "initContainers")) {
-                if (Tree.text(container, "restartPolicy").equals("Always")) {
-                    sidecars.add(Tree.text(container, "name"));
+            for (ObjectNode container : JsonTree.objects(spec, "initContainers")) {
+                if (JsonTree.text(container, "restartPolicy").equals("Always")) {
+                    sidecars.add(JsonTree.text(container, "name"));
                 }
             }
-            String phase = Tree.text(status, "phase");
-            String given = Tree.text(status, "reason");
+            String phase = JsonTree.text(status, "phase");
+            String given = JsonTree.text(status, "reason");
             reason = given.isEmpty() ? phase : given;
-            if (Tree.text(condition(pod, "PodScheduled"), "reason").equals("SchedulingGated")) {
+            if (JsonTree.text(condition(pod, "PodScheduled"), "reason").equals("SchedulingGated")) {
                 reason = "SchedulingGated";
             }
             boolean initializing = initContainers(spec.path("initContainers").size());
@@ -80,17 +80,17 @@ record PodSummary(String reason, int ready, int total, long restarts, Instant la
         /** True if an init container is not done yet; it then gives the reason. */
         private boolean initContainers(int declared) {
             int index = 0;
-            for (ObjectNode container : Tree.objects(status, "initContainerStatuses")) {
-                boolean sidecar = sidecars.contains(Tree.text(container, "name"));
+            for (ObjectNode container : JsonTree.objects(status, "initContainerStatuses")) {
+                boolean sidecar = sidecars.contains(JsonTree.text(container, "name"));
                 count(container);
                 if (sidecar) {
-                    sidecarRestarts += Tree.number(container, "restartCount", 0);
+                    sidecarRestarts += JsonTree.number(container, "restartCount", 0);
                     lastSidecarRestart = later(lastSidecarRestart, lastEnd(container));
                 }
                 JsonNode terminated = container.path("state").path("terminated");
-                boolean done = terminated.isObject() && Tree.number(terminated, "exitCode", 0) == 0;
-                boolean running = sidecar && Tree.flag(container, "started");
-                if (running && Tree.flag(container, "ready")) {
+                boolean done = terminated.isObject() && JsonTree.number(terminated, "exitCode", 0) == 0;
+                boolean running = sidecar && JsonTree.flag(container, "started");
+                if (running && JsonTree.flag(container, "ready")) {
                     ready++;
                 }
                 if (!done && !running) {
@@ -106,7 +106,7 @@ record PodSummary(String reason, int ready, int total, long restarts, Instant la
             if (terminated.isObject()) {
                 return ended(terminated);
             }
-            String waiting = Tree.text(container.path("state").path("waiting"), "reason");
+            String waiting = JsonTree.text(container.path("state").path("waiting"), "reason");
             return waiting.isEmpty() || waiting.equals("PodInitializing") ? index + "/" + declared : waiting;
         }
 
@@ -119,12 +119,12 @@ record PodSummary(String reason, int ready, int total, long restarts, Instant la
                 JsonNode container = statuses.get(i);
                 count(container);
                 JsonNode state = container.path("state");
-                String waiting = Tree.text(state.path("waiting"), "reason");
+                String waiting = JsonTree.text(state.path("waiting"), "reason");
                 if (!waiting.isEmpty()) {
                     reason = waiting;
                 } else if (state.path("terminated").isObject()) {
                     reason = ended(state.path("terminated"));
-                } else if (Tree.flag(container, "ready")
+                } else if (JsonTree.flag(container, "ready")
                         && state.path("running").isObject()) {
                     anyRunning = true;
                     ready++;
@@ -136,12 +136,12 @@ record PodSummary(String reason, int ready, int total, long restarts, Instant la
         }
 
         private void count(JsonNode container) {
-            restarts += Tree.number(container, "restartCount", 0);
+            restarts += JsonTree.number(container, "restartCount", 0);
             lastRestart = later(lastRestart, lastEnd(container));
         }
 
         private static Instant lastEnd(JsonNode container) {
-            return Columns.instant(Tree.text(container.path("lastState").path("terminated"), "finishedAt"));
+            return Columns.instant(JsonTree.text(container.path("lastState").path("terminated"), "finishedAt"));
         }
 
         private static Instant later(Instant one, Instant other) {
@@ -149,12 +149,12 @@ record PodSummary(String reason, int ready, int total, long restarts, Instant la
         }
 
         private static String ended(JsonNode terminated) {
-            String why = Tree.text(terminated, "reason");
+            String why = JsonTree.text(terminated, "reason");
             if (!why.isEmpty()) {
                 return why;
             }
-            long signal = Tree.number(terminated, "signal", 0);
-            return signal != 0 ? "Signal:" + signal : "ExitCode:" + Tree.number(terminated, "exitCode", 0);
+            long signal = JsonTree.number(terminated, "signal", 0);
+            return signal != 0 ? "Signal:" + signal : "ExitCode:" + JsonTree.number(terminated, "exitCode", 0);
         }
     }
 }

@@ -9,10 +9,10 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import org.nakhoda.api.catalogue.Tree;
+import org.nakhoda.api.catalogue.JsonTree;
 import org.nakhoda.api.quantity.Quantity;
 import org.nakhoda.api.validation.FieldPath;
-import org.nakhoda.api.validation.Names;
+import org.nakhoda.api.validation.NameValidation;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -61,7 +61,7 @@ public final class PodWarnings {
     }
 
     private void name(JsonNode object, String use) {
-        String fault = Names.label(Tree.text(object, "metadata", "name"));
+        String fault = NameValidation.label(JsonTree.text(object, "metadata", "name"));
         if (fault != null) {
             warnings.add("metadata.name: this is used in " + use + ", which can result in surprising behavior; "
                     + "a DNS label is recommended: [" + fault + "]");
@@ -74,7 +74,7 @@ public final class PodWarnings {
 
     private List<String> find() {
         FieldPath at = path.child("spec");
-        warnings.addAll(NodeLabels.ofSelector(spec.path("nodeSelector"), at.child("nodeSelector")));
+        warnings.addAll(DeprecatedNodeLabels.ofSelector(spec.path("nodeSelector"), at.child("nodeSelector")));
         nodeAffinity(spec.path("affinity").path("nodeAffinity"), at.child("affinity", "nodeAffinity"));
         spread(at.child("topologySpreadConstraints"));
         for (String name : annotations.propertyNames()) {
@@ -92,12 +92,12 @@ public final class PodWarnings {
         }
         for (String list : PodDefaults.CONTAINER_LISTS) {
             int index = 0;
-            for (ObjectNode container : Tree.objects(spec, list)) {
+            for (ObjectNode container : JsonTree.objects(spec, list)) {
                 container(container, at.child(list).index(index++));
             }
         }
         warnings.addAll(PortWarnings.ofPod(spec, at));
-        if (Tree.number(spec, "terminationGracePeriodSeconds", 0) < 0) {
+        if (JsonTree.number(spec, "terminationGracePeriodSeconds", 0) < 0) {
             warn(
                     at.child("terminationGracePeriodSeconds"),
                     "must be >= 0; negative values are invalid and will be treated as 1");
@@ -114,27 +114,29 @@ public final class PodWarnings {
 
     private void nodeAffinity(JsonNode affinity, FieldPath at) {
         int index = 0;
-        for (ObjectNode term : Tree.objects(affinity.path(REQUIRED), "nodeSelectorTerms")) {
+        for (ObjectNode term : JsonTree.objects(affinity.path(REQUIRED), "nodeSelectorTerms")) {
             FieldPath one = at.child(REQUIRED, "nodeSelectorTerms").index(index++);
-            warnings.addAll(NodeLabels.ofExpressions(term.path("matchExpressions"), one.child("matchExpressions")));
+            warnings.addAll(
+                    DeprecatedNodeLabels.ofExpressions(term.path("matchExpressions"), one.child("matchExpressions")));
         }
         index = 0;
-        for (ObjectNode term : Tree.objects(affinity, PREFERRED)) {
+        for (ObjectNode term : JsonTree.objects(affinity, PREFERRED)) {
             FieldPath one = at.child(PREFERRED).index(index++).child("preference", "matchExpressions");
-            warnings.addAll(NodeLabels.ofExpressions(term.path("preference").path("matchExpressions"), one));
+            warnings.addAll(
+                    DeprecatedNodeLabels.ofExpressions(term.path("preference").path("matchExpressions"), one));
         }
     }
 
     private void podAffinity(JsonNode affinity, FieldPath at) {
         int index = 0;
-        for (ObjectNode term : Tree.objects(affinity, REQUIRED)) {
+        for (ObjectNode term : JsonTree.objects(affinity, REQUIRED)) {
             if (!term.has("labelSelector")) {
                 warn(at.child(REQUIRED).index(index).child("labelSelector"), NO_SELECTOR);
             }
             index++;
         }
         index = 0;
-        for (ObjectNode term : Tree.objects(affinity, PREFERRED)) {
+        for (ObjectNode term : JsonTree.objects(affinity, PREFERRED)) {
             if (!term.path("podAffinityTerm").has("labelSelector")) {
                 warn(at.child(PREFERRED).index(index).child("podAffinityTerm", "labelSelector"), NO_SELECTOR);
             }
@@ -144,11 +146,11 @@ public final class PodWarnings {
 
     private void spread(FieldPath at) {
         int index = 0;
-        for (ObjectNode constraint : Tree.objects(spec, "topologySpreadConstraints")) {
+        for (ObjectNode constraint : JsonTree.objects(spec, "topologySpreadConstraints")) {
             FieldPath one = at.index(index++);
-            String key = Tree.text(constraint, "topologyKey");
-            if (NodeLabels.deprecation(key) != null) {
-                warn(one.child("topologyKey"), key + " is " + NodeLabels.deprecation(key));
+            String key = JsonTree.text(constraint, "topologyKey");
+            if (DeprecatedNodeLabels.deprecation(key) != null) {
+                warn(one.child("topologyKey"), key + " is " + DeprecatedNodeLabels.deprecation(key));
             }
             if (!constraint.has("labelSelector")) {
                 warn(one.child("labelSelector"), NO_SELECTOR);
@@ -162,8 +164,8 @@ public final class PodWarnings {
         }
         Set<String> seen = new HashSet<>();
         int index = 0;
-        for (ObjectNode one : Tree.objects(spec, list)) {
-            String value = Tree.text(one, field);
+        for (ObjectNode one : JsonTree.objects(spec, list)) {
+            String value = JsonTree.text(one, field);
             if (!seen.add(value)) {
                 warn(at.child(list).index(index).child(field), "duplicate " + field + " \"" + value + "\"");
             }
@@ -173,8 +175,8 @@ public final class PodWarnings {
 
     private void emptySecretNames(FieldPath at) {
         int index = 0;
-        for (ObjectNode secret : Tree.objects(spec, "imagePullSecrets")) {
-            if (Tree.text(secret, "name").isEmpty()) {
+        for (ObjectNode secret : JsonTree.objects(spec, "imagePullSecrets")) {
+            if (JsonTree.text(secret, "name").isEmpty()) {
                 warn(at.child("imagePullSecrets").index(index).child("name"), "invalid empty name \"\"");
             }
             index++;
@@ -186,7 +188,7 @@ public final class PodWarnings {
             if (amounts.has(name) && isFraction(amounts.path(name))) {
                 warn(
                         at.key(name),
-                        "fractional byte value \"" + Tree.scalar(amounts.path(name))
+                        "fractional byte value \"" + JsonTree.scalar(amounts.path(name))
                                 + "\" is invalid, must be an integer");
             }
         }
@@ -198,7 +200,7 @@ public final class PodWarnings {
     }
 
     private void container(ObjectNode container, FieldPath at) {
-        String name = Tree.text(container, "name");
+        String name = JsonTree.text(container, "name");
         JsonNode security = container.path("securityContext");
         if (annotations.has(CONTAINER_SECCOMP + name) && !security.has("seccompProfile")) {
             warn(annotation(CONTAINER_SECCOMP + name), USE_SECCOMP);
@@ -220,9 +222,9 @@ public final class PodWarnings {
     private void hidden(JsonNode variables, FieldPath at) {
         Set<String> seen = new HashSet<>();
         int index = 0;
-        for (ObjectNode variable : Tree.objects(variables)) {
-            String name = Tree.text(variable, "name");
-            String value = Tree.text(variable, "value");
+        for (ObjectNode variable : JsonTree.objects(variables)) {
+            String name = JsonTree.text(variable, "name");
+            String value = JsonTree.text(variable, "value");
             String reference = "$(" + name + ")";
             boolean extended = !variable.has("valueFrom") && !value.equals(reference) && value.contains(reference);
             if (!seen.add(name) && !extended) {

@@ -4,7 +4,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import org.nakhoda.api.catalogue.Tree;
+import org.nakhoda.api.catalogue.JsonTree;
 import org.nakhoda.api.validation.FieldPath;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
@@ -22,10 +22,10 @@ final class PortWarnings {
         PortWarnings all = new PortWarnings();
         for (String list : PodDefaults.CONTAINER_LISTS) {
             int index = 0;
-            for (ObjectNode container : Tree.objects(spec, list)) {
+            for (ObjectNode container : JsonTree.objects(spec, list)) {
                 FieldPath at = path.child(list).index(index++).child("ports");
                 int position = 0;
-                for (ObjectNode port : Tree.objects(container, "ports")) {
+                for (ObjectNode port : JsonTree.objects(container, "ports")) {
                     all.port(port, at.index(position++));
                 }
             }
@@ -34,11 +34,11 @@ final class PortWarnings {
     }
 
     private void port(ObjectNode port, FieldPath path) {
-        Stated stated = new Stated(path, Tree.text(port, "hostIP"), Tree.number(port, "hostPort", 0));
-        long number = Tree.number(port, "containerPort", 0);
-        String protocol = Tree.text(port, "protocol");
+        Stated stated = new Stated(path, JsonTree.text(port, "hostIP"), JsonTree.number(port, "hostPort", 0));
+        long number = JsonTree.number(port, "containerPort", 0);
+        String protocol = JsonTree.text(port, "protocol");
         if (!stated.hostIp().isEmpty() && stated.hostPort() == 0) {
-            warnings.add(path + ": hostIP set without hostPort: {Name:" + Tree.text(port, "name") + " HostPort:0"
+            warnings.add(path + ": hostIP set without hostPort: {Name:" + JsonTree.text(port, "name") + " HostPort:0"
                     + " ContainerPort:" + number + " Protocol:" + protocol + " HostIP:" + stated.hostIp() + "}");
         }
         List<Stated> others = ports.computeIfAbsent(number + "/" + protocol, key -> new ArrayList<>(1));

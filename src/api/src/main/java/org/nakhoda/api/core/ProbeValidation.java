@@ -2,10 +2,10 @@ package org.nakhoda.api.core;
 
 import java.util.List;
 import java.util.regex.Pattern;
-import org.nakhoda.api.catalogue.Tree;
+import org.nakhoda.api.catalogue.JsonTree;
 import org.nakhoda.api.validation.FieldErrors;
 import org.nakhoda.api.validation.FieldPath;
-import org.nakhoda.api.validation.Values;
+import org.nakhoda.api.validation.ValueValidation;
 import tools.jackson.databind.JsonNode;
 
 /** Probes and lifecycle hooks: exactly one handler each. */
@@ -26,11 +26,11 @@ final class ProbeValidation {
         handler(probe, PROBE_HANDLERS, path, errors);
         for (String number : List.of(
                 "initialDelaySeconds", "timeoutSeconds", "periodSeconds", "successThreshold", "failureThreshold")) {
-            Values.notNegative(probe, number, path, errors);
+            ValueValidation.notNegative(probe, number, path, errors);
         }
-        Values.positive(probe, "terminationGracePeriodSeconds", path, errors);
+        ValueValidation.positive(probe, "terminationGracePeriodSeconds", path, errors);
         boolean onceIsEnough = !field.equals("readinessProbe");
-        if (onceIsEnough && Tree.number(probe, "successThreshold", 1) != 1) {
+        if (onceIsEnough && JsonTree.number(probe, "successThreshold", 1) != 1) {
             errors.invalid(path.child("successThreshold"), probe.path("successThreshold"), "must be 1");
         }
         if (field.equals("readinessProbe") && probe.has("terminationGracePeriodSeconds")) {
@@ -47,7 +47,7 @@ final class ProbeValidation {
                 handler(lifecycle.path(hook), HOOK_HANDLERS, path.child(hook), errors);
             }
             JsonNode sleep = lifecycle.path(hook).path("sleep");
-            long seconds = Tree.number(sleep, "seconds", 0);
+            long seconds = JsonTree.number(sleep, "seconds", 0);
             if (seconds < 0 || seconds > gracePeriod) {
                 errors.invalid(
                         path.child(hook, "sleep"),
@@ -76,21 +76,21 @@ final class ProbeValidation {
 
     private static void one(JsonNode handler, String kind, FieldPath path, FieldErrors errors) {
         switch (kind) {
-            case "exec" -> Values.required(handler, "command", path, errors);
+            case "exec" -> ValueValidation.required(handler, "command", path, errors);
             case "httpGet" -> {
-                Values.required(handler, "path", path, errors);
-                Values.portOrName(handler.path("port"), path.child("port"), errors);
-                Values.oneOf(handler, "scheme", List.of("HTTP", "HTTPS"), path, errors);
+                ValueValidation.required(handler, "path", path, errors);
+                ValueValidation.portOrName(handler.path("port"), path.child("port"), errors);
+                ValueValidation.oneOf(handler, "scheme", List.of("HTTP", "HTTPS"), path, errors);
                 for (JsonNode header : handler.path("httpHeaders")) {
-                    String name = Tree.text(header, "name");
+                    String name = JsonTree.text(header, "name");
                     if (!HEADER.matcher(name).matches()) {
                         errors.invalid(
                                 path.child("httpHeaders"), name, "a header's name is made of letters, digits and '-'");
                     }
                 }
             }
-            case "tcpSocket" -> Values.portOrName(handler.path("port"), path.child("port"), errors);
-            case "grpc" -> Values.port(handler.path("port"), path.child("port"), errors);
+            case "tcpSocket" -> ValueValidation.portOrName(handler.path("port"), path.child("port"), errors);
+            case "grpc" -> ValueValidation.port(handler.path("port"), path.child("port"), errors);
             default -> {} // a sleep is checked against the grace period
         }
     }

@@ -2,9 +2,9 @@ package org.nakhoda.api.core;
 
 import org.nakhoda.api.apps.WorkloadColumns;
 import org.nakhoda.api.catalogue.Columns;
+import org.nakhoda.api.catalogue.JsonTree;
 import org.nakhoda.api.catalogue.ResourceType;
 import org.nakhoda.api.catalogue.ScalePaths;
-import org.nakhoda.api.catalogue.Tree;
 import org.nakhoda.api.schema.BuiltinSchemas;
 
 /** Keeps a number of pods, in the older form. */
@@ -22,10 +22,13 @@ public final class ReplicationControllerKind {
                 .strategy(new ReplicationControllerStrategy())
                 .columns(
                         Columns.NAME,
-                        Columns.number("Desired", "Pods wanted", o -> Tree.number(o.path("spec"), "replicas", 0)),
-                        Columns.number("Current", "Pods that exist", o -> Tree.number(o.path("status"), "replicas", 0)),
+                        Columns.number("Desired", "Pods wanted", o -> JsonTree.number(o.path("spec"), "replicas", 0)),
                         Columns.number(
-                                "Ready", "Pods that are ready", o -> Tree.number(o.path("status"), "readyReplicas", 0)),
+                                "Current", "Pods that exist", o -> JsonTree.number(o.path("status"), "replicas", 0)),
+                        Columns.number(
+                                "Ready",
+                                "Pods that are ready",
+                                o -> JsonTree.number(o.path("status"), "readyReplicas", 0)),
                         Columns.AGE,
                         WorkloadColumns.CONTAINERS,
                         WorkloadColumns.IMAGES,
@@ -33,7 +36,7 @@ public final class ReplicationControllerKind {
                                 "Selector",
                                 "Which pods belong to it",
                                 o -> Columns.labels(o.path("spec").path("selector"))))
-                .selectable("status.replicas", o -> Long.toString(Tree.number(o.path("status"), "replicas", 0)))
+                .selectable("status.replicas", o -> Long.toString(JsonTree.number(o.path("status"), "replicas", 0)))
                 .build();
     }
 }

@@ -1,13 +1,13 @@
 package org.nakhoda.api.core;
 
 import java.util.List;
-import org.nakhoda.api.apps.ReplicaCounts;
+import org.nakhoda.api.apps.ReplicaCountValidation;
+import org.nakhoda.api.catalogue.JsonTree;
 import org.nakhoda.api.catalogue.ObjectStrategy;
-import org.nakhoda.api.catalogue.Tree;
 import org.nakhoda.api.json.Json;
 import org.nakhoda.api.validation.FieldErrors;
 import org.nakhoda.api.validation.FieldPath;
-import org.nakhoda.api.validation.Values;
+import org.nakhoda.api.validation.ValueValidation;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -30,13 +30,13 @@ final class ReplicationControllerStrategy extends ObjectStrategy {
             return;
         }
         PodDefaults.applyToTemplate(spec);
-        Tree.defaultNumber(spec, "replicas", 1);
-        if (Tree.isEmpty(spec.path("selector"))
+        JsonTree.defaultNumber(spec, "replicas", 1);
+        if (JsonTree.isEmpty(spec.path("selector"))
                 && spec.path("template").path("metadata").path("labels") instanceof ObjectNode labels) {
             spec.set("selector", labels.deepCopy());
         }
-        ObjectNode metadata = Tree.child(controller, "metadata");
-        if (Tree.isEmpty(metadata.path("labels"))
+        ObjectNode metadata = JsonTree.child(controller, "metadata");
+        if (JsonTree.isEmpty(metadata.path("labels"))
                 && spec.path("template").path("metadata").path("labels") instanceof ObjectNode labels
                 && !labels.isEmpty()) {
             metadata.set("labels", labels.deepCopy());
@@ -47,16 +47,16 @@ final class ReplicationControllerStrategy extends ObjectStrategy {
     public void validate(ObjectNode controller, FieldErrors errors) {
         super.validate(controller, errors);
         JsonNode spec = controller.path("spec");
-        Values.notNegative(spec, "replicas", SPEC, errors);
-        Values.notNegative(spec, "minReadySeconds", SPEC, errors);
-        if (Tree.isEmpty(spec.path("selector"))) {
+        ValueValidation.notNegative(spec, "replicas", SPEC, errors);
+        ValueValidation.notNegative(spec, "minReadySeconds", SPEC, errors);
+        if (JsonTree.isEmpty(spec.path("selector"))) {
             errors.required(SPEC.child("selector"), "");
         }
         if (!spec.path("template").isObject()) {
             errors.required(SPEC.child("template"), "");
             return;
         }
-        if (!Tree.contains(spec.path("template").path("metadata").path("labels"), spec.path("selector"))) {
+        if (!JsonTree.contains(spec.path("template").path("metadata").path("labels"), spec.path("selector"))) {
             errors.invalid(
                     SPEC.child("template", "metadata").child("labels"),
                     spec.path("template").path("metadata").path("labels"),
@@ -86,6 +86,7 @@ final class ReplicationControllerStrategy extends ObjectStrategy {
     @Override
     public void validateStatusUpdate(ObjectNode workload, ObjectNode old, FieldErrors errors) {
         super.validateStatusUpdate(workload, old, errors);
-        ReplicaCounts.validate(workload, List.of("fullyLabeledReplicas", "readyReplicas", "availableReplicas"), errors);
+        ReplicaCountValidation.validate(
+                workload, List.of("fullyLabeledReplicas", "readyReplicas", "availableReplicas"), errors);
     }
 }

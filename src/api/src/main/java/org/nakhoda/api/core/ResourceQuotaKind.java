@@ -3,8 +3,8 @@ package org.nakhoda.api.core;
 import java.util.Map;
 import java.util.StringJoiner;
 import org.nakhoda.api.catalogue.Columns;
+import org.nakhoda.api.catalogue.JsonTree;
 import org.nakhoda.api.catalogue.ResourceType;
-import org.nakhoda.api.catalogue.Tree;
 import org.nakhoda.api.schema.BuiltinSchemas;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
@@ -36,8 +36,8 @@ public final class ResourceQuotaKind {
                 .forEach(hard -> {
                     if (hard.getKey().startsWith("limits.") == limits) {
                         JsonNode used = status.path("used").path(hard.getKey());
-                        text.add(hard.getKey() + ": " + (used.isMissingNode() ? "0" : Tree.scalar(used)) + "/"
-                                + Tree.scalar(hard.getValue()));
+                        text.add(hard.getKey() + ": " + (used.isMissingNode() ? "0" : JsonTree.scalar(used)) + "/"
+                                + JsonTree.scalar(hard.getValue()));
                     }
                 });
         return text.toString();

@@ -4,12 +4,12 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import org.nakhoda.api.catalogue.JsonTree;
 import org.nakhoda.api.catalogue.ObjectStrategy;
-import org.nakhoda.api.catalogue.Tree;
 import org.nakhoda.api.quantity.Quantity;
 import org.nakhoda.api.validation.FieldErrors;
 import org.nakhoda.api.validation.FieldPath;
-import org.nakhoda.api.validation.Values;
+import org.nakhoda.api.validation.ValueValidation;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -41,7 +41,7 @@ final class ResourceQuotaStrategy extends ObjectStrategy {
         hard(spec.path("hard"), SPEC.child("hard"), errors);
         scopes(spec, errors);
         FieldPath path = SPEC.child("scopeSelector", "matchExpressions");
-        for (ObjectNode expression : Tree.objects(spec.path("scopeSelector"), "matchExpressions")) {
+        for (ObjectNode expression : JsonTree.objects(spec.path("scopeSelector"), "matchExpressions")) {
             selected(expression, path, errors);
         }
     }
@@ -50,12 +50,12 @@ final class ResourceQuotaStrategy extends ObjectStrategy {
         ResourceValidation.amounts(hard, path, errors);
         for (Map.Entry<String, JsonNode> bound : hard.properties()) {
             FieldPath at = path.key(bound.getKey());
-            String fault = QuotaNames.quotaFault(bound.getKey());
+            String fault = QuotaResourceNames.quotaFault(bound.getKey());
             if (fault != null) {
                 errors.invalid(at, bound.getKey(), fault);
             }
             Quantity amount = ResourceValidation.quantity(bound.getValue());
-            if (amount != null && QuotaNames.counted(bound.getKey()) && !amount.isWhole()) {
+            if (amount != null && QuotaResourceNames.counted(bound.getKey()) && !amount.isWhole()) {
                 errors.invalid(at, bound.getValue(), "must be an integer");
             }
         }
@@ -80,8 +80,8 @@ final class ResourceQuotaStrategy extends ObjectStrategy {
     }
 
     private static void selected(ObjectNode expression, FieldPath path, FieldErrors errors) {
-        String scope = Tree.text(expression, "scopeName");
-        String operator = Tree.text(expression, "operator");
+        String scope = JsonTree.text(expression, "scopeName");
+        String operator = JsonTree.text(expression, "operator");
         if (!SCOPES.contains(scope)) {
             errors.invalid(path.child("scopeName"), expression.path("scopeName"), "unsupported scope");
         }
@@ -95,7 +95,7 @@ final class ResourceQuotaStrategy extends ObjectStrategy {
                             + "ResourceQuotaScopeBestEffort, ResourceQuotaScopeNotBestEffort or "
                             + "ResourceQuotaScopeCrossNamespacePodAffinity");
         }
-        boolean values = !Tree.isEmpty(expression.path("values"));
+        boolean values = !JsonTree.isEmpty(expression.path("values"));
         switch (operator) {
             case "In", "NotIn" -> {
                 if (!values) {
@@ -118,7 +118,7 @@ final class ResourceQuotaStrategy extends ObjectStrategy {
     @Override
     public void validateUpdate(ObjectNode quota, ObjectNode old, FieldErrors errors) {
         super.validateUpdate(quota, old, errors);
-        Values.immutable(quota.path("spec"), old.path("spec"), "scopes", SPEC, errors);
+        ValueValidation.immutable(quota.path("spec"), old.path("spec"), "scopes", SPEC, errors);
     }
 
     @Override

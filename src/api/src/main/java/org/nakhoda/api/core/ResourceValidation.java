@@ -3,14 +3,14 @@ package org.nakhoda.api.core;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import org.nakhoda.api.catalogue.Tree;
+import org.nakhoda.api.catalogue.JsonTree;
 import org.nakhoda.api.pod.PodResources;
 import org.nakhoda.api.quantity.InvalidQuantityException;
 import org.nakhoda.api.quantity.Quantity;
 import org.nakhoda.api.quantity.ResourceList;
 import org.nakhoda.api.validation.FieldErrors;
 import org.nakhoda.api.validation.FieldPath;
-import org.nakhoda.api.validation.Names;
+import org.nakhoda.api.validation.NameValidation;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.JsonNodeFactory;
 
@@ -123,7 +123,7 @@ public final class ResourceValidation {
     public static void amounts(JsonNode amounts, FieldPath path, FieldErrors errors) {
         for (Map.Entry<String, JsonNode> entry : amounts.properties()) {
             FieldPath at = path.key(entry.getKey());
-            String fault = Names.qualified(entry.getKey());
+            String fault = NameValidation.qualified(entry.getKey());
             if (fault != null) {
                 errors.invalid(at, entry.getKey(), fault);
             }
@@ -167,7 +167,7 @@ public final class ResourceValidation {
             return null;
         }
         try {
-            return Quantity.parse(Tree.scalar(value));
+            return Quantity.parse(JsonTree.scalar(value));
         } catch (InvalidQuantityException e) {
             return null;
         }

@@ -4,10 +4,10 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.regex.Pattern;
-import org.nakhoda.api.catalogue.Tree;
+import org.nakhoda.api.catalogue.JsonTree;
 import org.nakhoda.api.validation.FieldErrors;
 import org.nakhoda.api.validation.FieldPath;
-import org.nakhoda.api.validation.Values;
+import org.nakhoda.api.validation.ValueValidation;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -47,7 +47,7 @@ final class SecurityValidation {
         JsonNode context = spec.path("securityContext");
         FieldPath at = path.child("securityContext");
         for (String id : List.of("fsGroup", "runAsUser", "runAsGroup")) {
-            Values.within(context, id, 0, MOST_ID, at, errors);
+            ValueValidation.within(context, id, 0, MOST_ID, at, errors);
         }
         int index = 0;
         for (JsonNode group : context.path("supplementalGroups")) {
@@ -59,16 +59,16 @@ final class SecurityValidation {
             }
             index++;
         }
-        if (Tree.flag(spec, "hostPID") && Tree.flag(spec, "shareProcessNamespace")) {
+        if (JsonTree.flag(spec, "hostPID") && JsonTree.flag(spec, "shareProcessNamespace")) {
             errors.invalid(
                     at.child("shareProcessNamespace"),
                     spec.path("shareProcessNamespace"),
                     "ShareProcessNamespace and HostPID cannot both be enabled");
         }
         sysctls(context.path("sysctls"), at.child("sysctls"), errors);
-        Values.oneOf(context, "fsGroupChangePolicy", List.of("Always", "OnRootMismatch"), at, errors);
-        Values.oneOf(context, "supplementalGroupsPolicy", List.of("Merge", "Strict"), at, errors);
-        Values.oneOf(context, "seLinuxChangePolicy", List.of("MountOption", "Recursive"), at, errors);
+        ValueValidation.oneOf(context, "fsGroupChangePolicy", List.of("Always", "OnRootMismatch"), at, errors);
+        ValueValidation.oneOf(context, "supplementalGroupsPolicy", List.of("Merge", "Strict"), at, errors);
+        ValueValidation.oneOf(context, "seLinuxChangePolicy", List.of("MountOption", "Recursive"), at, errors);
         profiles(context, at, errors);
         userNamespace(spec, path, errors);
         if (spec.path("os").isObject()) {
@@ -80,18 +80,19 @@ final class SecurityValidation {
     private static void userNamespace(JsonNode spec, FieldPath path, FieldErrors errors) {
         boolean hostUsers = spec.path("hostUsers").asBoolean(true);
         for (String shared : List.of("hostNetwork", "hostPID", "hostIPC")) {
-            if (!hostUsers && Tree.flag(spec, shared)) {
+            if (!hostUsers && JsonTree.flag(spec, shared)) {
                 errors.forbidden(path.child(shared), "when `hostUsers` is false");
             }
         }
         for (String list : PodDefaults.CONTAINER_LISTS) {
             int index = 0;
-            for (ObjectNode container : Tree.objects(spec, list)) {
-                if (!hostUsers && !Tree.isEmpty(container.path("volumeDevices"))) {
+            for (ObjectNode container : JsonTree.objects(spec, list)) {
+                if (!hostUsers && !JsonTree.isEmpty(container.path("volumeDevices"))) {
                     errors.forbidden(path.child(list).index(index).child("volumeDevices"), "when `hostUsers` is false");
                 }
                 if (hostUsers
-                        && Tree.text(container, "securityContext", "procMount").equals("Unmasked")) {
+                        && JsonTree.text(container, "securityContext", "procMount")
+                                .equals("Unmasked")) {
                     errors.invalid(
                             path.child(list).index(index).child("securityContext", "procMount"),
                             "Unmasked",
@@ -106,13 +107,13 @@ final class SecurityValidation {
         if (!context.isObject()) {
             return;
         }
-        Values.within(context, "runAsUser", 0, MOST_ID, at, errors);
-        Values.within(context, "runAsGroup", 0, MOST_ID, at, errors);
-        Values.oneOf(context, "procMount", List.of("Default", "Unmasked"), at, errors);
+        ValueValidation.within(context, "runAsUser", 0, MOST_ID, at, errors);
+        ValueValidation.within(context, "runAsGroup", 0, MOST_ID, at, errors);
+        ValueValidation.oneOf(context, "procMount", List.of("Default", "Unmasked"), at, errors);
         profiles(context, at, errors);
-        boolean confined =
-                context.path("allowPrivilegeEscalation").isBoolean() && !Tree.flag(context, "allowPrivilegeEscalation");
-        if (confined && Tree.flag(context, "privileged")) {
+        boolean confined = context.path("allowPrivilegeEscalation").isBoolean()
+                && !JsonTree.flag(context, "allowPrivilegeEscalation");
+        if (confined && JsonTree.flag(context, "privileged")) {
             errors.invalid(at, context, "cannot set `allowPrivilegeEscalation` to false and `privileged` to true");
         }
         if (confined) {
@@ -130,9 +131,9 @@ final class SecurityValidation {
     private static void sysctls(JsonNode sysctls, FieldPath path, FieldErrors errors) {
         Set<String> names = new HashSet<>();
         int index = 0;
-        for (ObjectNode sysctl : Tree.objects(sysctls)) {
+        for (ObjectNode sysctl : JsonTree.objects(sysctls)) {
             FieldPath at = path.index(index++).child("name");
-            String name = Tree.text(sysctl, "name");
+            String name = JsonTree.text(sysctl, "name");
             if (name.isEmpty()) {
                 errors.required(at, "");
             } else if (name.length() > MOST_SYSCTL || !SYSCTL.matcher(name).matches()) {
@@ -154,17 +155,17 @@ final class SecurityValidation {
         if (!profile.isObject()) {
             return;
         }
-        String type = Tree.text(profile, "type");
+        String type = JsonTree.text(profile, "type");
         if (type.isEmpty()) {
             errors.required(
                     path.child("type"),
                     "type is required when " + (kind.equals("seccomp") ? "seccompProfile" : "appArmorProfile")
                             + " is set");
         } else {
-            Values.oneOf(profile, "type", PROFILES, path, errors);
+            ValueValidation.oneOf(profile, "type", PROFILES, path, errors);
         }
         FieldPath at = path.child("localhostProfile");
-        String name = Tree.text(profile, "localhostProfile");
+        String name = JsonTree.text(profile, "localhostProfile");
         if (!type.equals("Localhost")) {
             if (profile.has("localhostProfile")) {
                 errors.invalid(
@@ -181,11 +182,11 @@ final class SecurityValidation {
 
     private static void operatingSystem(JsonNode spec, FieldPath path, FieldErrors errors) {
         FieldPath at = path.child("os");
-        if (!Values.required(spec.path("os"), "name", at, errors)) {
+        if (!ValueValidation.required(spec.path("os"), "name", at, errors)) {
             return;
         }
-        Values.oneOf(spec.path("os"), "name", List.of("linux", "windows"), at, errors);
-        boolean windows = Tree.text(spec, "os", "name").equals("windows");
+        ValueValidation.oneOf(spec.path("os"), "name", List.of("linux", "windows"), at, errors);
+        boolean windows = JsonTree.text(spec, "os", "name").equals("windows");
         List<String> pods = windows ? NOT_IN_WINDOWS_PODS : List.of("windowsOptions");
         List<String> containers = windows ? NOT_IN_WINDOWS_CONTAINERS : List.of("windowsOptions");
         String rule = windows ? "cannot be set for a windows pod" : "windows options cannot be set for a linux pod";
@@ -195,7 +196,7 @@ final class SecurityValidation {
         }
         for (String list : PodDefaults.CONTAINER_LISTS) {
             int index = 0;
-            for (ObjectNode container : Tree.objects(spec, list)) {
+            for (ObjectNode container : JsonTree.objects(spec, list)) {
                 FieldPath one = path.child(list).index(index++).child("securityContext");
                 forbid(container.path("securityContext"), containers, one, rule, errors);
             }

@@ -1,11 +1,11 @@
 package org.nakhoda.api.core;
 
 import java.util.List;
-import org.nakhoda.api.catalogue.Tree;
+import org.nakhoda.api.catalogue.JsonTree;
 import org.nakhoda.api.validation.FieldErrors;
 import org.nakhoda.api.validation.FieldPath;
 import org.nakhoda.api.validation.MetadataValidation;
-import org.nakhoda.api.validation.Names;
+import org.nakhoda.api.validation.NameValidation;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -18,9 +18,9 @@ public final class SelectorValidation {
     public static void selector(JsonNode selector, FieldPath path, FieldErrors errors) {
         MetadataValidation.labels(selector.path("matchLabels"), path.child("matchLabels"), errors);
         int index = 0;
-        for (ObjectNode expression : Tree.objects(selector, "matchExpressions")) {
+        for (ObjectNode expression : JsonTree.objects(selector, "matchExpressions")) {
             FieldPath at = path.child("matchExpressions").index(index++);
-            String fault = Names.qualified(Tree.text(expression, "key"));
+            String fault = NameValidation.qualified(JsonTree.text(expression, "key"));
             if (fault != null) {
                 errors.invalid(at.child("key"), expression.path("key"), fault);
             }
@@ -33,7 +33,7 @@ public final class SelectorValidation {
     static void values(JsonNode expression, FieldPath path, FieldErrors errors) {
         int index = 0;
         for (JsonNode value : expression.path("values")) {
-            String fault = Names.labelValue(value.asString(""));
+            String fault = NameValidation.labelValue(value.asString(""));
             if (fault != null) {
                 errors.invalid(path.child("values").index(index), value, fault);
             }
@@ -43,20 +43,20 @@ public final class SelectorValidation {
 
     /** Whether a selector selects nothing in particular: workloads refuse it. */
     public static boolean isEmpty(JsonNode selector) {
-        return Tree.isEmpty(selector.path("matchLabels")) && Tree.isEmpty(selector.path("matchExpressions"));
+        return JsonTree.isEmpty(selector.path("matchLabels")) && JsonTree.isEmpty(selector.path("matchExpressions"));
     }
 
     static void operator(JsonNode expression, List<String> operators, FieldPath path, FieldErrors errors) {
-        String operator = Tree.text(expression, "operator");
+        String operator = JsonTree.text(expression, "operator");
         JsonNode values = expression.path("values");
         switch (operator) {
             case "In", "NotIn" -> {
-                if (Tree.isEmpty(values)) {
+                if (JsonTree.isEmpty(values)) {
                     errors.required(path.child("values"), "must be specified when `operator` is 'In' or 'NotIn'");
                 }
             }
             case "Exists", "DoesNotExist" -> {
-                if (!Tree.isEmpty(values)) {
+                if (!JsonTree.isEmpty(values)) {
                     errors.forbidden(
                             path.child("values"), "may not be specified when `operator` is 'Exists' or 'DoesNotExist'");
                 }

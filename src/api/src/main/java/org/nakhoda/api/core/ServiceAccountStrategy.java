@@ -1,8 +1,8 @@
 package org.nakhoda.api.core;
 
 import java.util.List;
+import org.nakhoda.api.catalogue.JsonTree;
 import org.nakhoda.api.catalogue.ObjectStrategy;
-import org.nakhoda.api.catalogue.Tree;
 import tools.jackson.databind.node.ObjectNode;
 
 /** What is special about service accounts: an annotation that separate namespaces have replaced. */
@@ -27,6 +27,7 @@ final class ServiceAccountStrategy extends ObjectStrategy {
     }
 
     private static boolean enforces(ObjectNode account) {
-        return !Tree.text(account.path("metadata").path("annotations"), ENFORCE).isEmpty();
+        return !JsonTree.text(account.path("metadata").path("annotations"), ENFORCE)
+                .isEmpty();
     }
 }

@@ -3,7 +3,7 @@ package org.nakhoda.api.core;
 import java.util.StringJoiner;
 import org.nakhoda.api.catalogue.Column;
 import org.nakhoda.api.catalogue.Columns;
-import org.nakhoda.api.catalogue.Tree;
+import org.nakhoda.api.catalogue.JsonTree;
 import org.nakhoda.api.networking.LoadBalancerStatus;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
@@ -15,9 +15,11 @@ final class ServiceColumns {
     static Column[] columns() {
         return new Column[] {
             Columns.NAME,
-            Columns.text("Type", "How the service is reached", s -> Tree.text(s, "spec", "type")),
+            Columns.text("Type", "How the service is reached", s -> JsonTree.text(s, "spec", "type")),
             Columns.text(
-                    "Cluster-IP", "Address within the cluster", s -> Columns.orNone(Tree.text(s, "spec", "clusterIP"))),
+                    "Cluster-IP",
+                    "Address within the cluster",
+                    s -> Columns.orNone(JsonTree.text(s, "spec", "clusterIP"))),
             Columns.text("External-IP", "Addresses or name outside", ServiceColumns::external),
             Columns.text("Port(s)", "Ports, node ports after a colon", ServiceColumns::ports),
             Columns.AGE,
@@ -31,9 +33,9 @@ final class ServiceColumns {
     private static String external(ObjectNode service) {
         JsonNode spec = service.path("spec");
         String given = Columns.joined(spec.path("externalIPs"));
-        switch (Tree.text(spec, "type")) {
+        switch (JsonTree.text(spec, "type")) {
             case "ExternalName" -> {
-                return Tree.text(spec, "externalName");
+                return JsonTree.text(spec, "externalName");
             }
             case "LoadBalancer" -> {
                 StringJoiner addresses = new StringJoiner(",");
@@ -54,10 +56,10 @@ final class ServiceColumns {
 
     private static String ports(ObjectNode service) {
         StringJoiner text = new StringJoiner(",");
-        for (ObjectNode port : Tree.objects(service.path("spec"), "ports")) {
-            long nodePort = Tree.number(port, "nodePort", 0);
-            text.add(Tree.scalar(port.path("port")) + (nodePort == 0 ? "" : ":" + nodePort) + "/"
-                    + Tree.text(port, "protocol"));
+        for (ObjectNode port : JsonTree.objects(service.path("spec"), "ports")) {
+            long nodePort = JsonTree.number(port, "nodePort", 0);
+            text.add(JsonTree.scalar(port.path("port")) + (nodePort == 0 ? "" : ":" + nodePort) + "/"
+                    + JsonTree.text(port, "protocol"));
         }
         return Columns.orNone(text.toString());
     }

@@ -3,17 +3,17 @@ package org.nakhoda.api.core;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import org.nakhoda.api.catalogue.JsonTree;
 import org.nakhoda.api.catalogue.ObjectStrategy;
 import org.nakhoda.api.catalogue.Scope;
-import org.nakhoda.api.catalogue.Tree;
 import org.nakhoda.api.json.Json;
 import org.nakhoda.api.networking.LoadBalancerStatus;
-import org.nakhoda.api.validation.Addresses;
+import org.nakhoda.api.validation.AddressValidation;
 import org.nakhoda.api.validation.FieldErrors;
 import org.nakhoda.api.validation.FieldPath;
 import org.nakhoda.api.validation.MetadataValidation;
-import org.nakhoda.api.validation.Names;
-import org.nakhoda.api.validation.Values;
+import org.nakhoda.api.validation.NameValidation;
+import org.nakhoda.api.validation.ValueValidation;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -26,30 +26,30 @@ final class ServiceStrategy extends ObjectStrategy {
     private static final int CLIENT_IP_SECONDS = 10800;
 
     ServiceStrategy() {
-        super(Scope.NAMESPACED, Shape.STATUS, Names::dns1035Label);
+        super(Scope.NAMESPACED, Shape.STATUS, NameValidation::dns1035Label);
     }
 
     @Override
     public void setDefaults(ObjectNode service) {
-        for (ObjectNode one : Tree.objects(service.path("status").path("loadBalancer"), "ingress")) {
-            if (!Tree.text(one, "ip").isEmpty()) {
-                Tree.defaultChoice(one, "ipMode", "VIP");
+        for (ObjectNode one : JsonTree.objects(service.path("status").path("loadBalancer"), "ingress")) {
+            if (!JsonTree.text(one, "ip").isEmpty()) {
+                JsonTree.defaultChoice(one, "ipMode", "VIP");
             }
         }
         if (!(service.get("spec") instanceof ObjectNode spec)) {
             return;
         }
-        Tree.defaultText(spec, "sessionAffinity", "None");
-        Tree.defaultText(spec, "type", "ClusterIP");
-        String type = Tree.text(spec, "type");
-        if (Tree.text(spec, "sessionAffinity").equals("ClientIP")) {
-            ObjectNode clientIp = Tree.child(Tree.child(spec, "sessionAffinityConfig"), "clientIP");
-            Tree.defaultNumber(clientIp, "timeoutSeconds", CLIENT_IP_SECONDS);
+        JsonTree.defaultText(spec, "sessionAffinity", "None");
+        JsonTree.defaultText(spec, "type", "ClusterIP");
+        String type = JsonTree.text(spec, "type");
+        if (JsonTree.text(spec, "sessionAffinity").equals("ClientIP")) {
+            ObjectNode clientIp = JsonTree.child(JsonTree.child(spec, "sessionAffinityConfig"), "clientIP");
+            JsonTree.defaultNumber(clientIp, "timeoutSeconds", CLIENT_IP_SECONDS);
         } else {
             spec.remove("sessionAffinityConfig");
         }
-        for (ObjectNode port : Tree.objects(spec, "ports")) {
-            Tree.defaultText(port, "protocol", "TCP");
+        for (ObjectNode port : JsonTree.objects(spec, "ports")) {
+            JsonTree.defaultText(port, "protocol", "TCP");
             JsonNode target = port.path("targetPort");
             boolean unset = target.isMissingNode()
                     || target.isString() && target.asString().isEmpty()
@@ -59,17 +59,17 @@ final class ServiceStrategy extends ObjectStrategy {
             }
         }
         boolean fromOutside = type.equals("NodePort") || type.equals("LoadBalancer");
-        boolean reachable = fromOutside || type.equals("ClusterIP") && !Tree.isEmpty(spec.path("externalIPs"));
+        boolean reachable = fromOutside || type.equals("ClusterIP") && !JsonTree.isEmpty(spec.path("externalIPs"));
         if (reachable) {
-            Tree.defaultText(spec, "externalTrafficPolicy", "Cluster");
+            JsonTree.defaultText(spec, "externalTrafficPolicy", "Cluster");
         }
         if (type.equals("ClusterIP") || fromOutside) {
-            Tree.defaultChoice(spec, "internalTrafficPolicy", "Cluster");
+            JsonTree.defaultChoice(spec, "internalTrafficPolicy", "Cluster");
         }
         if (type.equals("LoadBalancer")) {
-            Tree.defaultFlag(spec, "allocateLoadBalancerNodePorts", true);
+            JsonTree.defaultFlag(spec, "allocateLoadBalancerNodePorts", true);
         }
-        Tree.child(Tree.child(service, "status"), "loadBalancer");
+        JsonTree.child(JsonTree.child(service, "status"), "loadBalancer");
     }
 
     @Override
@@ -78,9 +78,9 @@ final class ServiceStrategy extends ObjectStrategy {
         if (service.get("spec") instanceof ObjectNode spec && old.get("spec") instanceof ObjectNode before) {
             ServiceUpdate.keepAllocated(spec, before);
             ServiceUpdate.dropUnfit(spec, before);
-            if (!Tree.text(spec, "type").equals("LoadBalancer")
-                    && !Tree.isEmpty(service.path("status").path("loadBalancer"))) {
-                ObjectNode status = Tree.child(service, "status").deepCopy();
+            if (!JsonTree.text(spec, "type").equals("LoadBalancer")
+                    && !JsonTree.isEmpty(service.path("status").path("loadBalancer"))) {
+                ObjectNode status = JsonTree.child(service, "status").deepCopy();
                 status.putObject("loadBalancer");
                 service.set("status", status);
             }
@@ -101,13 +101,13 @@ final class ServiceStrategy extends ObjectStrategy {
     public void validate(ObjectNode service, FieldErrors errors) {
         super.validate(service, errors);
         JsonNode spec = service.path("spec");
-        Values.oneOf(spec, "type", TYPES, SPEC, errors);
-        Values.oneOf(spec, "sessionAffinity", List.of("ClientIP", "None"), SPEC, errors);
-        Values.oneOf(spec, "externalTrafficPolicy", List.of("Cluster", "Local"), SPEC, errors);
-        Values.oneOf(spec, "internalTrafficPolicy", List.of("Cluster", "Local"), SPEC, errors);
-        Values.oneOf(
+        ValueValidation.oneOf(spec, "type", TYPES, SPEC, errors);
+        ValueValidation.oneOf(spec, "sessionAffinity", List.of("ClientIP", "None"), SPEC, errors);
+        ValueValidation.oneOf(spec, "externalTrafficPolicy", List.of("Cluster", "Local"), SPEC, errors);
+        ValueValidation.oneOf(spec, "internalTrafficPolicy", List.of("Cluster", "Local"), SPEC, errors);
+        ValueValidation.oneOf(
                 spec, "ipFamilyPolicy", List.of("PreferDualStack", "RequireDualStack", "SingleStack"), SPEC, errors);
-        Values.within(
+        ValueValidation.within(
                 spec.path("sessionAffinityConfig").path("clientIP"),
                 "timeoutSeconds",
                 1,
@@ -115,14 +115,14 @@ final class ServiceStrategy extends ObjectStrategy {
                 SPEC.child("sessionAffinityConfig", "clientIP"),
                 errors);
         MetadataValidation.labels(spec.path("selector"), SPEC.child("selector"), errors);
-        String clusterIp = Tree.text(spec, "clusterIP");
+        String clusterIp = JsonTree.text(spec, "clusterIP");
         boolean headless = clusterIp.equals("None");
-        if (Tree.text(spec, "type").equals("ExternalName")) {
+        if (JsonTree.text(spec, "type").equals("ExternalName")) {
             external(spec, clusterIp, errors);
-        } else if (Tree.isEmpty(spec.path("ports")) && !headless) {
+        } else if (JsonTree.isEmpty(spec.path("ports")) && !headless) {
             errors.required(SPEC.child("ports"), "");
         }
-        if (!clusterIp.isEmpty() && !headless && !Addresses.isIp(clusterIp)) {
+        if (!clusterIp.isEmpty() && !headless && !AddressValidation.isIp(clusterIp)) {
             errors.invalid(
                     SPEC.child("clusterIPs").index(0), clusterIp, "must be empty, 'None', or a valid IP address");
         }
@@ -130,9 +130,9 @@ final class ServiceStrategy extends ObjectStrategy {
             errors.invalid(
                     SPEC.child("clusterIPs").index(0),
                     clusterIp,
-                    "may not be set to 'None' for " + Tree.text(spec, "type") + " services");
+                    "may not be set to 'None' for " + JsonTree.text(spec, "type") + " services");
         }
-        ServiceTraffic.validate(service, errors);
+        ServiceTrafficValidation.validate(service, errors);
         ports(spec, errors);
     }
 
@@ -145,9 +145,9 @@ final class ServiceStrategy extends ObjectStrategy {
                 errors.forbidden(SPEC.child(field), "may not be set when `type` is 'ExternalName'");
             }
         }
-        String name = Tree.text(spec, "externalName");
+        String name = JsonTree.text(spec, "externalName");
         String plain = name.endsWith(".") ? name.substring(0, name.length() - 1) : name;
-        String fault = plain.isEmpty() ? null : Names.subdomain(plain);
+        String fault = plain.isEmpty() ? null : NameValidation.subdomain(plain);
         if (plain.isEmpty()) {
             errors.required(SPEC.child("externalName"), "");
         } else if (fault != null) {
@@ -161,37 +161,37 @@ final class ServiceStrategy extends ObjectStrategy {
         Set<String> numbers = new HashSet<>();
         Set<String> nodePorts = new HashSet<>();
         int index = 0;
-        for (ObjectNode port : Tree.objects(ports)) {
+        for (ObjectNode port : JsonTree.objects(ports)) {
             FieldPath at = SPEC.child("ports").index(index++);
-            String name = Tree.text(port, "name");
+            String name = JsonTree.text(port, "name");
             if (name.isEmpty()) {
                 if (ports.size() > 1) {
                     errors.required(at.child("name"), "");
                 }
             } else {
-                String fault = Names.label(name);
+                String fault = NameValidation.label(name);
                 if (fault != null) {
                     errors.invalid(at.child("name"), name, fault);
                 } else if (!names.add(name)) {
                     errors.duplicate(at.child("name"), port.path("name"));
                 }
             }
-            Values.port(port.path("port"), at.child("port"), errors);
-            if (Tree.text(spec, "type").equals("LoadBalancer") && Tree.number(port, "port", 0) == AGENT_PORT) {
+            ValueValidation.port(port.path("port"), at.child("port"), errors);
+            if (JsonTree.text(spec, "type").equals("LoadBalancer") && JsonTree.number(port, "port", 0) == AGENT_PORT) {
                 errors.invalid(
                         at.child("port"),
                         port.path("port"),
                         "may not expose port " + AGENT_PORT + " externally since it is used by kubelet");
             }
-            Values.oneOf(port, "protocol", PROTOCOLS, at, errors);
-            Values.portOrName(port.path("targetPort"), at.child("targetPort"), errors);
-            String protocol = Tree.text(port, "protocol");
-            if (!numbers.add(protocol + Tree.number(port, "port", 0))) {
+            ValueValidation.oneOf(port, "protocol", PROTOCOLS, at, errors);
+            ValueValidation.portOrName(port.path("targetPort"), at.child("targetPort"), errors);
+            String protocol = JsonTree.text(port, "protocol");
+            if (!numbers.add(protocol + JsonTree.number(port, "port", 0))) {
                 errors.duplicate(at, Json.object().put("protocol", protocol).set("port", port.path("port")));
             }
-            long nodePort = Tree.number(port, "nodePort", 0);
+            long nodePort = JsonTree.number(port, "nodePort", 0);
             if (nodePort != 0) {
-                Values.port(port.path("nodePort"), at.child("nodePort"), errors);
+                ValueValidation.port(port.path("nodePort"), at.child("nodePort"), errors);
                 if (!needsNodePorts(spec)) {
                     errors.forbidden(at.child("nodePort"), "may not be used when `type` is 'ClusterIP'");
                 } else if (!nodePorts.add(protocol + nodePort)) {
@@ -211,32 +211,32 @@ final class ServiceStrategy extends ObjectStrategy {
         super.validateUpdate(service, old, errors);
         JsonNode spec = service.path("spec");
         JsonNode before = old.path("spec");
-        boolean external = Tree.text(spec, "type").equals("ExternalName")
-                || Tree.text(before, "type").equals("ExternalName");
-        boolean balanced = Tree.text(spec, "type").equals("LoadBalancer");
-        if (balanced && Tree.text(before, "type").equals("LoadBalancer")) {
-            Values.immutable(spec, before, "loadBalancerClass", SPEC, errors);
+        boolean external = JsonTree.text(spec, "type").equals("ExternalName")
+                || JsonTree.text(before, "type").equals("ExternalName");
+        boolean balanced = JsonTree.text(spec, "type").equals("LoadBalancer");
+        if (balanced && JsonTree.text(before, "type").equals("LoadBalancer")) {
+            ValueValidation.immutable(spec, before, "loadBalancerClass", SPEC, errors);
         }
-        long healthCheck = Tree.number(before, "healthCheckNodePort", 0);
+        long healthCheck = JsonTree.number(before, "healthCheckNodePort", 0);
         if (balanced
                 && healthCheck != 0
-                && Tree.text(spec, "externalTrafficPolicy").equals("Local")
-                && Tree.number(spec, "healthCheckNodePort", 0) != healthCheck) {
+                && JsonTree.text(spec, "externalTrafficPolicy").equals("Local")
+                && JsonTree.number(spec, "healthCheckNodePort", 0) != healthCheck) {
             errors.forbidden(SPEC.child("healthCheckNodePort"), "field is immutable");
         }
-        if (!external && !Tree.text(before, "clusterIP").isEmpty()) {
-            ServiceAddresses.validateUpdate(spec, before, errors);
+        if (!external && !JsonTree.text(before, "clusterIP").isEmpty()) {
+            ServiceIpValidation.validateUpdate(spec, before, errors);
         }
     }
 
     @Override
     public void validateStatusUpdate(ObjectNode object, ObjectNode old, FieldErrors errors) {
         super.validateStatusUpdate(object, old, errors);
-        if (Tree.text(object, "spec", "type").equals("LoadBalancer")) {
+        if (JsonTree.text(object, "spec", "type").equals("LoadBalancer")) {
             LoadBalancerStatus.validateUpdate(object, old, errors);
         } else {
             JsonNode ingress = object.at("/status/loadBalancer/ingress");
-            if (!Tree.isEmpty(ingress) && !ingress.equals(old.at("/status/loadBalancer/ingress"))) {
+            if (!JsonTree.isEmpty(ingress) && !ingress.equals(old.at("/status/loadBalancer/ingress"))) {
                 errors.forbidden(
                         FieldPath.of("status").child("loadBalancer", "ingress"),
                         "may only be used when `spec.type` is 'LoadBalancer'");

@@ -5,7 +5,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import org.nakhoda.api.catalogue.Tree;
+import org.nakhoda.api.catalogue.JsonTree;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -18,25 +18,25 @@ final class ServiceUpdate {
     private ServiceUpdate() {}
 
     static boolean isReachedAtNodes(JsonNode spec) {
-        String type = Tree.text(spec, "type");
+        String type = JsonTree.text(spec, "type");
         return type.equals("NodePort") || type.equals("LoadBalancer");
     }
 
     private static boolean isExternal(JsonNode spec) {
-        return Tree.text(spec, "type").equals("ExternalName");
+        return JsonTree.text(spec, "type").equals("ExternalName");
     }
 
     private static boolean isBalanced(JsonNode spec) {
-        return Tree.text(spec, "type").equals("LoadBalancer");
+        return JsonTree.text(spec, "type").equals("LoadBalancer");
     }
 
     private static boolean isChecked(JsonNode spec) {
-        return isBalanced(spec) && Tree.text(spec, "externalTrafficPolicy").equals("Local");
+        return isBalanced(spec) && JsonTree.text(spec, "externalTrafficPolicy").equals("Local");
     }
 
     private static boolean isReachedFromOutside(JsonNode spec) {
         return isReachedAtNodes(spec)
-                || Tree.text(spec, "type").equals("ClusterIP") && !Tree.isEmpty(spec.path("externalIPs"));
+                || JsonTree.text(spec, "type").equals("ClusterIP") && !JsonTree.isEmpty(spec.path("externalIPs"));
     }
 
     private static boolean getsNodePorts(JsonNode spec) {
@@ -51,19 +51,19 @@ final class ServiceUpdate {
         if (getsNodePorts(spec) && getsNodePorts(before)) {
             keepNodePorts(spec, before);
         }
-        if (isChecked(spec) && isChecked(before) && Tree.number(spec, "healthCheckNodePort", 0) == 0) {
-            Tree.carry(before, spec, "healthCheckNodePort");
+        if (isChecked(spec) && isChecked(before) && JsonTree.number(spec, "healthCheckNodePort", 0) == 0) {
+            JsonTree.carry(before, spec, "healthCheckNodePort");
         }
     }
 
     private static void keepAddresses(ObjectNode spec, ObjectNode before) {
-        if (Tree.text(spec, "clusterIP").isEmpty()
+        if (JsonTree.text(spec, "clusterIP").isEmpty()
                 && spec.path("clusterIPs").path(0).asString("").isEmpty()) {
-            Tree.carry(before, spec, "clusterIP");
-            Tree.carry(before, spec, "clusterIPs");
-        } else if (Tree.isEmpty(spec.path("clusterIPs"))
+            JsonTree.carry(before, spec, "clusterIP");
+            JsonTree.carry(before, spec, "clusterIPs");
+        } else if (JsonTree.isEmpty(spec.path("clusterIPs"))
                 && spec.path("clusterIP").equals(before.path("clusterIP"))) {
-            Tree.carry(before, spec, "clusterIPs");
+            JsonTree.carry(before, spec, "clusterIPs");
         }
     }
 
@@ -71,11 +71,11 @@ final class ServiceUpdate {
     private static void keepNodePorts(ObjectNode spec, ObjectNode before) {
         Set<Long> taken = nodePorts(spec);
         Map<String, Long> known = new HashMap<>();
-        Tree.objects(before, "ports")
-                .forEach(port -> known.put(Tree.text(port, "name"), Tree.number(port, "nodePort", 0)));
-        for (ObjectNode port : Tree.objects(spec, "ports")) {
-            long last = known.getOrDefault(Tree.text(port, "name"), 0L);
-            if (Tree.number(port, "nodePort", 0) == 0 && last != 0 && taken.add(last)) {
+        JsonTree.objects(before, "ports")
+                .forEach(port -> known.put(JsonTree.text(port, "name"), JsonTree.number(port, "nodePort", 0)));
+        for (ObjectNode port : JsonTree.objects(spec, "ports")) {
+            long last = known.getOrDefault(JsonTree.text(port, "name"), 0L);
+            if (JsonTree.number(port, "nodePort", 0) == 0 && last != 0 && taken.add(last)) {
                 port.put("nodePort", (int) last);
             }
         }
@@ -83,7 +83,7 @@ final class ServiceUpdate {
 
     private static Set<Long> nodePorts(JsonNode spec) {
         Set<Long> ports = new HashSet<>();
-        Tree.objects(spec, "ports").forEach(port -> ports.add(Tree.number(port, "nodePort", 0)));
+        JsonTree.objects(spec, "ports").forEach(port -> ports.add(JsonTree.number(port, "nodePort", 0)));
         ports.remove(0L);
         return ports;
     }
@@ -99,7 +99,7 @@ final class ServiceUpdate {
         if (isReachedAtNodes(before)
                 && !isReachedAtNodes(spec)
                 && nodePorts(before).containsAll(nodePorts(spec))) {
-            Tree.objects(spec, "ports").forEach(port -> port.remove("nodePort"));
+            JsonTree.objects(spec, "ports").forEach(port -> port.remove("nodePort"));
         }
         if (isChecked(before) && !isChecked(spec)) {
             dropUnchanged(spec, before, "healthCheckNodePort");

@@ -1,11 +1,11 @@
 package org.nakhoda.api.core;
 
 import java.util.List;
-import org.nakhoda.api.catalogue.Tree;
+import org.nakhoda.api.catalogue.JsonTree;
 import org.nakhoda.api.validation.FieldErrors;
 import org.nakhoda.api.validation.FieldPath;
-import org.nakhoda.api.validation.Names;
-import org.nakhoda.api.validation.Values;
+import org.nakhoda.api.validation.NameValidation;
+import org.nakhoda.api.validation.ValueValidation;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -17,11 +17,11 @@ public final class TolerationValidation {
 
     public static void validate(JsonNode tolerations, FieldPath path, FieldErrors errors) {
         int index = 0;
-        for (ObjectNode toleration : Tree.objects(tolerations)) {
+        for (ObjectNode toleration : JsonTree.objects(tolerations)) {
             FieldPath at = path.index(index++);
-            String key = Tree.text(toleration, "key");
-            String operator = Tree.text(toleration, "operator");
-            String fault = key.isEmpty() ? null : Names.qualified(key);
+            String key = JsonTree.text(toleration, "key");
+            String operator = JsonTree.text(toleration, "operator");
+            String fault = key.isEmpty() ? null : NameValidation.qualified(key);
             if (fault != null) {
                 errors.invalid(at.child("key"), key, fault);
             }
@@ -33,28 +33,28 @@ public final class TolerationValidation {
                                 + "\"match all values and all keys\"");
             }
             if (toleration.has("tolerationSeconds")
-                    && !Tree.text(toleration, "effect").equals("NoExecute")) {
+                    && !JsonTree.text(toleration, "effect").equals("NoExecute")) {
                 errors.invalid(
                         at.child("effect"),
-                        Tree.text(toleration, "effect"),
+                        JsonTree.text(toleration, "effect"),
                         "effect must be 'NoExecute' when `tolerationSeconds` is set");
             }
-            if (operator.equals("Exists") && !Tree.text(toleration, "value").isEmpty()) {
+            if (operator.equals("Exists") && !JsonTree.text(toleration, "value").isEmpty()) {
                 errors.invalid(
                         at.child("operator"),
                         toleration.path("value"),
                         "value must be empty when `operator` is 'Exists'");
             }
-            String value = Tree.text(toleration, "value");
+            String value = JsonTree.text(toleration, "value");
             boolean equal = operator.isEmpty() || operator.equals("Equal");
-            if (equal && Names.labelValue(value) != null) {
-                errors.invalid(at.child("operator"), value, Names.labelValue(value));
+            if (equal && NameValidation.labelValue(value) != null) {
+                errors.invalid(at.child("operator"), value, NameValidation.labelValue(value));
             }
             if (!operator.isEmpty()) {
-                Values.oneOf(toleration, "operator", List.of("Equal", "Exists"), at, errors);
+                ValueValidation.oneOf(toleration, "operator", List.of("Equal", "Exists"), at, errors);
             }
-            if (!Tree.text(toleration, "effect").isEmpty()) {
-                Values.oneOf(toleration, "effect", EFFECTS, at, errors);
+            if (!JsonTree.text(toleration, "effect").isEmpty()) {
+                ValueValidation.oneOf(toleration, "effect", EFFECTS, at, errors);
             }
         }
     }

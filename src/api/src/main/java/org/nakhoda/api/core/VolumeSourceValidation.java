@@ -2,10 +2,10 @@ package org.nakhoda.api.core;
 
 import java.util.List;
 import java.util.Map;
-import org.nakhoda.api.catalogue.Tree;
+import org.nakhoda.api.catalogue.JsonTree;
 import org.nakhoda.api.validation.FieldErrors;
 import org.nakhoda.api.validation.FieldPath;
-import org.nakhoda.api.validation.Values;
+import org.nakhoda.api.validation.ValueValidation;
 import tools.jackson.databind.JsonNode;
 
 /** Where a persistent volume's data lies: exactly one source, with what that source needs. */
@@ -60,8 +60,8 @@ final class VolumeSourceValidation {
             errors.required(path.child("nodeAffinity"), "Local volume requires node affinity");
         }
         if (first.equals("hostPath")
-                && Tree.text(spec, "hostPath", "path").equals("/")
-                && Tree.text(spec, "persistentVolumeReclaimPolicy").equals("Recycle")) {
+                && JsonTree.text(spec, "hostPath", "path").equals("/")
+                && JsonTree.text(spec, "persistentVolumeReclaimPolicy").equals("Recycle")) {
             errors.forbidden(
                     path.child("persistentVolumeReclaimPolicy"), "may not be 'recycle' for a hostPath mount of '/'");
         }
@@ -70,20 +70,20 @@ final class VolumeSourceValidation {
     /** A source of a sort that pods' volumes and persistent volumes share. */
     static void one(String type, JsonNode source, FieldPath path, FieldErrors errors) {
         for (String need : SOURCES.getOrDefault(type, List.of())) {
-            Values.required(source, need, path, errors);
+            ValueValidation.required(source, need, path, errors);
         }
         if (type.equals("hostPath") || type.equals("local")) {
             noStepsUp(source, path, errors);
         }
         if (type.equals("nfs")
-                && !Tree.text(source, "path").isEmpty()
-                && !Tree.text(source, "path").startsWith("/")) {
+                && !JsonTree.text(source, "path").isEmpty()
+                && !JsonTree.text(source, "path").startsWith("/")) {
             errors.invalid(path.child("path"), source.path("path"), "must be an absolute path");
         }
     }
 
     private static void noStepsUp(JsonNode source, FieldPath path, FieldErrors errors) {
-        String text = Tree.text(source, "path");
+        String text = JsonTree.text(source, "path");
         for (String step : text.split("/", -1)) {
             if (step.equals("..")) {
                 errors.invalid(path.child("path"), text, "must not contain '..'");
@@ -93,6 +93,6 @@ final class VolumeSourceValidation {
     }
 
     static boolean same(JsonNode spec, JsonNode old) {
-        return SOURCES.keySet().stream().allMatch(source -> Values.same(spec.path(source), old.path(source)));
+        return SOURCES.keySet().stream().allMatch(source -> ValueValidation.same(spec.path(source), old.path(source)));
     }
 }

@@ -5,12 +5,12 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import org.nakhoda.api.catalogue.Tree;
+import org.nakhoda.api.catalogue.JsonTree;
 import org.nakhoda.api.quantity.Quantity;
 import org.nakhoda.api.validation.FieldErrors;
 import org.nakhoda.api.validation.FieldPath;
-import org.nakhoda.api.validation.Names;
-import org.nakhoda.api.validation.Values;
+import org.nakhoda.api.validation.NameValidation;
+import org.nakhoda.api.validation.ValueValidation;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -23,20 +23,20 @@ final class VolumeValidation {
 
     /** The volumes by name, for those who mount them; one with a fault is as good as none. */
     static Map<String, JsonNode> validate(JsonNode volumes, FieldPath path, FieldErrors errors) {
-        if (Tree.isEmpty(volumes)) {
+        if (JsonTree.isEmpty(volumes)) {
             return Map.of();
         }
         Map<String, JsonNode> byName = new HashMap<>();
         int index = 0;
         for (JsonNode volume : volumes) {
             FieldPath at = path.index(index++);
-            String name = Tree.text(volume, "name");
+            String name = JsonTree.text(volume, "name");
             FieldErrors own = new FieldErrors();
             sources(volume, at, own);
             if (name.isEmpty()) {
                 own.required(at.child("name"), "");
-            } else if (Names.label(name) != null) {
-                own.invalid(at.child("name"), name, Names.label(name));
+            } else if (NameValidation.label(name) != null) {
+                own.invalid(at.child("name"), name, NameValidation.label(name));
             }
             if (byName.containsKey(name)) {
                 own.duplicate(at.child("name"), volume.path("name"));
@@ -72,27 +72,27 @@ final class VolumeValidation {
         switch (type) {
             case "emptyDir" -> emptyDir(source, path, errors);
             case "secret" -> {
-                Values.required(source, "secretName", path, errors);
+                ValueValidation.required(source, "secretName", path, errors);
                 files(source, path, errors);
             }
             case "configMap" -> {
-                Values.required(source, "name", path, errors);
+                ValueValidation.required(source, "name", path, errors);
                 files(source, path, errors);
             }
-            case "persistentVolumeClaim" -> Values.required(source, "claimName", path, errors);
+            case "persistentVolumeClaim" -> ValueValidation.required(source, "claimName", path, errors);
             case "projected" -> projected(source, path, errors);
             case "downwardAPI" -> {
                 mode(source, "defaultMode", path, errors);
                 downward(source, path, errors);
             }
             case "gitRepo" -> {
-                Values.required(source, "repository", path, errors);
+                ValueValidation.required(source, "repository", path, errors);
                 localPath(source.path("directory"), path.child("directory"), errors);
             }
-            case "csi" -> Values.required(source, "driver", path, errors);
+            case "csi" -> ValueValidation.required(source, "driver", path, errors);
             case "image" -> {
-                Values.required(source, "reference", path, errors);
-                Values.oneOf(source, "pullPolicy", List.of("Always", "IfNotPresent", "Never"), path, errors);
+                ValueValidation.required(source, "reference", path, errors);
+                ValueValidation.oneOf(source, "pullPolicy", List.of("Always", "IfNotPresent", "Never"), path, errors);
             }
             case "ephemeral" -> {
                 if (!source.path("volumeClaimTemplate").isObject()) {
@@ -125,7 +125,7 @@ final class VolumeValidation {
         mode(projected, "defaultMode", path, errors);
         Set<String> paths = new HashSet<>();
         int index = 0;
-        for (ObjectNode source : Tree.objects(projected, "sources")) {
+        for (ObjectNode source : JsonTree.objects(projected, "sources")) {
             FieldPath at = path.child("sources").index(index++);
             for (Map.Entry<String, JsonNode> field : source.properties()) {
                 projection(field.getKey(), field.getValue(), path, at.child(field.getKey()), errors);
@@ -141,19 +141,19 @@ final class VolumeValidation {
     private static void projection(String type, JsonNode source, FieldPath volume, FieldPath path, FieldErrors errors) {
         switch (type) {
             case "secret", "configMap" -> {
-                Values.required(source, "name", path, errors);
+                ValueValidation.required(source, "name", path, errors);
                 items(source, path, errors);
             }
             case "downwardAPI" -> downward(source, path, errors);
             case "serviceAccountToken" -> {
-                Values.required(source, "path", volume, errors);
+                ValueValidation.required(source, "path", volume, errors);
                 JsonNode seconds = source.path("expirationSeconds");
-                if (Tree.number(source, "expirationSeconds", 3600) < 600) {
+                if (JsonTree.number(source, "expirationSeconds", 3600) < 600) {
                     errors.invalid(
                             path.child("expirationSeconds"),
                             seconds,
                             "may not specify a duration less than 10 minutes");
-                } else if (Tree.number(source, "expirationSeconds", 3600) > 1L << 32) {
+                } else if (JsonTree.number(source, "expirationSeconds", 3600) > 1L << 32) {
                     errors.invalid(
                             path.child("expirationSeconds"),
                             seconds,
@@ -167,10 +167,10 @@ final class VolumeValidation {
 
     /** Two sources must not write the same file. */
     private static void taken(JsonNode source, Set<String> paths, FieldPath path, FieldErrors errors) {
-        for (ObjectNode item : Tree.objects(source, "items")) {
-            taken(Tree.text(item, "path"), paths, path, errors);
+        for (ObjectNode item : JsonTree.objects(source, "items")) {
+            taken(JsonTree.text(item, "path"), paths, path, errors);
         }
-        taken(Tree.text(source, "path"), paths, path, errors);
+        taken(JsonTree.text(source, "path"), paths, path, errors);
     }
 
     private static void taken(String file, Set<String> paths, FieldPath path, FieldErrors errors) {
@@ -180,9 +180,9 @@ final class VolumeValidation {
     }
 
     private static void downward(JsonNode source, FieldPath path, FieldErrors errors) {
-        for (ObjectNode item : Tree.objects(source, "items")) {
+        for (ObjectNode item : JsonTree.objects(source, "items")) {
             FieldPath at = path; // Kubernetes does not say which item it is
-            if (Values.required(item, "path", at, errors)) {
+            if (ValueValidation.required(item, "path", at, errors)) {
                 localPath(item.path("path"), at.child("path"), errors);
             }
             boolean field = item.path("fieldRef").isObject();
@@ -192,7 +192,8 @@ final class VolumeValidation {
             } else if (field) {
                 EnvValidation.fileField(item.path("fieldRef"), at.child("fieldRef"), errors);
             } else if (resource) {
-                Values.required(item.path("resourceFieldRef"), "containerName", at.child("resourceFieldRef"), errors);
+                ValueValidation.required(
+                        item.path("resourceFieldRef"), "containerName", at.child("resourceFieldRef"), errors);
                 EnvValidation.resource(item.path("resourceFieldRef"), at.child("resourceFieldRef"), errors);
             } else {
                 errors.required(at, "one of fieldRef and resourceFieldRef is required");
@@ -207,7 +208,7 @@ final class VolumeValidation {
     }
 
     private static void mode(JsonNode source, String field, FieldPath path, FieldErrors errors) {
-        long mode = Tree.number(source, field, 0);
+        long mode = JsonTree.number(source, field, 0);
         if (mode < 0 || mode > 511) {
             errors.invalid(
                     path.child(field),
@@ -218,10 +219,10 @@ final class VolumeValidation {
 
     private static void items(JsonNode source, FieldPath path, FieldErrors errors) {
         int index = 0;
-        for (ObjectNode item : Tree.objects(source, "items")) {
+        for (ObjectNode item : JsonTree.objects(source, "items")) {
             FieldPath at = path.child("items").index(index++);
-            Values.required(item, "key", at, errors);
-            if (Values.required(item, "path", at, errors)) {
+            ValueValidation.required(item, "key", at, errors);
+            if (ValueValidation.required(item, "path", at, errors)) {
                 localPath(item.path("path"), at.child("path"), errors);
             }
             mode(item, "mode", at, errors);

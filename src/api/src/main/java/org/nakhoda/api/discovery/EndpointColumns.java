@@ -3,7 +3,7 @@ package org.nakhoda.api.discovery;
 import java.util.ArrayList;
 import java.util.List;
 import org.nakhoda.api.catalogue.Columns;
-import org.nakhoda.api.catalogue.Tree;
+import org.nakhoda.api.catalogue.JsonTree;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -16,16 +16,16 @@ public final class EndpointColumns {
     /** An Endpoints object's addresses, each with its ports. */
     public static String endpoints(ObjectNode endpoints) {
         List<String> all = new ArrayList<>();
-        for (ObjectNode subset : Tree.objects(endpoints, "subsets")) {
+        for (ObjectNode subset : JsonTree.objects(endpoints, "subsets")) {
             JsonNode ports = subset.path("ports");
             if (ports.isEmpty()) {
-                Tree.objects(subset, "addresses").forEach(address -> all.add(Tree.text(address, "ip")));
+                JsonTree.objects(subset, "addresses").forEach(address -> all.add(JsonTree.text(address, "ip")));
             }
-            for (ObjectNode port : Tree.objects(ports)) {
-                for (ObjectNode address : Tree.objects(subset, "addresses")) {
-                    String ip = Tree.text(address, "ip");
+            for (ObjectNode port : JsonTree.objects(ports)) {
+                for (ObjectNode address : JsonTree.objects(subset, "addresses")) {
+                    String ip = JsonTree.text(address, "ip");
                     String host = ip.indexOf(':') >= 0 ? "[" + ip + "]" : ip;
-                    all.add(host + ":" + Tree.scalar(port.path("port")));
+                    all.add(host + ":" + JsonTree.scalar(port.path("port")));
                 }
             }
         }
@@ -34,17 +34,17 @@ public final class EndpointColumns {
 
     static String addresses(ObjectNode slice) {
         List<String> all = new ArrayList<>();
-        for (ObjectNode endpoint : Tree.objects(slice, "endpoints")) {
-            endpoint.path("addresses").forEach(address -> all.add(Tree.scalar(address)));
+        for (ObjectNode endpoint : JsonTree.objects(slice, "endpoints")) {
+            endpoint.path("addresses").forEach(address -> all.add(JsonTree.scalar(address)));
         }
         return firstFew(all, "<unset>");
     }
 
     static String ports(ObjectNode slice) {
         List<String> all = new ArrayList<>();
-        for (ObjectNode port : Tree.objects(slice, "ports")) {
-            String number = Tree.scalar(port.path("port"));
-            String shown = number.isEmpty() ? Tree.text(port, "name") : number;
+        for (ObjectNode port : JsonTree.objects(slice, "ports")) {
+            String number = JsonTree.scalar(port.path("port"));
+            String shown = number.isEmpty() ? JsonTree.text(port, "name") : number;
             all.add(shown.isEmpty() ? "*" : shown);
         }
         return firstFew(all, "<unset>");

@@ -1,8 +1,8 @@
 package org.nakhoda.api.discovery;
 
 import org.nakhoda.api.catalogue.Columns;
+import org.nakhoda.api.catalogue.JsonTree;
 import org.nakhoda.api.catalogue.ResourceType;
-import org.nakhoda.api.catalogue.Tree;
 import org.nakhoda.api.schema.BuiltinSchemas;
 
 /** A part of the addresses behind a service. */
@@ -16,7 +16,7 @@ public final class EndpointSliceKind {
                 .strategy(new EndpointSliceStrategy())
                 .columns(
                         Columns.NAME,
-                        Columns.text("AddressType", "Family of the addresses", o -> Tree.text(o, "addressType")),
+                        Columns.text("AddressType", "Family of the addresses", o -> JsonTree.text(o, "addressType")),
                         Columns.text("Ports", "Ports of every endpoint", EndpointColumns::ports),
                         Columns.text("Endpoints", "Addresses", EndpointColumns::addresses),
                         Columns.AGE)

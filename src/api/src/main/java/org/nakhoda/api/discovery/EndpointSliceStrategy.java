@@ -3,13 +3,13 @@ package org.nakhoda.api.discovery;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import org.nakhoda.api.catalogue.JsonTree;
 import org.nakhoda.api.catalogue.ObjectStrategy;
-import org.nakhoda.api.catalogue.Tree;
 import org.nakhoda.api.validation.FieldErrors;
 import org.nakhoda.api.validation.FieldPath;
-import org.nakhoda.api.validation.IpRules;
-import org.nakhoda.api.validation.Names;
-import org.nakhoda.api.validation.Values;
+import org.nakhoda.api.validation.IpFieldValidation;
+import org.nakhoda.api.validation.NameValidation;
+import org.nakhoda.api.validation.ValueValidation;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -26,11 +26,11 @@ final class EndpointSliceStrategy extends ObjectStrategy {
 
     @Override
     public void setDefaults(ObjectNode slice) {
-        for (ObjectNode port : Tree.objects(slice, "ports")) {
-            if (Tree.absent(port, "name")) {
+        for (ObjectNode port : JsonTree.objects(slice, "ports")) {
+            if (JsonTree.absent(port, "name")) {
                 port.put("name", "");
             }
-            Tree.defaultChoice(port, "protocol", "TCP");
+            JsonTree.defaultChoice(port, "protocol", "TCP");
         }
     }
 
@@ -46,8 +46,8 @@ final class EndpointSliceStrategy extends ObjectStrategy {
     @Override
     public void validate(ObjectNode slice, FieldErrors errors) {
         super.validate(slice, errors);
-        if (Values.required(slice, "addressType", FieldPath.ROOT, errors)) {
-            Values.oneOf(slice, "addressType", List.of("FQDN", "IPv4", "IPv6"), FieldPath.ROOT, errors);
+        if (ValueValidation.required(slice, "addressType", FieldPath.ROOT, errors)) {
+            ValueValidation.oneOf(slice, "addressType", List.of("FQDN", "IPv4", "IPv6"), FieldPath.ROOT, errors);
         }
         JsonNode endpoints = slice.path("endpoints");
         if (endpoints.size() > MOST_ENDPOINTS) {
@@ -55,14 +55,14 @@ final class EndpointSliceStrategy extends ObjectStrategy {
             return;
         }
         ports(slice.path("ports"), errors);
-        String type = Tree.text(slice, "addressType");
+        String type = JsonTree.text(slice, "addressType");
         int index = 0;
-        for (ObjectNode endpoint : Tree.objects(endpoints)) {
+        for (ObjectNode endpoint : JsonTree.objects(endpoints)) {
             FieldPath path = FieldPath.of("endpoints").index(index++);
             FieldPath at = path.child("addresses");
-            String hostname = Tree.text(endpoint, "hostname");
-            if (endpoint.has("hostname") && Names.label(hostname) != null) {
-                errors.invalid(path.child("hostname"), hostname, Names.label(hostname));
+            String hostname = JsonTree.text(endpoint, "hostname");
+            if (endpoint.has("hostname") && NameValidation.label(hostname) != null) {
+                errors.invalid(path.child("hostname"), hostname, NameValidation.label(hostname));
             }
             JsonNode addresses = endpoint.path("addresses");
             if (addresses.isEmpty()) {
@@ -70,9 +70,9 @@ final class EndpointSliceStrategy extends ObjectStrategy {
             } else if (addresses.size() > MOST_ADDRESSES) {
                 errors.tooMany(at, addresses.size(), MOST_ADDRESSES);
             }
-            String node = Tree.text(endpoint, "nodeName");
-            if (endpoint.has("nodeName") && Names.subdomain(node) != null) {
-                errors.invalid(path.child("nodeName"), node, Names.subdomain(node));
+            String node = JsonTree.text(endpoint, "nodeName");
+            if (endpoint.has("nodeName") && NameValidation.subdomain(node) != null) {
+                errors.invalid(path.child("nodeName"), node, NameValidation.subdomain(node));
             }
             JsonNode zones = endpoint.path("hints").path("forZones");
             if (zones.size() > MOST_HINTS) {
@@ -87,18 +87,18 @@ final class EndpointSliceStrategy extends ObjectStrategy {
 
     private static void address(ObjectNode slice, String type, String text, FieldPath path, FieldErrors errors) {
         if (!type.equals("IPv4") && !type.equals("IPv6")) {
-            if (Names.subdomain(text) != null) {
-                errors.invalid(path, text, Names.subdomain(text));
+            if (NameValidation.subdomain(text) != null) {
+                errors.invalid(path, text, NameValidation.subdomain(text));
             }
             return;
         }
-        IpRules.address(text, path, errors).ifPresent(ip -> {
+        IpFieldValidation.address(text, path, errors).ifPresent(ip -> {
             if (ip.isIpv4() != type.equals("IPv4")) {
                 errors.invalid(path, text, "must be a valid " + type + " address");
             } else if (!ip.toString().equals(text)) {
                 errors.invalid(path, text, "must be in canonical form (\"" + ip + "\")");
-            } else if (!IpRules.ofTheApiServer(slice)) {
-                IpRules.reachable(ip, path, errors);
+            } else if (!IpFieldValidation.ofTheApiServer(slice)) {
+                IpFieldValidation.reachable(ip, path, errors);
             }
         });
     }
@@ -110,19 +110,19 @@ final class EndpointSliceStrategy extends ObjectStrategy {
         }
         Set<String> names = new HashSet<>();
         int index = 0;
-        for (ObjectNode port : Tree.objects(ports)) {
+        for (ObjectNode port : JsonTree.objects(ports)) {
             FieldPath at = FieldPath.of("ports").index(index++);
-            String name = Tree.text(port, "name");
-            if (!name.isEmpty() && Names.label(name) != null) {
-                errors.invalid(at.child("name"), name, Names.label(name));
+            String name = JsonTree.text(port, "name");
+            if (!name.isEmpty() && NameValidation.label(name) != null) {
+                errors.invalid(at.child("name"), name, NameValidation.label(name));
             }
             if (!names.add(name)) {
                 errors.duplicate(at.child("name"), port.path("name"));
             }
-            Values.oneOf(port, "protocol", List.of("SCTP", "TCP", "UDP"), at, errors);
-            String application = Tree.text(port, "appProtocol");
-            if (!application.isEmpty() && Names.qualified(application) != null) {
-                errors.invalid(at.child("appProtocol"), application, Names.qualified(application));
+            ValueValidation.oneOf(port, "protocol", List.of("SCTP", "TCP", "UDP"), at, errors);
+            String application = JsonTree.text(port, "appProtocol");
+            if (!application.isEmpty() && NameValidation.qualified(application) != null) {
+                errors.invalid(at.child("appProtocol"), application, NameValidation.qualified(application));
             }
         }
     }
@@ -130,6 +130,6 @@ final class EndpointSliceStrategy extends ObjectStrategy {
     @Override
     public void validateUpdate(ObjectNode slice, ObjectNode old, FieldErrors errors) {
         super.validateUpdate(slice, old, errors);
-        Values.immutable(slice, old, "addressType", FieldPath.ROOT, errors);
+        ValueValidation.immutable(slice, old, "addressType", FieldPath.ROOT, errors);
     }
 }

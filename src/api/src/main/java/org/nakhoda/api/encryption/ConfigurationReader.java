@@ -96,7 +96,7 @@ final class ConfigurationReader {
                 : "";
         JsonNode settings = entry.path(field);
         String at = path + "." + field;
-        Optional<Provider> provider = Provider.named(field);
+        Optional<EncryptionProvider> provider = EncryptionProvider.named(field);
         List<EncryptionKey> found = new ArrayList<>();
         if (provider.isPresent()) {
             onlyFields(settings, at, "keys");
@@ -150,7 +150,7 @@ final class ConfigurationReader {
         return name;
     }
 
-    private Optional<EncryptionKey> key(Provider provider, JsonNode key, String path) {
+    private Optional<EncryptionKey> key(EncryptionProvider provider, JsonNode key, String path) {
         onlyFields(key, path, "name", "secret");
         String name = name(key, path);
         String remedy = ", so make one with `head -c 32 /dev/urandom | base64`";

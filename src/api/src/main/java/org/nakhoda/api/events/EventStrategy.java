@@ -4,12 +4,12 @@ import java.time.Instant;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import org.nakhoda.api.catalogue.JsonTree;
 import org.nakhoda.api.catalogue.ObjectStrategy;
-import org.nakhoda.api.catalogue.Tree;
 import org.nakhoda.api.validation.FieldErrors;
 import org.nakhoda.api.validation.FieldPath;
-import org.nakhoda.api.validation.Names;
-import org.nakhoda.api.validation.Values;
+import org.nakhoda.api.validation.NameValidation;
+import org.nakhoda.api.validation.ValueValidation;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -32,14 +32,14 @@ final class EventStrategy extends ObjectStrategy {
     @Override
     public void prepareForCreate(ObjectNode event, Instant now) {
         super.prepareForCreate(event, now);
-        Tree.child(event, "deprecatedSource");
+        JsonTree.child(event, "deprecatedSource");
     }
 
     @Override
     public void validate(ObjectNode event, FieldErrors errors) {
         super.validate(event, errors);
-        String namespace = Tree.text(event, "metadata", "namespace");
-        String regarding = Tree.text(event, "regarding", "namespace");
+        String namespace = JsonTree.text(event, "metadata", "namespace");
+        String regarding = JsonTree.text(event, "regarding", "namespace");
         boolean old = !event.has("eventTime");
         boolean common = List.of("default", "kube-system").contains(namespace);
         if (regarding.isEmpty() ? !common : old && !regarding.equals(namespace)) {
@@ -49,22 +49,22 @@ final class EventStrategy extends ObjectStrategy {
             // an event of the older shape, read and written back
             return;
         }
-        String controller = Tree.text(event, "reportingController");
+        String controller = JsonTree.text(event, "reportingController");
         if (controller.isEmpty()) {
             errors.required("reportingController", "");
-        } else if (Names.qualified(controller) != null) {
-            errors.invalid("reportingController", controller, Names.qualified(controller));
+        } else if (NameValidation.qualified(controller) != null) {
+            errors.invalid("reportingController", controller, NameValidation.qualified(controller));
         }
         limited(event, "reportingInstance", true, SHORT, errors);
         limited(event, "action", true, SHORT, errors);
         limited(event, "reason", true, SHORT, errors);
         limited(event, "note", false, LONG, errors);
-        String type = Tree.text(event, "type");
+        String type = JsonTree.text(event, "type");
         if (!type.equals("Normal") && !type.equals("Warning")) {
             errors.invalid("type", type, "has invalid value: " + type);
         }
         JsonNode series = event.path("series");
-        if (series.isObject() && Tree.number(series, "count", 0) < 2) {
+        if (series.isObject() && JsonTree.number(series, "count", 0) < 2) {
             errors.invalid("series.count", series.path("count"), "should be at least 2");
         }
         if (series.isObject() && !series.has("lastObservedTime")) {
@@ -75,11 +75,11 @@ final class EventStrategy extends ObjectStrategy {
     @Override
     public void validateCreate(ObjectNode event, FieldErrors errors) {
         super.validateCreate(event, errors);
-        Values.required(event, "eventTime", FieldPath.ROOT, errors);
+        ValueValidation.required(event, "eventTime", FieldPath.ROOT, errors);
     }
 
     private static void limited(ObjectNode event, String field, boolean required, int most, FieldErrors errors) {
-        String text = Tree.text(event, field);
+        String text = JsonTree.text(event, field);
         if (text.isEmpty() && required) {
             errors.required(field, "");
         } else if (text.length() > most) {
@@ -95,6 +95,6 @@ final class EventStrategy extends ObjectStrategy {
         fields.stream()
                 .filter(field -> !MUTABLE.contains(field))
                 .sorted()
-                .forEach(field -> Values.immutable(event, old, field, FieldPath.ROOT, errors));
+                .forEach(field -> ValueValidation.immutable(event, old, field, FieldPath.ROOT, errors));
     }
 }

@@ -24,8 +24,8 @@ final class AppliedFields {
         ObjectNode fields = Json.object();
         for (Map.Entry<String, JsonNode> field : value.properties()) {
             String name = field.getKey();
-            ObjectNode below = below(Structure.field(schema, name), field.getValue(), path + "." + name);
-            if (!Structure.isDeclared(schema, name)) {
+            ObjectNode below = below(MergeStructure.field(schema, name), field.getValue(), path + "." + name);
+            if (!MergeStructure.isDeclared(schema, name)) {
                 below = itself(below);
             }
             if (below != null) {
@@ -37,7 +37,7 @@ final class AppliedFields {
 
     /** @return null if the value holds nothing that could be managed: a list without elements */
     private static ObjectNode below(Schema schema, JsonNode value, String path) {
-        Structure structure = Structure.of(schema, value);
+        MergeStructure structure = MergeStructure.of(schema, value);
         return switch (structure) {
             case LEAF -> Json.object();
             case FIELDS -> fields(schema, (ObjectNode) value, path);
@@ -50,15 +50,15 @@ final class AppliedFields {
                         throw new InvalidConfigurationException(
                                 path, "duplicate entries for key " + PathElement.shown(element));
                     }
-                    elements.set(element, itself(below(Structure.items(schema), item, at)));
+                    elements.set(element, itself(below(MergeStructure.items(schema), item, at)));
                 }
                 yield elements.isEmpty() ? null : elements;
             }
         };
     }
 
-    private static String element(Structure structure, Schema schema, JsonNode item, String path) {
-        if (structure == Structure.KEYED
+    private static String element(MergeStructure structure, Schema schema, JsonNode item, String path) {
+        if (structure == MergeStructure.KEYED
                 && schema.listMapKeys().stream().allMatch(key -> PathElement.key(schema, item, key) == null)) {
             throw new InvalidConfigurationException(
                     path, "an element of the list states none of its keys: " + String.join(", ", schema.listMapKeys()));

@@ -90,7 +90,7 @@ public record Comparison(FieldSet added, FieldSet modified, FieldSet removed) {
             JsonNode now = after.get(name);
             common += now == null ? 0 : 1;
             if (!unmanaged.contains(name) && field.getValue() != now) {
-                values(Structure.field(schema, name), field.getValue(), now, place, PathElement.field(name));
+                values(MergeStructure.field(schema, name), field.getValue(), now, place, PathElement.field(name));
             }
         }
         if (common == after.size()) {
@@ -99,7 +99,7 @@ public record Comparison(FieldSet added, FieldSet modified, FieldSet removed) {
         for (Map.Entry<String, JsonNode> field : after.properties()) {
             String name = field.getKey();
             if (!before.has(name) && !unmanaged.contains(name)) {
-                values(Structure.field(schema, name), null, field.getValue(), place, PathElement.field(name));
+                values(MergeStructure.field(schema, name), null, field.getValue(), place, PathElement.field(name));
             }
         }
     }
@@ -118,15 +118,15 @@ public record Comparison(FieldSet added, FieldSet modified, FieldSet removed) {
             }
             return;
         }
-        Structure structure = Structure.of(schema, before);
-        if (structure != Structure.of(schema, after)) {
+        MergeStructure structure = MergeStructure.of(schema, before);
+        if (structure != MergeStructure.of(schema, after)) {
             parent.node(Change.REMOVED).set(element, whole(schema, before, Set.of()));
             parent.node(Change.ADDED).set(element, whole(schema, after, Set.of()));
-        } else if (structure == Structure.LEAF || before.isEmpty() && after.isEmpty()) {
+        } else if (structure == MergeStructure.LEAF || before.isEmpty() && after.isEmpty()) {
             if (!equal(before, after)) {
                 parent.node(Change.MODIFIED).set(element, Json.object());
             }
-        } else if (structure == Structure.FIELDS) {
+        } else if (structure == MergeStructure.FIELDS) {
             fields(
                     schema,
                     (ObjectNode) before,
@@ -156,14 +156,14 @@ public record Comparison(FieldSet added, FieldSet modified, FieldSet removed) {
     }
 
     /** Whether the lists have the same elements in the same places, which they nearly always have. */
-    private static boolean sameElements(Structure structure, Schema schema, JsonNode before, JsonNode after) {
+    private static boolean sameElements(MergeStructure structure, Schema schema, JsonNode before, JsonNode after) {
         if (before.size() != after.size()) {
             return false;
         }
         for (int i = 0; i < before.size(); i++) {
             JsonNode a = before.get(i);
             JsonNode b = after.get(i);
-            if (structure == Structure.SET) {
+            if (structure == MergeStructure.SET) {
                 if (!a.equals(b)) {
                     return false;
                 }
@@ -181,13 +181,13 @@ public record Comparison(FieldSet added, FieldSet modified, FieldSet removed) {
     }
 
     /** Two states of one element; its path is only written when they differ. */
-    private static void items(Structure structure, Schema schema, JsonNode before, JsonNode after, Place list) {
+    private static void items(MergeStructure structure, Schema schema, JsonNode before, JsonNode after, Place list) {
         if (before != after && !before.equals(after)) {
-            values(Structure.items(schema), before, after, list, structure.element(schema, before));
+            values(MergeStructure.items(schema), before, after, list, structure.element(schema, before));
         }
     }
 
-    private static void elements(Structure structure, Schema schema, JsonNode before, JsonNode after, Place list) {
+    private static void elements(MergeStructure structure, Schema schema, JsonNode before, JsonNode after, Place list) {
         Map<String, List<JsonNode>> old = byElement(structure, schema, before);
         Map<String, List<JsonNode>> now = byElement(structure, schema, after);
         old.forEach((element, items) -> {
@@ -208,7 +208,7 @@ public record Comparison(FieldSet added, FieldSet modified, FieldSet removed) {
     }
 
     private static void element(Schema list, JsonNode before, JsonNode after, Place place, String element) {
-        Schema items = Structure.items(list);
+        Schema items = MergeStructure.items(list);
         if (before != null && after != null) {
             values(items, before, after, place, element);
         } else {
@@ -221,7 +221,7 @@ public record Comparison(FieldSet added, FieldSet modified, FieldSet removed) {
     }
 
     /** An element that stands several times, which lists of older objects may have, is compared as one. */
-    private static Map<String, List<JsonNode>> byElement(Structure structure, Schema schema, JsonNode list) {
+    private static Map<String, List<JsonNode>> byElement(MergeStructure structure, Schema schema, JsonNode list) {
         Map<String, List<JsonNode>> items = new LinkedHashMap<>();
         for (JsonNode item : list) {
             items.computeIfAbsent(structure.element(schema, item), e -> new ArrayList<>(1))
@@ -232,26 +232,26 @@ public record Comparison(FieldSet added, FieldSet modified, FieldSet removed) {
 
     /** A value with all that it holds. It is a field beside those in it, because somebody made it. */
     private static ObjectNode whole(Schema schema, JsonNode value, Set<String> unmanaged) {
-        Structure structure = Structure.of(schema, value);
+        MergeStructure structure = MergeStructure.of(schema, value);
         ObjectNode whole = Json.object();
-        if (structure == Structure.LEAF || value.isEmpty()) {
+        if (structure == MergeStructure.LEAF || value.isEmpty()) {
             return whole;
         }
         if (unmanaged.isEmpty()) {
             whole.set(FieldSet.SELF, Json.object());
         }
-        if (structure == Structure.FIELDS) {
+        if (structure == MergeStructure.FIELDS) {
             for (Map.Entry<String, JsonNode> field : value.properties()) {
                 String element = PathElement.field(field.getKey());
                 if (!unmanaged.contains(field.getKey()) && !isUnsaid(element, field.getValue())) {
-                    Schema below = Structure.field(schema, field.getKey());
+                    Schema below = MergeStructure.field(schema, field.getKey());
                     whole.set(element, whole(below, field.getValue(), Set.of()));
                 }
             }
             return whole;
         }
         for (JsonNode item : value) {
-            ObjectNode below = whole(Structure.items(schema), item, Set.of());
+            ObjectNode below = whole(MergeStructure.items(schema), item, Set.of());
             if (!below.isEmpty()) {
                 below.set(FieldSet.SELF, Json.object());
             }

@@ -150,7 +150,7 @@ public final class ManagedFields {
     }
 
     /** Without what changed in every entry but that of one manager, and without managers of versions that are gone. */
-    ManagedFields without(Changes changes, FieldManager except) {
+    ManagedFields without(VersionedComparison changes, FieldManager except) {
         if (changes.own().isEmpty()) {
             return this;
         }

@@ -5,8 +5,8 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import org.nakhoda.api.json.Json;
-import org.nakhoda.api.schema.Conformance;
 import org.nakhoda.api.schema.Schema;
+import org.nakhoda.api.schema.SchemaConformance;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
@@ -63,7 +63,7 @@ final class PathElement {
         if (schema == null || schema.defaultValue() != null) {
             return schema == null ? null : schema.defaultValue();
         }
-        return list.items().always().containsKey(name) ? Conformance.zero(schema) : null;
+        return list.items().always().containsKey(name) ? SchemaConformance.zero(schema) : null;
     }
 
     /**

@@ -32,15 +32,19 @@ public final class StructuralMerge {
     }
 
     private static void atomic(Schema schema, JsonNode value, String path, List<String> found) {
-        if (value.isContainer() && Structure.of(schema, value) == Structure.LEAF) {
+        if (value.isContainer() && MergeStructure.of(schema, value) == MergeStructure.LEAF) {
             found.add(path);
         } else if (value.isObject()) {
             for (Map.Entry<String, JsonNode> field : value.properties()) {
-                atomic(Structure.field(schema, field.getKey()), field.getValue(), path + "." + field.getKey(), found);
+                atomic(
+                        MergeStructure.field(schema, field.getKey()),
+                        field.getValue(),
+                        path + "." + field.getKey(),
+                        found);
             }
         } else if (value.isArray()) {
             for (int i = 0; i < value.size(); i++) {
-                atomic(Structure.items(schema), value.get(i), path + "[" + i + "]", found);
+                atomic(MergeStructure.items(schema), value.get(i), path + "[" + i + "]", found);
             }
         }
     }

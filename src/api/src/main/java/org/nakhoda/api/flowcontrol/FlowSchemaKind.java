@@ -1,8 +1,8 @@
 package org.nakhoda.api.flowcontrol;
 
 import org.nakhoda.api.catalogue.Columns;
+import org.nakhoda.api.catalogue.JsonTree;
 import org.nakhoda.api.catalogue.ResourceType;
-import org.nakhoda.api.catalogue.Tree;
 import org.nakhoda.api.schema.BuiltinSchemas;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -22,25 +22,25 @@ public final class FlowSchemaKind {
                         Columns.text(
                                 "PriorityLevel",
                                 "The priority level of its requests",
-                                o -> Tree.text(o.path("spec").path("priorityLevelConfiguration"), "name")),
+                                o -> JsonTree.text(o.path("spec").path("priorityLevelConfiguration"), "name")),
                         Columns.number(
                                         "MatchingPrecedence",
                                         "The schema with the least number that matches is taken",
-                                        o -> Tree.number(o.path("spec"), "matchingPrecedence", 0))
+                                        o -> JsonTree.number(o.path("spec"), "matchingPrecedence", 0))
                                 .as("string"),
                         Columns.text(
                                 "DistinguisherMethod",
                                 "How its requests are told apart",
-                                o -> Columns.orNone(Tree.text(o.path("spec").path("distinguisherMethod"), "type"))),
+                                o -> Columns.orNone(JsonTree.text(o.path("spec").path("distinguisherMethod"), "type"))),
                         Columns.AGE,
                         Columns.text("MissingPL", "Whether the priority level is missing", FlowSchemaKind::dangling))
                 .build();
     }
 
     private static String dangling(ObjectNode schema) {
-        for (ObjectNode condition : Tree.objects(schema.path("status"), "conditions")) {
-            if (Tree.text(condition, "type").equals("Dangling")) {
-                return Tree.text(condition, "status");
+        for (ObjectNode condition : JsonTree.objects(schema.path("status"), "conditions")) {
+            if (JsonTree.text(condition, "type").equals("Dangling")) {
+                return JsonTree.text(condition, "status");
             }
         }
         return "?";

@@ -1,14 +1,14 @@
 package org.nakhoda.api.flowcontrol;
 
 import java.util.List;
+import org.nakhoda.api.catalogue.JsonTree;
 import org.nakhoda.api.catalogue.ObjectStrategy;
 import org.nakhoda.api.catalogue.Scope;
-import org.nakhoda.api.catalogue.Tree;
 import org.nakhoda.api.json.Json;
 import org.nakhoda.api.validation.FieldErrors;
 import org.nakhoda.api.validation.FieldPath;
-import org.nakhoda.api.validation.Names;
-import org.nakhoda.api.validation.Values;
+import org.nakhoda.api.validation.NameValidation;
+import org.nakhoda.api.validation.ValueValidation;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -18,7 +18,7 @@ final class FlowSchemaStrategy extends ObjectStrategy {
     private static final int LAST = 10000;
 
     FlowSchemaStrategy() {
-        super(Scope.CLUSTER, Shape.SPEC_AND_STATUS, Names::subdomain);
+        super(Scope.CLUSTER, Shape.SPEC_AND_STATUS, NameValidation::subdomain);
     }
 
     @Override
@@ -29,7 +29,7 @@ final class FlowSchemaStrategy extends ObjectStrategy {
     @Override
     public void setDefaults(ObjectNode schema) {
         if (schema.get("spec") instanceof ObjectNode spec) {
-            Tree.defaultNonZero(spec, "matchingPrecedence", 1000);
+            JsonTree.defaultNonZero(spec, "matchingPrecedence", 1000);
         }
     }
 
@@ -37,13 +37,13 @@ final class FlowSchemaStrategy extends ObjectStrategy {
     public void validate(ObjectNode schema, FieldErrors errors) {
         super.validate(schema, errors);
         JsonNode spec = schema.path("spec");
-        String name = Tree.text(schema, "metadata", "name");
+        String name = JsonTree.text(schema, "metadata", "name");
         if (MandatorySpecs.ofSchema(name)
                 .filter(fixed -> !Json.equal(fixed, spec))
                 .isPresent()) {
             errors.invalid(SPEC, spec, "spec of '" + name + "' must equal the fixed value");
         }
-        long precedence = Tree.number(spec, "matchingPrecedence", 0);
+        long precedence = JsonTree.number(spec, "matchingPrecedence", 0);
         if (precedence < 1 || precedence > LAST) {
             errors.invalid(
                     SPEC.child("matchingPrecedence"),
@@ -59,38 +59,38 @@ final class FlowSchemaStrategy extends ObjectStrategy {
         JsonNode method = spec.path("distinguisherMethod");
         if (method.isObject()) {
             List<String> methods = List.of("ByNamespace", "ByUser");
-            if (!methods.contains(Tree.text(method, "type"))) {
+            if (!methods.contains(JsonTree.text(method, "type"))) {
                 errors.notSupported(SPEC.child("distinguisherMethod", "type"), method.path("type"), methods);
             }
         }
         JsonNode level = spec.path("priorityLevelConfiguration");
-        if (Tree.text(level, "name").isEmpty()) {
+        if (JsonTree.text(level, "name").isEmpty()) {
             errors.required(SPEC.child("priorityLevelConfiguration", "name"), "must reference a priority level");
-        } else if (Names.subdomain(Tree.text(level, "name")) != null) {
+        } else if (NameValidation.subdomain(JsonTree.text(level, "name")) != null) {
             errors.invalid(
                     SPEC.child("priorityLevelConfiguration", "name"),
                     level.path("name"),
-                    Names.subdomain(Tree.text(level, "name")));
+                    NameValidation.subdomain(JsonTree.text(level, "name")));
         }
         int index = 0;
-        for (ObjectNode rule : Tree.objects(spec, "rules")) {
+        for (ObjectNode rule : JsonTree.objects(spec, "rules")) {
             rule(rule, SPEC.child("rules").index(index++), errors);
         }
     }
 
     private static void rule(ObjectNode rule, FieldPath path, FieldErrors errors) {
-        if (Tree.isEmpty(rule.path("subjects"))) {
+        if (JsonTree.isEmpty(rule.path("subjects"))) {
             errors.required(path.child("subjects"), "subjects must contain at least one value");
         }
         int index = 0;
-        for (ObjectNode subject : Tree.objects(rule, "subjects")) {
+        for (ObjectNode subject : JsonTree.objects(rule, "subjects")) {
             subject(subject, path.child("subjects").index(index++), errors);
         }
-        FlowRules.validate(rule, path, errors);
+        FlowSchemaRuleValidation.validate(rule, path, errors);
     }
 
     private static void subject(ObjectNode subject, FieldPath path, FieldErrors errors) {
-        String kind = Tree.text(subject, "kind");
+        String kind = JsonTree.text(subject, "kind");
         String field =
                 switch (kind) {
                     case "ServiceAccount" -> "serviceAccount";
@@ -103,7 +103,7 @@ final class FlowSchemaStrategy extends ObjectStrategy {
         } else if (!subject.path(field).isObject()) {
             errors.required(path.child(field), field + " is required when subject kind is '" + kind + "'");
         } else {
-            boolean named = Values.required(subject.path(field), "name", path.child(field), errors);
+            boolean named = ValueValidation.required(subject.path(field), "name", path.child(field), errors);
             if (kind.equals("ServiceAccount")) {
                 serviceAccount(subject.path(field), named, path.child(field), errors);
             }
@@ -116,13 +116,13 @@ final class FlowSchemaStrategy extends ObjectStrategy {
     }
 
     private static void serviceAccount(JsonNode account, boolean named, FieldPath path, FieldErrors errors) {
-        String name = Tree.text(account, "name");
-        String fault = !named || name.equals("*") ? null : Names.subdomain(name);
+        String name = JsonTree.text(account, "name");
+        String fault = !named || name.equals("*") ? null : NameValidation.subdomain(name);
         if (fault != null) {
             errors.invalid(path.child("name"), name, fault);
         }
-        if (Values.required(account, "namespace", path, errors)) {
-            fault = Names.label(Tree.text(account, "namespace"));
+        if (ValueValidation.required(account, "namespace", path, errors)) {
+            fault = NameValidation.label(JsonTree.text(account, "namespace"));
             if (fault != null) {
                 errors.invalid(path.child("namespace"), account.path("namespace"), fault);
             }

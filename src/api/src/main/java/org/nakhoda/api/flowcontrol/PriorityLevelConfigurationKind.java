@@ -1,8 +1,8 @@
 package org.nakhoda.api.flowcontrol;
 
 import org.nakhoda.api.catalogue.Columns;
+import org.nakhoda.api.catalogue.JsonTree;
 import org.nakhoda.api.catalogue.ResourceType;
-import org.nakhoda.api.catalogue.Tree;
 import org.nakhoda.api.schema.BuiltinSchemas;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
@@ -20,7 +20,7 @@ public final class PriorityLevelConfigurationKind {
                 .strategy(new PriorityLevelConfigurationStrategy())
                 .columns(
                         Columns.NAME,
-                        Columns.text("Type", "Limited, or Exempt from limits", o -> Tree.text(o, "spec", "type")),
+                        Columns.text("Type", "Limited, or Exempt from limits", o -> JsonTree.text(o, "spec", "type")),
                         Columns.text(
                                 "NominalConcurrencyShares",
                                 "Its share of the server's seats",
@@ -45,6 +45,6 @@ public final class PriorityLevelConfigurationKind {
     }
 
     private static String orNone(JsonNode value) {
-        return Columns.orNone(Tree.scalar(value));
+        return Columns.orNone(JsonTree.scalar(value));
     }
 }

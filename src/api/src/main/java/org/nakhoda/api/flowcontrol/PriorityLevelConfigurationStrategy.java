@@ -1,14 +1,14 @@
 package org.nakhoda.api.flowcontrol;
 
 import java.util.List;
+import org.nakhoda.api.catalogue.JsonTree;
 import org.nakhoda.api.catalogue.ObjectStrategy;
 import org.nakhoda.api.catalogue.Scope;
-import org.nakhoda.api.catalogue.Tree;
 import org.nakhoda.api.json.Json;
 import org.nakhoda.api.validation.FieldErrors;
 import org.nakhoda.api.validation.FieldPath;
-import org.nakhoda.api.validation.Names;
-import org.nakhoda.api.validation.Values;
+import org.nakhoda.api.validation.NameValidation;
+import org.nakhoda.api.validation.ValueValidation;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -18,7 +18,7 @@ final class PriorityLevelConfigurationStrategy extends ObjectStrategy {
     private static final long MOST_QUEUES = 10_000_000;
 
     PriorityLevelConfigurationStrategy() {
-        super(Scope.CLUSTER, Shape.SPEC_AND_STATUS, Names::subdomain);
+        super(Scope.CLUSTER, Shape.SPEC_AND_STATUS, NameValidation::subdomain);
     }
 
     @Override
@@ -30,17 +30,17 @@ final class PriorityLevelConfigurationStrategy extends ObjectStrategy {
     public void setDefaults(ObjectNode level) {
         JsonNode spec = level.path("spec");
         if (spec.get("limited") instanceof ObjectNode limited) {
-            Tree.defaultNumber(limited, "nominalConcurrencyShares", 30);
-            Tree.defaultNumber(limited, "lendablePercent", 0);
+            JsonTree.defaultNumber(limited, "nominalConcurrencyShares", 30);
+            JsonTree.defaultNumber(limited, "lendablePercent", 0);
             if (limited.path("limitResponse").get("queuing") instanceof ObjectNode queuing) {
-                Tree.defaultNonZero(queuing, "handSize", 8);
-                Tree.defaultNonZero(queuing, "queues", 64);
-                Tree.defaultNonZero(queuing, "queueLengthLimit", 50);
+                JsonTree.defaultNonZero(queuing, "handSize", 8);
+                JsonTree.defaultNonZero(queuing, "queues", 64);
+                JsonTree.defaultNonZero(queuing, "queueLengthLimit", 50);
             }
         }
         if (spec.get("exempt") instanceof ObjectNode exempt) {
-            Tree.defaultNumber(exempt, "nominalConcurrencyShares", 0);
-            Tree.defaultNumber(exempt, "lendablePercent", 0);
+            JsonTree.defaultNumber(exempt, "nominalConcurrencyShares", 0);
+            JsonTree.defaultNumber(exempt, "lendablePercent", 0);
         }
     }
 
@@ -48,10 +48,10 @@ final class PriorityLevelConfigurationStrategy extends ObjectStrategy {
     public void validate(ObjectNode level, FieldErrors errors) {
         super.validate(level, errors);
         JsonNode spec = level.path("spec");
-        String name = Tree.text(level, "metadata", "name");
+        String name = JsonTree.text(level, "metadata", "name");
         MandatorySpecs.ofLevel(name).ifPresent(fixed -> {
             if (fixed.has("exempt") && spec instanceof ObjectNode sent) {
-                Tree.carry(sent, fixed, "exempt");
+                JsonTree.carry(sent, fixed, "exempt");
             }
             if (!Json.equal(fixed, spec)) {
                 errors.invalid(
@@ -61,7 +61,7 @@ final class PriorityLevelConfigurationStrategy extends ObjectStrategy {
                                 + (name.equals("exempt") ? ", except for spec.exempt" : ""));
             }
         });
-        String type = Tree.text(spec, "type");
+        String type = JsonTree.text(spec, "type");
         boolean limited = type.equals("Limited");
         if (type.isEmpty()) {
             errors.required(SPEC.child("type"), "must be Exempt or Limited");
@@ -79,8 +79,8 @@ final class PriorityLevelConfigurationStrategy extends ObjectStrategy {
             errors.forbidden(SPEC.child(other), "must be nil if the type is " + type);
         }
         String own = limited ? "limited" : "exempt";
-        Values.notNegative(spec.path(own), "nominalConcurrencyShares", SPEC.child(own), errors);
-        Values.within(spec.path(own), "lendablePercent", 0, 100, SPEC.child(own), errors);
+        ValueValidation.notNegative(spec.path(own), "nominalConcurrencyShares", SPEC.child(own), errors);
+        ValueValidation.within(spec.path(own), "lendablePercent", 0, 100, SPEC.child(own), errors);
         if (limited) {
             if (spec.path("limited").isObject()) {
                 response(spec.path("limited"), SPEC.child("limited"), errors);
@@ -91,11 +91,11 @@ final class PriorityLevelConfigurationStrategy extends ObjectStrategy {
     }
 
     private static void response(JsonNode limited, FieldPath path, FieldErrors errors) {
-        Values.notNegative(limited, "borrowingLimitPercent", path, errors);
+        ValueValidation.notNegative(limited, "borrowingLimitPercent", path, errors);
         JsonNode response = limited.path("limitResponse");
         FieldPath at = path.child("limitResponse");
         JsonNode queuing = response.path("queuing");
-        switch (Tree.text(response, "type")) {
+        switch (JsonTree.text(response, "type")) {
             case "Reject" -> {
                 if (queuing.isObject()) {
                     errors.forbidden(at.child("queuing"), "must be nil if limited.limitResponse.type is not Limited");
@@ -115,18 +115,18 @@ final class PriorityLevelConfigurationStrategy extends ObjectStrategy {
 
     private static void queuing(JsonNode queuing, FieldPath path, FieldErrors errors) {
         for (String field : List.of("queueLengthLimit", "queues", "handSize")) {
-            if (Tree.number(queuing, field, 0) <= 0) {
+            if (JsonTree.number(queuing, field, 0) <= 0) {
                 errors.invalid(path.child(field), queuing.path(field), "must be positive");
             }
         }
-        if (Tree.number(queuing, "queues", 0) > MOST_QUEUES) {
+        if (JsonTree.number(queuing, "queues", 0) > MOST_QUEUES) {
             errors.invalid(path.child("queues"), queuing.path("queues"), "must not be greater than " + MOST_QUEUES);
         }
-        if (Tree.number(queuing, "handSize", 0) > Tree.number(queuing, "queues", 0)) {
+        if (JsonTree.number(queuing, "handSize", 0) > JsonTree.number(queuing, "queues", 0)) {
             errors.invalid(
                     path.child("handSize"),
                     queuing.path("handSize"),
-                    "should not be greater than queues (" + Tree.number(queuing, "queues", 0) + ")");
+                    "should not be greater than queues (" + JsonTree.number(queuing, "queues", 0) + ")");
         }
     }
 }

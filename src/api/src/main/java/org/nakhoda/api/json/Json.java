@@ -60,7 +60,7 @@ public final class Json {
     private static JsonMapper sent(boolean uniqueFields) {
         return mapper(uniqueFields, MAX_DEPTH, MAX_READ_DEPTH, LONGEST_SENT_NUMBER)
                 .rebuild()
-                .nodeFactory(new SentNumbers())
+                .nodeFactory(new NumberRangeCheck())
                 .build();
     }
 
@@ -180,7 +180,7 @@ public final class Json {
     /** The fields of a document that stand several times, such as {@code spec.containers[0].image}; the first hundred. */
     public static List<String> repeatedFields(byte[] utf8) {
         try (JsonParser parser = TOLERANT.createParser(utf8)) {
-            return RepeatedFields.of(parser);
+            return DuplicateFields.of(parser);
         }
     }
 

@@ -48,7 +48,7 @@ public final class Yaml {
 
     private static JsonNode parse(String text, List<String> repeated) {
         try {
-            TabbedScanner scanner = new TabbedScanner(SETTINGS, new StreamReader(SETTINGS, text));
+            TabTolerantYamlScanner scanner = new TabTolerantYamlScanner(SETTINGS, new StreamReader(SETTINGS, text));
             return new YamlReader(new ParserImpl(SETTINGS, scanner), repeated).document();
         } catch (YamlEngineException e) {
             throw new YamlException("not a YAML document: " + e.getMessage());

@@ -26,7 +26,7 @@ final class YamlReader {
     /** Where keys that stand twice are noted; null if they are faults. */
     private final List<String> twice;
 
-    private final YamlPlace place = new YamlPlace();
+    private final YamlPath place = new YamlPath();
     private long repeated;
     private long repeatedHeap;
 
@@ -82,10 +82,10 @@ final class YamlReader {
         if (anchored == null) {
             throw fault(alias, "there is no anchor &" + alias.getAlias() + " before this alias");
         }
-        if (depth + Extent.depth(anchored) > Json.MAX_DEPTH) {
+        if (depth + JsonExtent.depth(anchored) > Json.MAX_DEPTH) {
             throw tooDeep(alias);
         }
-        repeated += Extent.size(anchored);
+        repeated += JsonExtent.size(anchored);
         if (repeated > Yaml.MAX_CHARACTERS) {
             throw fault(alias, "the aliases stand for more than " + Yaml.MAX_CHARACTERS + " characters");
         }
@@ -160,7 +160,7 @@ final class YamlReader {
                     .orElse("");
             throw new YamlException(line + "key \"" + key + "\" already set in map");
         }
-        if (twice.size() < RepeatedFields.MAX_FOUND && !twice.contains(place.toString())) {
+        if (twice.size() < DuplicateFields.MAX_FOUND && !twice.contains(place.toString())) {
             twice.add(place.toString());
         }
     }

@@ -24,7 +24,7 @@ final class YamlScalars {
     private static final Pattern BINARY = Pattern.compile("[-+]?0[bB][01]+");
     private static final int LONGEST_NUMBER = 400;
     private static final JsonNodeFactory NODES = JsonNodeFactory.instance;
-    private static final JsonNodeFactory SENT = new SentNumbers();
+    private static final JsonNodeFactory SENT = new NumberRangeCheck();
 
     private YamlScalars() {}
 

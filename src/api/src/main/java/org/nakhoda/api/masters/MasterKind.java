@@ -4,14 +4,14 @@ import java.util.LinkedHashMap;
 import java.util.Locale;
 import java.util.Map;
 import org.nakhoda.api.catalogue.Columns;
+import org.nakhoda.api.catalogue.JsonTree;
 import org.nakhoda.api.catalogue.ObjectStrategy;
 import org.nakhoda.api.catalogue.ResourceType;
 import org.nakhoda.api.catalogue.Scope;
-import org.nakhoda.api.catalogue.Tree;
 import org.nakhoda.api.meta.GroupResource;
-import org.nakhoda.api.schema.OwnSchema;
+import org.nakhoda.api.schema.HandWrittenSchema;
 import org.nakhoda.api.schema.Schema;
-import org.nakhoda.api.validation.Names;
+import org.nakhoda.api.validation.NameValidation;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -35,13 +35,13 @@ public final class MasterKind {
                 .clusterScoped()
                 .verbs("delete", "get", "list")
                 .subresources("join", TRANSFER)
-                .schema(OwnSchema.kind(
+                .schema(HandWrittenSchema.kind(
                         "org.nakhoda.v1.Master",
                         "A process that keeps the cluster's state and serves its API, alone or with others.",
                         Map.of(
-                                "spec", OwnSchema.object("Where its parts are reached.", addresses()),
-                                "status", OwnSchema.object("What is known of it.", status()))))
-                .strategy(new ObjectStrategy(Scope.CLUSTER, ObjectStrategy.Shape.PLAIN, Names::subdomain))
+                                "spec", HandWrittenSchema.object("Where its parts are reached.", addresses()),
+                                "status", HandWrittenSchema.object("What is known of it.", status()))))
+                .strategy(new ObjectStrategy(Scope.CLUSTER, ObjectStrategy.Shape.PLAIN, NameValidation::subdomain))
                 .columns(
                         Columns.NAME,
                         Columns.text("Role", "Leader, Follower, Learner or Alone", o -> status(o, "role")),
@@ -62,31 +62,33 @@ public final class MasterKind {
 
     static Map<String, Schema> addresses() {
         Map<String, Schema> fields = new LinkedHashMap<>();
-        fields.put("address", OwnSchema.text("An IP address or a host name that every other master reaches."));
-        fields.put("apiPort", OwnSchema.integer("The port of the API server."));
-        fields.put("peerPort", OwnSchema.integer("The port on which masters talk to each other."));
-        fields.put("raftPort", OwnSchema.integer("The port of the masters' election."));
-        fields.put("databasePort", OwnSchema.integer("The port of the database."));
+        fields.put("address", HandWrittenSchema.text("An IP address or a host name that every other master reaches."));
+        fields.put("apiPort", HandWrittenSchema.integer("The port of the API server."));
+        fields.put("peerPort", HandWrittenSchema.integer("The port on which masters talk to each other."));
+        fields.put("raftPort", HandWrittenSchema.integer("The port of the masters' election."));
+        fields.put("databasePort", HandWrittenSchema.integer("The port of the database."));
         return fields;
     }
 
     private static Map<String, Schema> status() {
         Map<String, Schema> fields = new LinkedHashMap<>();
-        fields.put("role", OwnSchema.text("Leader, Follower, Learner (it does not vote yet) or Alone."));
-        fields.put("primary", OwnSchema.flag("Whether its database is the one that is written to."));
-        fields.put("synchronous", OwnSchema.flag("Whether its database confirms commits."));
-        fields.put("epoch", OwnSchema.integer("The leadership that it leads or follows; 0 if it does neither yet."));
-        fields.put("lagBytes", OwnSchema.integer("How much of the database's log it has still to receive."));
-        fields.put("lastContactSeconds", OwnSchema.number("How long ago the leader heard of it."));
+        fields.put("role", HandWrittenSchema.text("Leader, Follower, Learner (it does not vote yet) or Alone."));
+        fields.put("primary", HandWrittenSchema.flag("Whether its database is the one that is written to."));
+        fields.put("synchronous", HandWrittenSchema.flag("Whether its database confirms commits."));
+        fields.put(
+                "epoch",
+                HandWrittenSchema.integer("The leadership that it leads or follows; 0 if it does neither yet."));
+        fields.put("lagBytes", HandWrittenSchema.integer("How much of the database's log it has still to receive."));
+        fields.put("lastContactSeconds", HandWrittenSchema.number("How long ago the leader heard of it."));
         fields.put(
                 "featureLevel",
-                OwnSchema.integer("Grows with releases that change how masters cooperate; 0 if unknown."));
-        fields.put("trouble", OwnSchema.text("What is wrong with it."));
+                HandWrittenSchema.integer("Grows with releases that change how masters cooperate; 0 if unknown."));
+        fields.put("trouble", HandWrittenSchema.text("What is wrong with it."));
         return fields;
     }
 
     private static String status(ObjectNode master, String field) {
-        return Tree.scalar(master.path("status").path(field));
+        return JsonTree.scalar(master.path("status").path(field));
     }
 
     private static String contact(ObjectNode master) {
@@ -96,6 +98,6 @@ public final class MasterKind {
 
     private static String address(ObjectNode master) {
         JsonNode spec = master.path("spec");
-        return Tree.text(spec, "address") + ":" + Tree.scalar(spec.path("apiPort"));
+        return JsonTree.text(spec, "address") + ":" + JsonTree.scalar(spec.path("apiPort"));
     }
 }

@@ -1,8 +1,8 @@
 package org.nakhoda.api.networking;
 
 import org.nakhoda.api.catalogue.Columns;
+import org.nakhoda.api.catalogue.JsonTree;
 import org.nakhoda.api.catalogue.ResourceType;
-import org.nakhoda.api.catalogue.Tree;
 import org.nakhoda.api.schema.BuiltinSchemas;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
@@ -19,7 +19,7 @@ public final class IngressClassKind {
                 .strategy(new IngressClassStrategy())
                 .columns(
                         Columns.NAME,
-                        Columns.text("Controller", "The controller", o -> Tree.text(o.path("spec"), "controller")),
+                        Columns.text("Controller", "The controller", o -> JsonTree.text(o.path("spec"), "controller")),
                         Columns.text("Parameters", "Where its parameters are", IngressClassKind::parameters),
                         Columns.AGE)
                 .build();
@@ -30,8 +30,8 @@ public final class IngressClassKind {
         if (!parameters.isObject()) {
             return Columns.NONE;
         }
-        String group = Tree.text(parameters, "apiGroup");
-        String kind = Tree.text(parameters, "kind");
-        return (group.isEmpty() ? kind : kind + "." + group) + "/" + Tree.text(parameters, "name");
+        String group = JsonTree.text(parameters, "apiGroup");
+        String kind = JsonTree.text(parameters, "kind");
+        return (group.isEmpty() ? kind : kind + "." + group) + "/" + JsonTree.text(parameters, "name");
     }
 }

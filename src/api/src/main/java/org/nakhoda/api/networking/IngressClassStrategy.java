@@ -1,13 +1,13 @@
 package org.nakhoda.api.networking;
 
 import java.util.List;
+import org.nakhoda.api.catalogue.JsonTree;
 import org.nakhoda.api.catalogue.ObjectStrategy;
 import org.nakhoda.api.catalogue.Scope;
-import org.nakhoda.api.catalogue.Tree;
 import org.nakhoda.api.validation.FieldErrors;
 import org.nakhoda.api.validation.FieldPath;
-import org.nakhoda.api.validation.Names;
-import org.nakhoda.api.validation.Values;
+import org.nakhoda.api.validation.NameValidation;
+import org.nakhoda.api.validation.ValueValidation;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -17,13 +17,13 @@ final class IngressClassStrategy extends ObjectStrategy {
     private static final int MOST_CHARACTERS = 250;
 
     IngressClassStrategy() {
-        super(Scope.CLUSTER, Shape.SPEC, Names::subdomain);
+        super(Scope.CLUSTER, Shape.SPEC, NameValidation::subdomain);
     }
 
     @Override
     public void setDefaults(ObjectNode ingressClass) {
         if (ingressClass.path("spec").get("parameters") instanceof ObjectNode parameters) {
-            Tree.defaultChoice(parameters, "scope", "Cluster");
+            JsonTree.defaultChoice(parameters, "scope", "Cluster");
         }
     }
 
@@ -31,7 +31,7 @@ final class IngressClassStrategy extends ObjectStrategy {
     public void validate(ObjectNode ingressClass, FieldErrors errors) {
         super.validate(ingressClass, errors);
         JsonNode spec = ingressClass.path("spec");
-        String controller = Tree.text(spec, "controller");
+        String controller = JsonTree.text(spec, "controller");
         FieldPath path = SPEC.child("controller");
         if (controller.isEmpty()) {
             errors.required(path, "");
@@ -39,8 +39,9 @@ final class IngressClassStrategy extends ObjectStrategy {
             errors.tooLong(path, MOST_CHARACTERS);
         } else if (controller.indexOf('/') < 0) {
             errors.invalid(path, controller, "must be a domain-prefixed path (such as \"acme.io/foo\")");
-        } else if (Names.subdomain(controller.substring(0, controller.indexOf('/'))) != null) {
-            errors.invalid(path, controller, Names.subdomain(controller.substring(0, controller.indexOf('/'))));
+        } else if (NameValidation.subdomain(controller.substring(0, controller.indexOf('/'))) != null) {
+            errors.invalid(
+                    path, controller, NameValidation.subdomain(controller.substring(0, controller.indexOf('/'))));
         }
         if (spec.path("parameters").isObject()) {
             parameters(spec.path("parameters"), SPEC.child("parameters"), errors);
@@ -49,26 +50,27 @@ final class IngressClassStrategy extends ObjectStrategy {
 
     private static void parameters(JsonNode parameters, FieldPath path, FieldErrors errors) {
         for (String field : List.of("kind", "name")) {
-            if (Values.required(parameters, field, path, errors)) {
-                String fault = Names.pathSegment(Tree.text(parameters, field));
+            if (ValueValidation.required(parameters, field, path, errors)) {
+                String fault = NameValidation.pathSegment(JsonTree.text(parameters, field));
                 if (fault != null) {
                     errors.invalid(path.child(field), parameters.path(field), fault);
                 }
             }
         }
-        String group = Tree.text(parameters, "apiGroup");
-        if (parameters.has("apiGroup") && Names.subdomain(group) != null) {
-            errors.invalid(path.child("apiGroup"), group, Names.subdomain(group));
+        String group = JsonTree.text(parameters, "apiGroup");
+        if (parameters.has("apiGroup") && NameValidation.subdomain(group) != null) {
+            errors.invalid(path.child("apiGroup"), group, NameValidation.subdomain(group));
         }
-        Values.oneOf(parameters, "scope", List.of("Cluster", "Namespace"), path, errors);
-        String namespace = Tree.text(parameters, "namespace");
-        if (Tree.text(parameters, "scope").equals("Namespace")) {
+        ValueValidation.oneOf(parameters, "scope", List.of("Cluster", "Namespace"), path, errors);
+        String namespace = JsonTree.text(parameters, "namespace");
+        if (JsonTree.text(parameters, "scope").equals("Namespace")) {
             if (!parameters.has("namespace")) {
                 errors.required(path.child("namespace"), "`parameters.scope` is set to 'Namespace'");
-            } else if (Names.label(namespace) != null) {
-                errors.invalid(path.child("namespace"), namespace, Names.label(namespace));
+            } else if (NameValidation.label(namespace) != null) {
+                errors.invalid(path.child("namespace"), namespace, NameValidation.label(namespace));
             }
-        } else if (parameters.has("namespace") && Tree.text(parameters, "scope").equals("Cluster")) {
+        } else if (parameters.has("namespace")
+                && JsonTree.text(parameters, "scope").equals("Cluster")) {
             errors.forbidden(path.child("namespace"), "`parameters.scope` is set to 'Cluster'");
         }
     }
@@ -76,6 +78,6 @@ final class IngressClassStrategy extends ObjectStrategy {
     @Override
     public void validateUpdate(ObjectNode ingressClass, ObjectNode old, FieldErrors errors) {
         super.validateUpdate(ingressClass, old, errors);
-        Values.immutable(ingressClass.path("spec"), old.path("spec"), "controller", SPEC, errors);
+        ValueValidation.immutable(ingressClass.path("spec"), old.path("spec"), "controller", SPEC, errors);
     }
 }

@@ -4,7 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.nakhoda.api.catalogue.Column;
 import org.nakhoda.api.catalogue.Columns;
-import org.nakhoda.api.catalogue.Tree;
+import org.nakhoda.api.catalogue.JsonTree;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -20,7 +20,7 @@ final class IngressColumns {
             Columns.text(
                     "Class",
                     "Which controller serves it",
-                    i -> Columns.orNone(Tree.text(i, "spec", "ingressClassName"))),
+                    i -> Columns.orNone(JsonTree.text(i, "spec", "ingressClassName"))),
             Columns.text("Hosts", "Host names that it routes", IngressColumns::hosts),
             Columns.text("Address", "Addresses of the load balancer", LoadBalancerStatus::shown),
             Columns.text(
@@ -35,9 +35,9 @@ final class IngressColumns {
         JsonNode rules = ingress.path("spec").path("rules");
         List<String> hosts = new ArrayList<>(HOSTS_SHOWN);
         boolean more = false;
-        for (ObjectNode rule : Tree.objects(rules)) {
+        for (ObjectNode rule : JsonTree.objects(rules)) {
             more |= hosts.size() == HOSTS_SHOWN;
-            String host = Tree.text(rule, "host");
+            String host = JsonTree.text(rule, "host");
             if (!more && !host.isEmpty()) {
                 hosts.add(host);
             }

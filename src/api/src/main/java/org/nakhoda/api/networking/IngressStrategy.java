@@ -1,14 +1,14 @@
 package org.nakhoda.api.networking;
 
 import java.util.List;
+import org.nakhoda.api.catalogue.JsonTree;
 import org.nakhoda.api.catalogue.ObjectStrategy;
-import org.nakhoda.api.catalogue.Tree;
 import org.nakhoda.api.json.Json;
-import org.nakhoda.api.validation.Addresses;
+import org.nakhoda.api.validation.AddressValidation;
 import org.nakhoda.api.validation.FieldErrors;
 import org.nakhoda.api.validation.FieldPath;
-import org.nakhoda.api.validation.Names;
-import org.nakhoda.api.validation.Values;
+import org.nakhoda.api.validation.NameValidation;
+import org.nakhoda.api.validation.ValueValidation;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -31,19 +31,19 @@ final class IngressStrategy extends ObjectStrategy {
             errors.invalid(
                     SPEC, spec.isMissingNode() ? null : spec, "either `defaultBackend` or `rules` must be specified");
         }
-        String className = Tree.text(spec, "ingressClassName");
-        if (spec.has("ingressClassName") && Names.subdomain(className) != null) {
-            errors.invalid(SPEC.child("ingressClassName"), className, Names.subdomain(className));
+        String className = JsonTree.text(spec, "ingressClassName");
+        if (spec.has("ingressClassName") && NameValidation.subdomain(className) != null) {
+            errors.invalid(SPEC.child("ingressClassName"), className, NameValidation.subdomain(className));
         }
         int tls = 0;
-        for (ObjectNode secured : Tree.objects(spec, "tls")) {
+        for (ObjectNode secured : JsonTree.objects(spec, "tls")) {
             FieldPath path = SPEC.child("tls").index(tls++);
             int position = 0;
             for (JsonNode host : secured.path("hosts")) {
                 host(host.asString(""), path.child("hosts").index(position++), errors);
             }
-            String secret = Tree.text(secured, "secretName");
-            String fault = secret.isEmpty() ? null : Names.subdomain(secret);
+            String secret = JsonTree.text(secured, "secretName");
+            String fault = secret.isEmpty() ? null : NameValidation.subdomain(secret);
             if (fault != null) {
                 errors.invalid(path.child("secretName"), secret, fault);
             }
@@ -52,7 +52,7 @@ final class IngressStrategy extends ObjectStrategy {
             backend(fallback, SPEC.child("defaultBackend"), errors);
         }
         int index = 0;
-        for (ObjectNode rule : Tree.objects(rules)) {
+        for (ObjectNode rule : JsonTree.objects(rules)) {
             rule(rule, SPEC.child("rules").index(index++), errors);
         }
     }
@@ -65,8 +65,8 @@ final class IngressStrategy extends ObjectStrategy {
 
     /** Two ways of naming the class must not name two. */
     private static void classNamedOnce(ObjectNode ingress, FieldErrors errors) {
-        String annotation = Tree.text(ingress.path("metadata").path("annotations"), CLASS_ANNOTATION);
-        String className = Tree.text(ingress, "spec", "ingressClassName");
+        String annotation = JsonTree.text(ingress.path("metadata").path("annotations"), CLASS_ANNOTATION);
+        String className = JsonTree.text(ingress, "spec", "ingressClassName");
         if (!annotation.isEmpty() && !className.isEmpty() && !annotation.equals(className)) {
             errors.invalid(
                     "annotations." + CLASS_ANNOTATION,
@@ -76,7 +76,7 @@ final class IngressStrategy extends ObjectStrategy {
     }
 
     private static void host(String host, FieldPath path, FieldErrors errors) {
-        String fault = Names.subdomain(host.startsWith("*.") ? host.substring(2) : host);
+        String fault = NameValidation.subdomain(host.startsWith("*.") ? host.substring(2) : host);
         if (fault != null) {
             errors.invalid(path, host, fault);
         }
@@ -100,8 +100,8 @@ final class IngressStrategy extends ObjectStrategy {
     }
 
     private static void rule(ObjectNode rule, FieldPath path, FieldErrors errors) {
-        String host = Tree.text(rule, "host");
-        if (Addresses.resemblesIp(host)) {
+        String host = JsonTree.text(rule, "host");
+        if (AddressValidation.resemblesIp(host)) {
             errors.invalid(path.child("host"), host, "must be a DNS name, not an IP address");
         } else if (!host.isEmpty()) {
             host(host, path.child("host"), errors);
@@ -113,19 +113,19 @@ final class IngressStrategy extends ObjectStrategy {
             errors.required(path.child("http", "paths"), "");
         }
         int index = 0;
-        for (ObjectNode one : Tree.objects(rule.path("http"), "paths")) {
+        for (ObjectNode one : JsonTree.objects(rule.path("http"), "paths")) {
             FieldPath at = path.child("http", "paths").index(index++);
             if (!one.has("pathType")) {
                 errors.required(at.child("pathType"), "pathType must be specified");
                 continue;
             }
-            Values.oneOf(one, "pathType", List.of("Exact", "ImplementationSpecific", "Prefix"), at, errors);
-            String type = Tree.text(one, "pathType");
+            ValueValidation.oneOf(one, "pathType", List.of("Exact", "ImplementationSpecific", "Prefix"), at, errors);
+            String type = JsonTree.text(one, "pathType");
             if (type.equals("Exact") || type.equals("Prefix")) {
-                path(Tree.text(one, "path"), at.child("path"), errors);
-            } else if (!Tree.text(one, "path").isEmpty()
-                    && !Tree.text(one, "path").startsWith("/")) {
-                errors.invalid(at.child("path"), Tree.text(one, "path"), "must be an absolute path");
+                path(JsonTree.text(one, "path"), at.child("path"), errors);
+            } else if (!JsonTree.text(one, "path").isEmpty()
+                    && !JsonTree.text(one, "path").startsWith("/")) {
+                errors.invalid(at.child("path"), JsonTree.text(one, "path"), "must be an absolute path");
             }
             backend(one.path("backend"), at.child("backend"), errors);
         }
@@ -137,26 +137,26 @@ final class IngressStrategy extends ObjectStrategy {
         if (service.isObject() == resource) {
             errors.invalid(path, "", "must name either a service or a resource");
         } else if (service.isObject()) {
-            if (Values.required(service, "name", path.child("service"), errors)
-                    && Names.dns1035Label(Tree.text(service, "name")) != null) {
+            if (ValueValidation.required(service, "name", path.child("service"), errors)
+                    && NameValidation.dns1035Label(JsonTree.text(service, "name")) != null) {
                 errors.invalid(
                         path.child("service", "name"),
                         service.path("name"),
-                        Names.dns1035Label(Tree.text(service, "name")));
+                        NameValidation.dns1035Label(JsonTree.text(service, "name")));
             }
-            boolean named = !Tree.text(service.path("port"), "name").isEmpty();
-            boolean numbered = Tree.number(service.path("port"), "number", 0) != 0;
+            boolean named = !JsonTree.text(service.path("port"), "name").isEmpty();
+            boolean numbered = JsonTree.number(service.path("port"), "number", 0) != 0;
             if (numbered) {
-                Values.port(
+                ValueValidation.port(
                         service.path("port").path("number"),
                         path.child("service", "port").child("number"),
                         errors);
             }
-            if (named && Names.portName(Tree.text(service.path("port"), "name")) != null) {
+            if (named && NameValidation.portName(JsonTree.text(service.path("port"), "name")) != null) {
                 errors.invalid(
                         path.child("service", "port").child("name"),
                         service.path("port").path("name"),
-                        Names.portName(Tree.text(service.path("port"), "name")));
+                        NameValidation.portName(JsonTree.text(service.path("port"), "name")));
             }
             if (named && numbered) {
                 errors.invalid(path, "", "cannot set both port name & port number");

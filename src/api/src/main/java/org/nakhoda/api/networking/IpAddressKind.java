@@ -2,8 +2,8 @@ package org.nakhoda.api.networking;
 
 import java.util.Locale;
 import org.nakhoda.api.catalogue.Columns;
+import org.nakhoda.api.catalogue.JsonTree;
 import org.nakhoda.api.catalogue.ResourceType;
-import org.nakhoda.api.catalogue.Tree;
 import org.nakhoda.api.schema.BuiltinSchemas;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
@@ -28,9 +28,9 @@ public final class IpAddressKind {
         if (!parent.isObject()) {
             return Columns.NONE;
         }
-        String group = Tree.text(parent, "group");
-        String resource = Tree.text(parent, "resource") + (group.isEmpty() ? "" : "." + group);
-        return resource.toLowerCase(Locale.ROOT) + "/" + Tree.text(parent, "namespace") + "/"
-                + Tree.text(parent, "name");
+        String group = JsonTree.text(parent, "group");
+        String resource = JsonTree.text(parent, "resource") + (group.isEmpty() ? "" : "." + group);
+        return resource.toLowerCase(Locale.ROOT) + "/" + JsonTree.text(parent, "namespace") + "/"
+                + JsonTree.text(parent, "name");
     }
 }

@@ -1,13 +1,13 @@
 package org.nakhoda.api.networking;
 
+import org.nakhoda.api.catalogue.JsonTree;
 import org.nakhoda.api.catalogue.ObjectStrategy;
 import org.nakhoda.api.catalogue.Scope;
-import org.nakhoda.api.catalogue.Tree;
-import org.nakhoda.api.validation.Addresses;
+import org.nakhoda.api.validation.AddressValidation;
 import org.nakhoda.api.validation.FieldErrors;
 import org.nakhoda.api.validation.FieldPath;
-import org.nakhoda.api.validation.Names;
-import org.nakhoda.api.validation.Values;
+import org.nakhoda.api.validation.NameValidation;
+import org.nakhoda.api.validation.ValueValidation;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -20,7 +20,7 @@ final class IpAddressStrategy extends ObjectStrategy {
         super(
                 Scope.CLUSTER,
                 Shape.PLAIN,
-                name -> Addresses.isCanonical(name) ? null : "must be an IP address in canonical form");
+                name -> AddressValidation.isCanonical(name) ? null : "must be an IP address in canonical form");
     }
 
     @Override
@@ -31,14 +31,15 @@ final class IpAddressStrategy extends ObjectStrategy {
             errors.required(PARENT, "");
             return;
         }
-        named(parent, "group", Names::subdomain, false, errors);
-        named(parent, "resource", Names::pathSegment, true, errors);
-        named(parent, "name", Names::pathSegment, true, errors);
-        named(parent, "namespace", Names::pathSegment, false, errors);
+        named(parent, "group", NameValidation::subdomain, false, errors);
+        named(parent, "resource", NameValidation::pathSegment, true, errors);
+        named(parent, "name", NameValidation::pathSegment, true, errors);
+        named(parent, "namespace", NameValidation::pathSegment, false, errors);
     }
 
-    private static void named(JsonNode parent, String field, Names.Rule rule, boolean required, FieldErrors errors) {
-        String value = Tree.text(parent, field);
+    private static void named(
+            JsonNode parent, String field, NameValidation.Rule rule, boolean required, FieldErrors errors) {
+        String value = JsonTree.text(parent, field);
         if (value.isEmpty()) {
             if (required) {
                 errors.required(PARENT.child(field), "");
@@ -54,6 +55,6 @@ final class IpAddressStrategy extends ObjectStrategy {
     @Override
     public void validateUpdate(ObjectNode address, ObjectNode old, FieldErrors errors) {
         super.validateUpdate(address, old, errors);
-        Values.immutable(address.path("spec"), old.path("spec"), "parentRef", SPEC, errors);
+        ValueValidation.immutable(address.path("spec"), old.path("spec"), "parentRef", SPEC, errors);
     }
 }

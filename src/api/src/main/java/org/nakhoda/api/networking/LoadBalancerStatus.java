@@ -2,13 +2,13 @@ package org.nakhoda.api.networking;
 
 import java.util.List;
 import java.util.TreeSet;
-import org.nakhoda.api.catalogue.Tree;
-import org.nakhoda.api.validation.Addresses;
+import org.nakhoda.api.catalogue.JsonTree;
+import org.nakhoda.api.validation.AddressValidation;
 import org.nakhoda.api.validation.FieldErrors;
 import org.nakhoda.api.validation.FieldPath;
-import org.nakhoda.api.validation.IpRules;
-import org.nakhoda.api.validation.Names;
-import org.nakhoda.api.validation.Values;
+import org.nakhoda.api.validation.IpFieldValidation;
+import org.nakhoda.api.validation.NameValidation;
+import org.nakhoda.api.validation.ValueValidation;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -21,9 +21,9 @@ public final class LoadBalancerStatus {
     /** The addresses and names, sorted, each once. */
     public static String shown(JsonNode object) {
         TreeSet<String> shown = new TreeSet<>();
-        for (ObjectNode one : Tree.objects(object.path("status").path("loadBalancer"), "ingress")) {
-            String ip = Tree.text(one, "ip");
-            String name = ip.isEmpty() ? Tree.text(one, "hostname") : ip;
+        for (ObjectNode one : JsonTree.objects(object.path("status").path("loadBalancer"), "ingress")) {
+            String ip = JsonTree.text(one, "ip");
+            String name = ip.isEmpty() ? JsonTree.text(one, "hostname") : ip;
             if (!name.isEmpty()) {
                 shown.add(name);
             }
@@ -38,21 +38,21 @@ public final class LoadBalancerStatus {
 
     private static void validate(JsonNode object, FieldErrors errors) {
         int index = 0;
-        for (ObjectNode one : Tree.objects(object.path("status").path("loadBalancer"), "ingress")) {
+        for (ObjectNode one : JsonTree.objects(object.path("status").path("loadBalancer"), "ingress")) {
             FieldPath at = INGRESS.index(index++);
-            String ip = Tree.text(one, "ip");
+            String ip = JsonTree.text(one, "ip");
             if (!ip.isEmpty()) {
-                IpRules.address(ip, at.child("ip"), errors);
+                IpFieldValidation.address(ip, at.child("ip"), errors);
             }
-            Values.oneOf(one, "ipMode", List.of("Proxy", "VIP"), at, errors);
+            ValueValidation.oneOf(one, "ipMode", List.of("Proxy", "VIP"), at, errors);
             if (one.has("ipMode") && ip.isEmpty()) {
                 errors.forbidden(at.child("ipMode"), "may not be specified when `ip` is not set");
             }
-            String hostname = Tree.text(one, "hostname");
-            if (Addresses.resemblesIp(hostname)) {
+            String hostname = JsonTree.text(one, "hostname");
+            if (AddressValidation.resemblesIp(hostname)) {
                 errors.invalid(at.child("hostname"), hostname, "must be a DNS name, not an IP address");
-            } else if (!hostname.isEmpty() && Names.subdomain(hostname) != null) {
-                errors.invalid(at.child("hostname"), hostname, Names.subdomain(hostname));
+            } else if (!hostname.isEmpty() && NameValidation.subdomain(hostname) != null) {
+                errors.invalid(at.child("hostname"), hostname, NameValidation.subdomain(hostname));
             }
         }
     }

@@ -2,11 +2,11 @@ package org.nakhoda.api.networking;
 
 import java.util.Map;
 import org.nakhoda.api.catalogue.Columns;
+import org.nakhoda.api.catalogue.JsonTree;
 import org.nakhoda.api.catalogue.ObjectStrategy;
 import org.nakhoda.api.catalogue.ResourceType;
-import org.nakhoda.api.catalogue.Tree;
 import org.nakhoda.api.masters.MasterKind;
-import org.nakhoda.api.schema.OwnSchema;
+import org.nakhoda.api.schema.HandWrittenSchema;
 import org.nakhoda.api.schema.Schema;
 
 /**
@@ -26,16 +26,17 @@ public final class NetworkPodKind {
                 .plural(PLURAL)
                 .verbs("get", "list", "watch")
                 .conversion(new NetworkPodConversion())
-                .schema(OwnSchema.kind(
+                .schema(HandWrittenSchema.kind(
                         "org.nakhoda.v1.NetworkPod",
                         "What the network has to know of a pod: its labels, its node, its addresses and its named ports.",
                         Map.of(
-                                "spec", OwnSchema.object("As in the pod.", spec()),
-                                "status", OwnSchema.object("As in the pod.", status()))))
+                                "spec", HandWrittenSchema.object("As in the pod.", spec()),
+                                "status", HandWrittenSchema.object("As in the pod.", status()))))
                 .strategy(new ObjectStrategy(ObjectStrategy.Shape.PLAIN))
                 .columns(
                         Columns.NAME,
-                        Columns.text("Phase", "Phase of the pod", o -> Columns.orNone(Tree.text(o, "status", "phase"))),
+                        Columns.text(
+                                "Phase", "Phase of the pod", o -> Columns.orNone(JsonTree.text(o, "status", "phase"))),
                         Columns.text(
                                 "IP",
                                 "Addresses of the pod",
@@ -44,29 +45,31 @@ public final class NetworkPodKind {
                         Columns.text(
                                 "Node",
                                 "Node that runs the pod",
-                                o -> Columns.orNone(Tree.text(o, "spec", "nodeName"))))
-                .selectable("spec.nodeName", o -> Tree.text(o, "spec", "nodeName"))
+                                o -> Columns.orNone(JsonTree.text(o, "spec", "nodeName"))))
+                .selectable("spec.nodeName", o -> JsonTree.text(o, "spec", "nodeName"))
                 .build();
     }
 
     private static Map<String, Schema> spec() {
-        Schema port = OwnSchema.object(
+        Schema port = HandWrittenSchema.object(
                 "A port that has a name.",
                 Map.of(
-                        "name", OwnSchema.text("How policies and services may call it."),
-                        "protocol", OwnSchema.text("TCP, UDP or SCTP."),
-                        "containerPort", OwnSchema.integer("Its number.")));
-        Schema container = OwnSchema.object("A container.", Map.of("ports", OwnSchema.list("Those with names.", port)));
+                        "name", HandWrittenSchema.text("How policies and services may call it."),
+                        "protocol", HandWrittenSchema.text("TCP, UDP or SCTP."),
+                        "containerPort", HandWrittenSchema.integer("Its number.")));
+        Schema container = HandWrittenSchema.object(
+                "A container.", Map.of("ports", HandWrittenSchema.list("Those with names.", port)));
         return Map.of(
-                "nodeName", OwnSchema.text("Where it runs."),
-                "hostNetwork", OwnSchema.flag("Whether its addresses are its node's."),
-                "containers", OwnSchema.list("Those that have named ports, sidecars among them.", container));
+                "nodeName", HandWrittenSchema.text("Where it runs."),
+                "hostNetwork", HandWrittenSchema.flag("Whether its addresses are its node's."),
+                "containers", HandWrittenSchema.list("Those that have named ports, sidecars among them.", container));
     }
 
     private static Map<String, Schema> status() {
-        Schema address = OwnSchema.object("An address.", Map.of("ip", OwnSchema.text("Of either family.")));
+        Schema address =
+                HandWrittenSchema.object("An address.", Map.of("ip", HandWrittenSchema.text("Of either family.")));
         return Map.of(
-                "phase", OwnSchema.text("Pending, Running, Succeeded, Failed or Unknown."),
-                "podIPs", OwnSchema.list("Its addresses.", address));
+                "phase", HandWrittenSchema.text("Pending, Running, Succeeded, Failed or Unknown."),
+                "podIPs", HandWrittenSchema.list("Its addresses.", address));
     }
 }

@@ -2,14 +2,14 @@ package org.nakhoda.api.networking;
 
 import java.util.List;
 import java.util.Optional;
+import org.nakhoda.api.catalogue.JsonTree;
 import org.nakhoda.api.catalogue.ObjectStrategy;
-import org.nakhoda.api.catalogue.Tree;
 import org.nakhoda.api.core.SelectorValidation;
 import org.nakhoda.api.net.IpPrefix;
 import org.nakhoda.api.validation.FieldErrors;
 import org.nakhoda.api.validation.FieldPath;
-import org.nakhoda.api.validation.IpRules;
-import org.nakhoda.api.validation.Values;
+import org.nakhoda.api.validation.IpFieldValidation;
+import org.nakhoda.api.validation.ValueValidation;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -27,16 +27,16 @@ final class NetworkPolicyStrategy extends ObjectStrategy {
         if (!(policy.get("spec") instanceof ObjectNode spec)) {
             return;
         }
-        if (Tree.isEmpty(spec.path("policyTypes"))) {
-            Tree.list(spec, "policyTypes").add("Ingress");
-            if (!Tree.isEmpty(spec.path("egress"))) {
-                Tree.list(spec, "policyTypes").add("Egress");
+        if (JsonTree.isEmpty(spec.path("policyTypes"))) {
+            JsonTree.list(spec, "policyTypes").add("Ingress");
+            if (!JsonTree.isEmpty(spec.path("egress"))) {
+                JsonTree.list(spec, "policyTypes").add("Egress");
             }
         }
         for (String direction : List.of("ingress", "egress")) {
-            for (ObjectNode rule : Tree.objects(spec, direction)) {
-                for (ObjectNode port : Tree.objects(rule, "ports")) {
-                    Tree.defaultChoice(port, "protocol", "TCP");
+            for (ObjectNode rule : JsonTree.objects(spec, direction)) {
+                for (ObjectNode port : JsonTree.objects(rule, "ports")) {
+                    JsonTree.defaultChoice(port, "protocol", "TCP");
                 }
             }
         }
@@ -64,12 +64,12 @@ final class NetworkPolicyStrategy extends ObjectStrategy {
 
     private static void peers(JsonNode spec, String direction, String field, FieldErrors errors) {
         int rules = 0;
-        for (ObjectNode rule : Tree.objects(spec, direction)) {
+        for (ObjectNode rule : JsonTree.objects(spec, direction)) {
             FieldPath rulePath = SPEC.child(direction).index(rules++);
             ports(rule, rulePath.child("ports"), errors);
             FieldPath path = rulePath.child(field);
             int index = 0;
-            for (ObjectNode peer : Tree.objects(rule, field)) {
+            for (ObjectNode peer : JsonTree.objects(rule, field)) {
                 FieldPath at = path.index(index++);
                 boolean block = peer.path("ipBlock").isObject();
                 if (peer.isEmpty()) {
@@ -87,12 +87,12 @@ final class NetworkPolicyStrategy extends ObjectStrategy {
 
     private static void ports(ObjectNode rule, FieldPath path, FieldErrors errors) {
         int index = 0;
-        for (ObjectNode port : Tree.objects(rule, "ports")) {
+        for (ObjectNode port : JsonTree.objects(rule, "ports")) {
             FieldPath at = path.index(index++);
-            Values.oneOf(port, "protocol", List.of("SCTP", "TCP", "UDP"), at, errors);
+            ValueValidation.oneOf(port, "protocol", List.of("SCTP", "TCP", "UDP"), at, errors);
             JsonNode number = port.path("port");
             if (!number.isMissingNode()) {
-                Values.portOrName(number, at.child("port"), errors);
+                ValueValidation.portOrName(number, at.child("port"), errors);
             }
             if (!port.has("endPort")) {
                 continue;
@@ -104,8 +104,8 @@ final class NetworkPolicyStrategy extends ObjectStrategy {
                 errors.invalid(
                         at.child("endPort"), port.path("endPort"), "may not be specified when `port` is non-numeric");
             } else {
-                Values.port(port.path("endPort"), at.child("endPort"), errors);
-                if (Tree.number(port, "endPort", 0) < number.asLong(0)) {
+                ValueValidation.port(port.path("endPort"), at.child("endPort"), errors);
+                if (JsonTree.number(port, "endPort", 0) < number.asLong(0)) {
                     errors.invalid(
                             at.child("endPort"), port.path("endPort"), "must be greater than or equal to `port`");
                 }
@@ -114,18 +114,18 @@ final class NetworkPolicyStrategy extends ObjectStrategy {
     }
 
     private static void block(JsonNode block, FieldPath path, FieldErrors errors) {
-        String cidr = Tree.text(block, "cidr");
+        String cidr = JsonTree.text(block, "cidr");
         if (cidr.isEmpty()) {
             errors.required(path.child("cidr"), "");
             return;
         }
-        IpRules.network(cidr, path.child("cidr"), errors);
+        IpFieldValidation.network(cidr, path.child("cidr"), errors);
         Optional<IpPrefix> outer = IpPrefix.tryParse(cidr);
         int index = 0;
         for (JsonNode except : block.path("except")) {
             FieldPath at = path.child("except").index(index++);
             String text = except.asString("");
-            IpRules.network(text, at, errors);
+            IpFieldValidation.network(text, at, errors);
             Optional<IpPrefix> inner = IpPrefix.tryParse(text);
             if (outer.isPresent() && inner.isPresent() && !isStrictSubset(inner.get(), outer.get())) {
                 errors.invalid(at, text, "must be a strict subset of `cidr`");

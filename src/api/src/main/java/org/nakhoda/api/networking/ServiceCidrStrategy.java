@@ -1,13 +1,13 @@
 package org.nakhoda.api.networking;
 
 import java.util.List;
+import org.nakhoda.api.catalogue.JsonTree;
 import org.nakhoda.api.catalogue.ObjectStrategy;
 import org.nakhoda.api.catalogue.Scope;
-import org.nakhoda.api.catalogue.Tree;
-import org.nakhoda.api.validation.Addresses;
+import org.nakhoda.api.validation.AddressValidation;
 import org.nakhoda.api.validation.FieldErrors;
 import org.nakhoda.api.validation.FieldPath;
-import org.nakhoda.api.validation.Names;
+import org.nakhoda.api.validation.NameValidation;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -16,7 +16,7 @@ final class ServiceCidrStrategy extends ObjectStrategy {
     private static final FieldPath CIDRS = FieldPath.of("spec").child("cidrs");
 
     ServiceCidrStrategy() {
-        super(Scope.CLUSTER, Shape.STATUS, Names::subdomain);
+        super(Scope.CLUSTER, Shape.STATUS, NameValidation::subdomain);
     }
 
     @Override
@@ -28,7 +28,7 @@ final class ServiceCidrStrategy extends ObjectStrategy {
     public void validate(ObjectNode range, FieldErrors errors) {
         super.validate(range, errors);
         JsonNode cidrs = range.path("spec").path("cidrs");
-        if (Tree.isEmpty(cidrs)) {
+        if (JsonTree.isEmpty(cidrs)) {
             errors.required(CIDRS, "at least one CIDR required");
             return;
         }
@@ -41,7 +41,7 @@ final class ServiceCidrStrategy extends ObjectStrategy {
         int index = 0;
         for (JsonNode cidr : cidrs) {
             String text = cidr.asString("");
-            if (!Addresses.isCanonicalCidr(text)) {
+            if (!AddressValidation.isCanonicalCidr(text)) {
                 readable = false;
                 errors.invalid(
                         CIDRS.index(index),

@@ -1,8 +1,8 @@
 package org.nakhoda.api.node;
 
 import org.nakhoda.api.catalogue.Columns;
+import org.nakhoda.api.catalogue.JsonTree;
 import org.nakhoda.api.catalogue.ResourceType;
-import org.nakhoda.api.catalogue.Tree;
 import org.nakhoda.api.schema.BuiltinSchemas;
 
 /** A way of running containers that nodes offer. */
@@ -19,7 +19,8 @@ public final class RuntimeClassKind {
                 .strategy(new RuntimeClassStrategy())
                 .columns(
                         Columns.NAME,
-                        Columns.text("Handler", "What the container runtime calls it", o -> Tree.text(o, "handler")),
+                        Columns.text(
+                                "Handler", "What the container runtime calls it", o -> JsonTree.text(o, "handler")),
                         Columns.AGE)
                 .build();
     }

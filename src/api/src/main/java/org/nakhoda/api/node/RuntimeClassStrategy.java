@@ -1,17 +1,17 @@
 package org.nakhoda.api.node;
 
 import java.util.List;
+import org.nakhoda.api.catalogue.JsonTree;
 import org.nakhoda.api.catalogue.ObjectStrategy;
 import org.nakhoda.api.catalogue.Scope;
-import org.nakhoda.api.catalogue.Tree;
-import org.nakhoda.api.core.NodeLabels;
+import org.nakhoda.api.core.DeprecatedNodeLabels;
 import org.nakhoda.api.core.ResourceValidation;
 import org.nakhoda.api.core.TolerationValidation;
 import org.nakhoda.api.validation.FieldErrors;
 import org.nakhoda.api.validation.FieldPath;
 import org.nakhoda.api.validation.MetadataValidation;
-import org.nakhoda.api.validation.Names;
-import org.nakhoda.api.validation.Values;
+import org.nakhoda.api.validation.NameValidation;
+import org.nakhoda.api.validation.ValueValidation;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -20,14 +20,14 @@ final class RuntimeClassStrategy extends ObjectStrategy {
     private static final FieldPath SCHEDULING = FieldPath.of("scheduling");
 
     RuntimeClassStrategy() {
-        super(Scope.CLUSTER, Shape.PLAIN, Names::subdomain);
+        super(Scope.CLUSTER, Shape.PLAIN, NameValidation::subdomain);
     }
 
     @Override
     public void validate(ObjectNode runtimeClass, FieldErrors errors) {
         super.validate(runtimeClass, errors);
-        String handler = Tree.text(runtimeClass, "handler");
-        String fault = Names.label(handler);
+        String handler = JsonTree.text(runtimeClass, "handler");
+        String fault = NameValidation.label(handler);
         if (handler.isEmpty()) {
             errors.required("handler", "");
         } else if (fault != null) {
@@ -45,12 +45,12 @@ final class RuntimeClassStrategy extends ObjectStrategy {
     @Override
     public void validateUpdate(ObjectNode runtimeClass, ObjectNode old, FieldErrors errors) {
         super.validateUpdate(runtimeClass, old, errors);
-        Values.immutable(runtimeClass, old, "handler", FieldPath.ROOT, errors);
+        ValueValidation.immutable(runtimeClass, old, "handler", FieldPath.ROOT, errors);
     }
 
     @Override
     public List<String> warnings(ObjectNode runtimeClass) {
-        return NodeLabels.ofSelector(
+        return DeprecatedNodeLabels.ofSelector(
                 runtimeClass.path("scheduling").path("nodeSelector"), SCHEDULING.child("nodeSelector"));
     }
 }

@@ -3,8 +3,8 @@ package org.nakhoda.api.patch;
 import java.util.ArrayList;
 import java.util.List;
 import org.nakhoda.api.json.DecodedSize;
-import org.nakhoda.api.json.Extent;
 import org.nakhoda.api.json.Json;
+import org.nakhoda.api.json.JsonExtent;
 import org.nakhoda.api.patch.PatchException.Fault;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ArrayNode;
@@ -25,7 +25,7 @@ public final class JsonPatch implements Patch {
 
     private final List<Operation> operations;
 
-    private record Operation(int index, String name, JsonPath path, JsonPath from, JsonNode value) {
+    private record Operation(int index, String name, PatchPointer path, PatchPointer from, JsonNode value) {
         PatchException fails(Fault fault, String why) {
             return new PatchException(fault, "operation " + index + " (" + name + " " + path + ")", why);
         }
@@ -57,8 +57,8 @@ public final class JsonPatch implements Patch {
             throw new PatchException(Fault.MALFORMED, where, "\"op\" and \"path\" must be strings");
         }
         String name = node.get("op").stringValue();
-        JsonPath path = JsonPath.parse(node.get("path").stringValue(), where);
-        JsonPath from = null;
+        PatchPointer path = PatchPointer.parse(node.get("path").stringValue(), where);
+        PatchPointer from = null;
         switch (name) {
             case "add", "replace", "test" -> {
                 if (!node.has("value")) {
@@ -69,7 +69,7 @@ public final class JsonPatch implements Patch {
                 if (!node.path("from").isString()) {
                     throw new PatchException(Fault.MALFORMED, where, "\"" + name + "\" needs \"from\", a string");
                 }
-                from = JsonPath.parse(node.get("from").stringValue(), where);
+                from = PatchPointer.parse(node.get("from").stringValue(), where);
             }
             case "remove" -> {}
             default ->
@@ -99,7 +99,7 @@ public final class JsonPatch implements Patch {
 
         Run(JsonNode root) {
             this.root = root;
-            this.deepest = Extent.depth(root);
+            this.deepest = JsonExtent.depth(root);
         }
 
         JsonNode all() {
@@ -118,7 +118,7 @@ public final class JsonPatch implements Patch {
                 case "move" -> move(op);
                 case "copy" -> {
                     JsonNode value = existing(op, op.from());
-                    copied += Extent.size(value);
+                    copied += JsonExtent.size(value);
                     if (copied > MAX_COPIED) {
                         throw op.fails(Fault.TOO_LARGE, "the patch copies more than " + MAX_COPIED + " characters");
                     }
@@ -132,12 +132,12 @@ public final class JsonPatch implements Patch {
             }
         }
 
-        private void add(Operation op, JsonPath path, JsonNode value) {
-            put(op, path, value, Extent.depth(value));
+        private void add(Operation op, PatchPointer path, JsonNode value) {
+            put(op, path, value, JsonExtent.depth(value));
         }
 
         /** @param depth how deep the value is at most */
-        private void put(Operation op, JsonPath path, JsonNode value, int depth) {
+        private void put(Operation op, PatchPointer path, JsonNode value, int depth) {
             if (path.length() + depth > Json.MAX_DEPTH) {
                 throw op.fails(Fault.NOT_APPLICABLE, "the document would be nested deeper than " + Json.MAX_DEPTH);
             }
@@ -156,7 +156,7 @@ public final class JsonPatch implements Patch {
             }
         }
 
-        private JsonNode remove(Operation op, JsonPath path) {
+        private JsonNode remove(Operation op, PatchPointer path) {
             JsonNode value = existing(op, path);
             if (path.isRoot()) {
                 throw op.fails(Fault.NOT_APPLICABLE, "the document itself cannot be removed");
@@ -194,8 +194,8 @@ public final class JsonPatch implements Patch {
             if (++looks > MAX_LOOKS) {
                 throw op.fails(Fault.TOO_LARGE, "the patch moves too many values of a document that is nested so deep");
             }
-            int depth = Extent.depth(value);
-            deepest = Math.max(Extent.depth(root), op.path().length() + depth);
+            int depth = JsonExtent.depth(value);
+            deepest = Math.max(JsonExtent.depth(root), op.path().length() + depth);
             return depth;
         }
 
@@ -210,7 +210,7 @@ public final class JsonPatch implements Patch {
             }
         }
 
-        private JsonNode existing(Operation op, JsonPath path) {
+        private JsonNode existing(Operation op, PatchPointer path) {
             JsonNode found = find(op, path);
             if (found == null) {
                 throw op.fails(Fault.NOT_APPLICABLE, "there is no " + path);
@@ -218,14 +218,14 @@ public final class JsonPatch implements Patch {
             return found;
         }
 
-        private JsonNode find(Operation op, JsonPath path) {
+        private JsonNode find(Operation op, PatchPointer path) {
             JsonNode node = root;
             for (int i = 0; i < path.length(); i++) {
                 if (node instanceof ObjectNode object) {
                     node = object.get(path.token(i));
                 } else if (node instanceof ArrayNode array) {
                     int index = path.index(i, array.size());
-                    if (index == JsonPath.NO_INDEX) {
+                    if (index == PatchPointer.NO_INDEX) {
                         throw op.fails(Fault.NOT_APPLICABLE, "\"" + path.token(i) + "\" is not an index of a list");
                     }
                     node = array.get(index);
@@ -239,9 +239,9 @@ public final class JsonPatch implements Patch {
             return node;
         }
 
-        private int index(Operation op, JsonPath path, int size) {
+        private int index(Operation op, PatchPointer path, int size) {
             int index = path.index(path.length() - 1, size);
-            if (index == JsonPath.NO_INDEX || index < 0 || index >= size) {
+            if (index == PatchPointer.NO_INDEX || index < 0 || index >= size) {
                 throw op.fails(Fault.NOT_APPLICABLE, "\"" + path.last() + "\" is not an index of the list");
             }
             return index;

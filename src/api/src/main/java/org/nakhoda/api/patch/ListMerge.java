@@ -77,7 +77,7 @@ final class ListMerge {
             JsonNode key = keyOf(change, mergeKey, where);
             Integer place = places.putIfAbsent(identity(key), merged.size());
             if (place == null) {
-                merged.add(Directives.dropped(change));
+                merged.add(PatchDirectives.dropped(change));
             } else if (merged.get(place) instanceof ObjectNode before) {
                 merged.set(place, StrategicMergePatch.mergeObject(before, change.deepCopy(), items, where));
             }
@@ -111,7 +111,7 @@ final class ListMerge {
                 checkOrdered(changes, order, mergeKey, where);
                 merged = before instanceof ArrayNode
                         ? merge(server.deepCopy(), changes, list, where)
-                        : (ArrayNode) Directives.dropped(changes);
+                        : (ArrayNode) PatchDirectives.dropped(changes);
             }
             original.set(name, ordered(elements(merged), order, server, mergeKey));
             patch.remove(name);

@@ -50,7 +50,7 @@ public final class StrategicMergePatch implements Patch {
         if (directive != null) {
             switch (directive.isString() ? directive.stringValue() : directive.toString()) {
                 case "replace" -> {
-                    return Directives.dropped(patch);
+                    return PatchDirectives.dropped(patch);
                 }
                 case "delete" -> {
                     return Json.object();
@@ -86,13 +86,13 @@ public final class StrategicMergePatch implements Patch {
     private static JsonNode mergeValue(JsonNode original, JsonNode patch, Schema schema, String path) {
         if (original instanceof ObjectNode before && patch instanceof ObjectNode change) {
             return hasStrategy(schema, "replace") && !change.has(DIRECTIVE)
-                    ? Directives.dropped(change)
+                    ? PatchDirectives.dropped(change)
                     : mergeObject(before, change, schema, path);
         }
         if (original instanceof ArrayNode before && patch instanceof ArrayNode change) {
             return ListMerge.merge(before, change, schema, path);
         }
-        return Directives.dropped(patch);
+        return PatchDirectives.dropped(patch);
     }
 
     private static void retainKeys(ObjectNode original, ObjectNode patch, String path) {

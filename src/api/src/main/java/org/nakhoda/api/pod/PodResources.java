@@ -22,27 +22,27 @@ import tools.jackson.databind.node.MissingNode;
  * @param resizeRefused whether the node has said that it will never grant what is wanted
  */
 public record PodResources(
-        List<Resizable> containers,
+        List<ResizableRequirements> containers,
         List<InitContainer> initContainers,
-        Optional<Resizable> whole,
+        Optional<ResizableRequirements> whole,
         ResourceList overhead,
         boolean resizeRefused) {
 
     /** Only a sidecar is there long enough to be resized. */
-    public record InitContainer(boolean sidecar, Resizable resources) {
+    public record InitContainer(boolean sidecar, ResizableRequirements resources) {
         public InitContainer {
-            resources = sidecar ? resources : Resizable.fixed(resources.wanted());
+            resources = sidecar ? resources : ResizableRequirements.fixed(resources.wanted());
         }
     }
 
     /** With what the node has said about a resize. */
     public static PodResources of(JsonNode pod) {
-        return PodJson.resources(pod.path("spec"), pod.path("status"));
+        return PodResourcesReader.resources(pod.path("spec"), pod.path("status"));
     }
 
     /** By the specification alone. */
     public static PodResources ofSpec(JsonNode spec) {
-        return PodJson.resources(spec, MissingNode.getInstance());
+        return PodResourcesReader.resources(spec, MissingNode.getInstance());
     }
 
     /** Whether a pod may state a resource for itself. */
@@ -92,7 +92,7 @@ public record PodResources(
     public QosClass qosClass() {
         return QosClass.of(whole.map(pod -> List.of(pod.wanted())).orElseGet(() -> Stream.concat(
                         containers.stream(), initContainers.stream().map(InitContainer::resources))
-                .map(Resizable::wanted)
+                .map(ResizableRequirements::wanted)
                 .toList()));
     }
 
@@ -114,9 +114,9 @@ public record PodResources(
         return new PodResources(containers, initContainers, whole, ResourceList.EMPTY, resizeRefused);
     }
 
-    private ResourceList together(Function<Resizable, ResourceList> amounts) {
+    private ResourceList together(Function<ResizableRequirements, ResourceList> amounts) {
         ResourceList running = ResourceList.EMPTY;
-        for (Resizable container : containers) {
+        for (ResizableRequirements container : containers) {
             running = running.plus(amounts.apply(container));
         }
         for (InitContainer container : initContainers) {
@@ -131,7 +131,7 @@ public record PodResources(
     }
 
     /** What is taken while each of the init containers starts: the sidecars before it still run. */
-    private List<ResourceList> moments(Function<Resizable, ResourceList> amounts) {
+    private List<ResourceList> moments(Function<ResizableRequirements, ResourceList> amounts) {
         List<ResourceList> moments = new ArrayList<>(initContainers.size());
         ResourceList sidecars = ResourceList.EMPTY;
         for (InitContainer container : initContainers) {

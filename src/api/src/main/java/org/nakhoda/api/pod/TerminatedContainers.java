@@ -4,7 +4,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import org.nakhoda.api.catalogue.Tree;
+import org.nakhoda.api.catalogue.JsonTree;
 import tools.jackson.databind.JsonNode;
 
 /** A terminated container that its restart policy and rules do not restart must stay terminated in the pod's status. */
@@ -28,7 +28,7 @@ public final class TerminatedContainers {
             Map<String, JsonNode> finished = finished(old, list);
             JsonNode statuses = pod.path("status").path(list);
             for (int i = 0; i < statuses.size() && !finished.isEmpty(); i++) {
-                JsonNode before = finished.get(Tree.text(statuses.get(i), "name"));
+                JsonNode before = finished.get(JsonTree.text(statuses.get(i), "name"));
                 if (before != null && !termination(statuses.get(i)).isObject()) {
                     reversals.add(new Reversal(list, i, before));
                 }
@@ -42,7 +42,7 @@ public final class TerminatedContainers {
         Map<String, JsonNode> finished = new HashMap<>();
         for (JsonNode status : pod.path("status").path(list)) {
             if (termination(status).isObject()) {
-                finished.put(Tree.text(status, "name"), status);
+                finished.put(JsonTree.text(status, "name"), status);
             }
         }
         if (finished.isEmpty() || list.equals(EPHEMERAL)) {
@@ -54,9 +54,10 @@ public final class TerminatedContainers {
         }
         for (JsonNode container : spec.path(list.startsWith("init") ? "initContainers" : "containers")) {
             finished.computeIfPresent(
-                    Tree.text(container, "name"),
-                    (name, status) ->
-                            restarts(spec, container, Tree.number(termination(status), "exitCode", 0)) ? null : status);
+                    JsonTree.text(container, "name"),
+                    (name, status) -> restarts(spec, container, JsonTree.number(termination(status), "exitCode", 0))
+                            ? null
+                            : status);
         }
         return finished;
     }
@@ -69,18 +70,18 @@ public final class TerminatedContainers {
         return containers
                 .valueStream()
                 .flatMap(container -> container.path("restartPolicyRules").valueStream())
-                .anyMatch(rule -> Tree.text(rule, "action").equals("RestartAllContainers"));
+                .anyMatch(rule -> JsonTree.text(rule, "action").equals("RestartAllContainers"));
     }
 
     private static boolean restarts(JsonNode spec, JsonNode container, long exitCode) {
         for (JsonNode rule : container.path("restartPolicyRules")) {
             JsonNode codes = rule.path("exitCodes");
             boolean listed = codes.path("values").valueStream().anyMatch(code -> code.asLong(0) == exitCode);
-            if (Tree.text(codes, "operator").equals(listed ? "In" : "NotIn")) {
+            if (JsonTree.text(codes, "operator").equals(listed ? "In" : "NotIn")) {
                 return true;
             }
         }
-        return switch (Tree.text(container.has("restartPolicy") ? container : spec, "restartPolicy")) {
+        return switch (JsonTree.text(container.has("restartPolicy") ? container : spec, "restartPolicy")) {
             case "Never" -> false;
             case "OnFailure" -> exitCode != 0;
             default -> true;

@@ -1,8 +1,8 @@
 package org.nakhoda.api.policy;
 
 import org.nakhoda.api.catalogue.Columns;
+import org.nakhoda.api.catalogue.JsonTree;
 import org.nakhoda.api.catalogue.ResourceType;
-import org.nakhoda.api.catalogue.Tree;
 import org.nakhoda.api.schema.BuiltinSchemas;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -25,13 +25,13 @@ public final class PodDisruptionBudgetKind {
                         Columns.number(
                                 "Allowed Disruptions",
                                 "How many may be evicted now",
-                                o -> Tree.number(o.path("status"), "disruptionsAllowed", 0)),
+                                o -> JsonTree.number(o.path("status"), "disruptionsAllowed", 0)),
                         Columns.AGE)
                 .build();
     }
 
     private static String bound(ObjectNode budget, String field) {
-        String bound = Tree.scalar(budget.path("spec").path(field));
+        String bound = JsonTree.scalar(budget.path("spec").path(field));
         return bound.isEmpty() ? "N/A" : bound;
     }
 }

@@ -5,11 +5,11 @@ import org.nakhoda.api.catalogue.ObjectStrategy;
 import org.nakhoda.api.catalogue.Scope;
 import org.nakhoda.api.core.SelectorValidation;
 import org.nakhoda.api.json.Json;
-import org.nakhoda.api.validation.Conditions;
+import org.nakhoda.api.validation.ConditionValidation;
 import org.nakhoda.api.validation.FieldErrors;
 import org.nakhoda.api.validation.FieldPath;
-import org.nakhoda.api.validation.Names;
-import org.nakhoda.api.validation.Values;
+import org.nakhoda.api.validation.NameValidation;
+import org.nakhoda.api.validation.ValueValidation;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -18,7 +18,7 @@ final class PodDisruptionBudgetStrategy extends ObjectStrategy {
     private static final FieldPath SPEC = FieldPath.of("spec");
 
     PodDisruptionBudgetStrategy() {
-        super(Scope.NAMESPACED, Shape.SPEC_AND_STATUS, Names::pathSegment);
+        super(Scope.NAMESPACED, Shape.SPEC_AND_STATUS, NameValidation::pathSegment);
     }
 
     @Override
@@ -29,13 +29,14 @@ final class PodDisruptionBudgetStrategy extends ObjectStrategy {
             errors.invalid(SPEC, spec, "minAvailable and maxUnavailable cannot be both set");
         }
         for (String bound : List.of("minAvailable", "maxUnavailable")) {
-            Values.countOrPercent(spec.path(bound), SPEC.child(bound), errors);
-            if (Values.percent(spec.path(bound)) > 100) {
+            ValueValidation.countOrPercent(spec.path(bound), SPEC.child(bound), errors);
+            if (ValueValidation.percent(spec.path(bound)) > 100) {
                 errors.invalid(SPEC.child(bound), spec.path(bound), "must not be greater than 100%");
             }
         }
         SelectorValidation.selector(spec.path("selector"), SPEC.child("selector"), errors);
-        Values.oneOf(spec, "unhealthyPodEvictionPolicy", List.of("AlwaysAllow", "IfHealthyBudget"), SPEC, errors);
+        ValueValidation.oneOf(
+                spec, "unhealthyPodEvictionPolicy", List.of("AlwaysAllow", "IfHealthyBudget"), SPEC, errors);
     }
 
     @Override
@@ -50,10 +51,10 @@ final class PodDisruptionBudgetStrategy extends ObjectStrategy {
     @Override
     public void validateStatusUpdate(ObjectNode budget, ObjectNode old, FieldErrors errors) {
         super.validateStatusUpdate(budget, old, errors);
-        Conditions.validate(
+        ConditionValidation.validate(
                 budget.path("status").path("conditions"), FieldPath.of("status").child("conditions"), errors);
         for (String count : List.of("disruptionsAllowed", "currentHealthy", "desiredHealthy", "expectedPods")) {
-            Values.notNegative(budget.path("status"), count, FieldPath.of("status"), errors);
+            ValueValidation.notNegative(budget.path("status"), count, FieldPath.of("status"), errors);
         }
     }
 }

@@ -4,8 +4,8 @@ import java.math.BigDecimal;
 import java.util.Base64;
 import java.util.Map;
 import org.nakhoda.api.json.Json;
-import org.nakhoda.api.protobuf.Messages.Field;
-import org.nakhoda.api.protobuf.Messages.Kind;
+import org.nakhoda.api.protobuf.MessageDescriptors.Field;
+import org.nakhoda.api.protobuf.MessageDescriptors.Kind;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.JsonNodeFactory;
@@ -25,7 +25,7 @@ final class MessageReader {
         if (depth > MAX_MESSAGES) {
             throw WireReader.malformed("messages are nested deeper than " + MAX_MESSAGES + " levels");
         }
-        Map<Integer, Field> fields = Messages.of(message).byNumber();
+        Map<Integer, Field> fields = MessageDescriptors.of(message).byNumber();
         while (in.next()) {
             Field field = fields.get(in.field());
             if (field == null) {

@@ -4,8 +4,8 @@ import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
-import org.nakhoda.api.protobuf.Messages.Field;
-import org.nakhoda.api.protobuf.Messages.Shape;
+import org.nakhoda.api.protobuf.MessageDescriptors.Field;
+import org.nakhoda.api.protobuf.MessageDescriptors.Shape;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
@@ -23,7 +23,7 @@ final class MessageWriter {
     private MessageWriter() {}
 
     static void write(WireWriter out, String message, ObjectNode object) {
-        for (Field field : Messages.of(message).lastFirst()) {
+        for (Field field : MessageDescriptors.of(message).lastFirst()) {
             if (field.shape() == Shape.INLINED) {
                 int end = out.size();
                 write(out, field.message(), object);

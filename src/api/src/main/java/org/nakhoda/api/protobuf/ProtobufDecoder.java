@@ -60,7 +60,7 @@ public final class ProtobufDecoder {
     }
 
     private static ObjectNode decode(String apiVersion, String kind, WireReader object) {
-        String message = Messages.nameOf(apiVersion, kind);
+        String message = MessageDescriptors.nameOf(apiVersion, kind);
         if (message.isEmpty()) {
             throw WireReader.malformed("no kind \"" + kind + "\" is known in version \"" + apiVersion
                     + "\" that has a protobuf form: send it as application/json");

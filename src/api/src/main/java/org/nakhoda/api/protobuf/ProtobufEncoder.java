@@ -18,7 +18,7 @@ public final class ProtobufEncoder {
 
     /** Whether a kind has a protobuf form. */
     public static boolean knows(String apiVersion, String kind) {
-        return !Messages.nameOf(apiVersion, kind).isEmpty();
+        return !MessageDescriptors.nameOf(apiVersion, kind).isEmpty();
     }
 
     /**
@@ -38,7 +38,7 @@ public final class ProtobufEncoder {
      * @throws IllegalArgumentException if the kind is not {@linkplain #knows known}
      */
     public static byte[] message(String apiVersion, String kind, ObjectNode object) {
-        String message = Messages.nameOf(apiVersion, kind);
+        String message = MessageDescriptors.nameOf(apiVersion, kind);
         if (message.isEmpty()) {
             throw new IllegalArgumentException(apiVersion + " " + kind + " has no protobuf form");
         }

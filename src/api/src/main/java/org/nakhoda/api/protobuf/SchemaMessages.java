@@ -1,8 +1,8 @@
 package org.nakhoda.api.protobuf;
 
 import org.nakhoda.api.json.Json;
-import org.nakhoda.api.protobuf.Messages.Field;
-import org.nakhoda.api.protobuf.Messages.Kind;
+import org.nakhoda.api.protobuf.MessageDescriptors.Field;
+import org.nakhoda.api.protobuf.MessageDescriptors.Kind;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.JsonNodeFactory;

@@ -5,8 +5,8 @@ import java.time.Instant;
 import java.time.OffsetDateTime;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
-import org.nakhoda.api.json.Extent;
 import org.nakhoda.api.json.Json;
+import org.nakhoda.api.json.JsonExtent;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ArrayNode;
@@ -104,7 +104,7 @@ final class SpecialMessages {
         }
         try {
             JsonNode node = Json.parseSent(document);
-            if (depth + Extent.depth(node) > Json.MAX_DEPTH) {
+            if (depth + JsonExtent.depth(node) > Json.MAX_DEPTH) {
                 throw WireReader.malformed("the object is nested deeper than " + Json.MAX_DEPTH + " levels");
             }
             return node;

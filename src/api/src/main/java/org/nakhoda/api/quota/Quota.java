@@ -2,7 +2,7 @@ package org.nakhoda.api.quota;
 
 import java.time.Instant;
 import java.util.List;
-import org.nakhoda.api.catalogue.Tree;
+import org.nakhoda.api.catalogue.JsonTree;
 import org.nakhoda.api.quantity.ResourceList;
 import tools.jackson.databind.JsonNode;
 
@@ -12,14 +12,14 @@ import tools.jackson.databind.JsonNode;
  * @param hard what the controller has taken over into the status; nothing else is enforced
  * @param used what is counted so far
  */
-public record Quota(String name, ResourceList hard, ResourceList used, List<Scope> scopes) {
+public record Quota(String name, ResourceList hard, ResourceList used, List<QuotaScope> scopes) {
     public static Quota of(JsonNode quota) {
         JsonNode status = quota.path("status");
         return new Quota(
-                Tree.text(quota, "metadata", "name"),
+                JsonTree.text(quota, "metadata", "name"),
                 ResourceList.of(status.path("hard")),
                 ResourceList.of(status.path("used")),
-                Scope.listOf(quota.path("spec")));
+                QuotaScope.listOf(quota.path("spec")));
     }
 
     /** The same quota, with what is wanted as bounds already. */
@@ -36,16 +36,16 @@ public record Quota(String name, ResourceList hard, ResourceList used, List<Scop
     }
 
     /** Whether this quota bounds what such an object uses. */
-    public boolean covers(Measure measure, JsonNode object) {
+    public boolean covers(QuotaEvaluator measure, JsonNode object) {
         return hard.names().stream().anyMatch(measure::counts) && inScope(measure, object);
     }
 
-    private boolean inScope(Measure measure, JsonNode object) {
+    private boolean inScope(QuotaEvaluator measure, JsonNode object) {
         return scopes.stream().allMatch(scope -> measure.inScope(scope, object));
     }
 
     /** What an object counts for in this quota; empty if nothing. */
-    public ResourceList usage(Measure measure, JsonNode object, Instant now) {
+    public ResourceList usage(QuotaEvaluator measure, JsonNode object, Instant now) {
         return covers(measure, object) ? measure.usage(object, now).only(hard::has) : ResourceList.EMPTY;
     }
 }

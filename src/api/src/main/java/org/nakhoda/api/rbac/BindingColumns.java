@@ -3,7 +3,7 @@ package org.nakhoda.api.rbac;
 import java.util.StringJoiner;
 import org.nakhoda.api.catalogue.Column;
 import org.nakhoda.api.catalogue.Columns;
-import org.nakhoda.api.catalogue.Tree;
+import org.nakhoda.api.catalogue.JsonTree;
 import tools.jackson.databind.node.ObjectNode;
 
 /** The columns of {@code kubectl get rolebindings} and {@code clusterrolebindings}. */
@@ -16,7 +16,7 @@ final class BindingColumns {
             Columns.text(
                     "Role",
                     "The role that it gives",
-                    b -> Tree.text(b.path("roleRef"), "kind") + "/" + Tree.text(b.path("roleRef"), "name")),
+                    b -> JsonTree.text(b.path("roleRef"), "kind") + "/" + JsonTree.text(b.path("roleRef"), "name")),
             Columns.AGE,
             Columns.wide("Users", "Users that have the role", b -> subjects(b, "User")),
             Columns.wide("Groups", "Groups that have the role", b -> subjects(b, "Group")),
@@ -26,10 +26,10 @@ final class BindingColumns {
 
     private static String subjects(ObjectNode binding, String kind) {
         StringJoiner names = new StringJoiner(", ");
-        for (ObjectNode subject : Tree.objects(binding, "subjects")) {
-            if (Tree.text(subject, "kind").equals(kind)) {
-                String namespace = Tree.text(subject, "namespace");
-                String name = Tree.text(subject, "name");
+        for (ObjectNode subject : JsonTree.objects(binding, "subjects")) {
+            if (JsonTree.text(subject, "kind").equals(kind)) {
+                String namespace = JsonTree.text(subject, "namespace");
+                String name = JsonTree.text(subject, "name");
                 names.add(namespace.isEmpty() ? name : namespace + "/" + name);
             }
         }

@@ -1,13 +1,13 @@
 package org.nakhoda.api.rbac;
 
 import java.util.List;
+import org.nakhoda.api.catalogue.JsonTree;
 import org.nakhoda.api.catalogue.ObjectStrategy;
 import org.nakhoda.api.catalogue.Scope;
-import org.nakhoda.api.catalogue.Tree;
 import org.nakhoda.api.validation.FieldErrors;
 import org.nakhoda.api.validation.FieldPath;
-import org.nakhoda.api.validation.Names;
-import org.nakhoda.api.validation.Values;
+import org.nakhoda.api.validation.NameValidation;
+import org.nakhoda.api.validation.ValueValidation;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -20,7 +20,7 @@ final class BindingStrategy extends ObjectStrategy {
     private final List<String> roleKinds;
 
     BindingStrategy(Scope scope, List<String> roleKinds) {
-        super(scope, Shape.PLAIN, Names::pathSegment);
+        super(scope, Shape.PLAIN, NameValidation::pathSegment);
         this.scope = scope;
         this.roleKinds = roleKinds;
     }
@@ -28,12 +28,12 @@ final class BindingStrategy extends ObjectStrategy {
     @Override
     public void setDefaults(ObjectNode binding) {
         if (binding.get("roleRef") instanceof ObjectNode role) {
-            Tree.defaultText(role, "apiGroup", RBAC);
+            JsonTree.defaultText(role, "apiGroup", RBAC);
         }
-        for (ObjectNode subject : Tree.objects(binding, "subjects")) {
-            String kind = Tree.text(subject, "kind");
+        for (ObjectNode subject : JsonTree.objects(binding, "subjects")) {
+            String kind = JsonTree.text(subject, "kind");
             if (kind.equals("User") || kind.equals("Group")) {
-                Tree.defaultText(subject, "apiGroup", RBAC);
+                JsonTree.defaultText(subject, "apiGroup", RBAC);
             }
         }
     }
@@ -42,26 +42,26 @@ final class BindingStrategy extends ObjectStrategy {
     public void validate(ObjectNode binding, FieldErrors errors) {
         super.validate(binding, errors);
         JsonNode role = binding.path("roleRef");
-        if (!Tree.text(role, "apiGroup").equals(RBAC)) {
+        if (!JsonTree.text(role, "apiGroup").equals(RBAC)) {
             errors.notSupported(ROLE_REF.child("apiGroup"), role.path("apiGroup"), List.of(RBAC));
         }
-        if (!roleKinds.contains(Tree.text(role, "kind"))) {
+        if (!roleKinds.contains(JsonTree.text(role, "kind"))) {
             errors.notSupported(ROLE_REF.child("kind"), role.path("kind"), roleKinds);
         }
-        if (Values.required(role, "name", ROLE_REF, errors)) {
-            String fault = Names.pathSegment(Tree.text(role, "name"));
+        if (ValueValidation.required(role, "name", ROLE_REF, errors)) {
+            String fault = NameValidation.pathSegment(JsonTree.text(role, "name"));
             if (fault != null) {
                 errors.invalid(ROLE_REF.child("name"), role.path("name"), fault);
             }
         }
         int index = 0;
-        for (ObjectNode subject : Tree.objects(binding, "subjects")) {
+        for (ObjectNode subject : JsonTree.objects(binding, "subjects")) {
             FieldPath at = FieldPath.of("subjects").index(index++);
-            Values.required(subject, "name", at, errors);
-            switch (Tree.text(subject, "kind")) {
+            ValueValidation.required(subject, "name", at, errors);
+            switch (JsonTree.text(subject, "kind")) {
                 case "ServiceAccount" -> account(subject, at, errors);
                 case "User", "Group" -> {
-                    if (!Tree.text(subject, "apiGroup").equals(RBAC)) {
+                    if (!JsonTree.text(subject, "apiGroup").equals(RBAC)) {
                         errors.notSupported(at.child("apiGroup"), subject.path("apiGroup"), List.of(RBAC));
                     }
                 }
@@ -82,16 +82,16 @@ final class BindingStrategy extends ObjectStrategy {
 
     /** Whose namespace is left out is an account of the binding's own, if that has one. */
     private void account(ObjectNode subject, FieldPath path, FieldErrors errors) {
-        String name = Tree.text(subject, "name");
-        String fault = name.isEmpty() ? null : Names.subdomain(name);
+        String name = JsonTree.text(subject, "name");
+        String fault = name.isEmpty() ? null : NameValidation.subdomain(name);
         if (fault != null) {
             errors.invalid(path.child("name"), name, fault);
         }
-        if (!Tree.text(subject, "apiGroup").isEmpty()) {
+        if (!JsonTree.text(subject, "apiGroup").isEmpty()) {
             errors.notSupported(path.child("apiGroup"), subject.path("apiGroup"), List.of(""));
         }
         if (scope == Scope.CLUSTER) {
-            Values.required(subject, "namespace", path, errors);
+            ValueValidation.required(subject, "namespace", path, errors);
         }
     }
 }

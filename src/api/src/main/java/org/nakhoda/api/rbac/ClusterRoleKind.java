@@ -1,9 +1,9 @@
 package org.nakhoda.api.rbac;
 
 import org.nakhoda.api.catalogue.Columns;
+import org.nakhoda.api.catalogue.JsonTree;
 import org.nakhoda.api.catalogue.ResourceType;
 import org.nakhoda.api.catalogue.Scope;
-import org.nakhoda.api.catalogue.Tree;
 import org.nakhoda.api.schema.BuiltinSchemas;
 
 /** Permissions in the whole cluster. */
@@ -22,7 +22,7 @@ public final class ClusterRoleKind {
                         Columns.text(
                                         "Created At",
                                         "Time of creation",
-                                        o -> Tree.text(o, "metadata", "creationTimestamp"))
+                                        o -> JsonTree.text(o, "metadata", "creationTimestamp"))
                                 .as("date"))
                 .build();
     }

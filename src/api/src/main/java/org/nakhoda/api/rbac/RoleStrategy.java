@@ -1,12 +1,12 @@
 package org.nakhoda.api.rbac;
 
+import org.nakhoda.api.catalogue.JsonTree;
 import org.nakhoda.api.catalogue.ObjectStrategy;
 import org.nakhoda.api.catalogue.Scope;
-import org.nakhoda.api.catalogue.Tree;
 import org.nakhoda.api.core.SelectorValidation;
 import org.nakhoda.api.validation.FieldErrors;
 import org.nakhoda.api.validation.FieldPath;
-import org.nakhoda.api.validation.Names;
+import org.nakhoda.api.validation.NameValidation;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -15,13 +15,13 @@ final class RoleStrategy extends ObjectStrategy {
     private final boolean namespaced;
 
     RoleStrategy(Scope scope) {
-        super(scope, Shape.PLAIN, Names::pathSegment);
+        super(scope, Shape.PLAIN, NameValidation::pathSegment);
         this.namespaced = scope == Scope.NAMESPACED;
     }
 
     @Override
     public void setDefaults(ObjectNode role) {
-        if (Tree.absent(role, "rules")) {
+        if (JsonTree.absent(role, "rules")) {
             role.putArray("rules");
         }
     }
@@ -32,11 +32,11 @@ final class RoleStrategy extends ObjectStrategy {
         JsonNode aggregation = role.path("aggregationRule");
         if (aggregation.isObject()) {
             FieldPath path = FieldPath.of("aggregationRule").child("clusterRoleSelectors");
-            if (Tree.isEmpty(aggregation.path("clusterRoleSelectors"))) {
+            if (JsonTree.isEmpty(aggregation.path("clusterRoleSelectors"))) {
                 errors.required(path, "at least one clusterRoleSelector required if aggregationRule is non-nil");
             }
             int position = 0;
-            for (ObjectNode selector : Tree.objects(aggregation, "clusterRoleSelectors")) {
+            for (ObjectNode selector : JsonTree.objects(aggregation, "clusterRoleSelectors")) {
                 FieldErrors faults = new FieldErrors();
                 SelectorValidation.selector(selector, path.index(position), faults);
                 if (!faults.isEmpty()) {
@@ -47,16 +47,16 @@ final class RoleStrategy extends ObjectStrategy {
             }
         }
         int index = 0;
-        for (ObjectNode rule : Tree.objects(role, "rules")) {
+        for (ObjectNode rule : JsonTree.objects(role, "rules")) {
             FieldPath at = FieldPath.of("rules").index(index++);
             atLeastOne(rule, "verbs", "verbs must contain at least one value", at, errors);
             JsonNode urls = rule.path("nonResourceURLs");
-            if (!Tree.isEmpty(urls)) {
+            if (!JsonTree.isEmpty(urls)) {
                 if (namespaced) {
                     errors.invalid(
                             at.child("nonResourceURLs"), urls, "namespaced rules cannot apply to non-resource URLs");
                 }
-                if (!Tree.isEmpty(rule.path("apiGroups")) || !Tree.isEmpty(rule.path("resources"))) {
+                if (!JsonTree.isEmpty(rule.path("apiGroups")) || !JsonTree.isEmpty(rule.path("resources"))) {
                     errors.invalid(
                             at.child("nonResourceURLs"),
                             urls,
@@ -70,7 +70,7 @@ final class RoleStrategy extends ObjectStrategy {
     }
 
     private static void atLeastOne(ObjectNode rule, String list, String detail, FieldPath path, FieldErrors errors) {
-        if (Tree.isEmpty(rule.path(list))) {
+        if (JsonTree.isEmpty(rule.path(list))) {
             errors.required(path.child(list), detail);
         }
     }

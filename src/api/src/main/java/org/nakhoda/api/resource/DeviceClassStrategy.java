@@ -1,11 +1,11 @@
 package org.nakhoda.api.resource;
 
+import org.nakhoda.api.catalogue.JsonTree;
 import org.nakhoda.api.catalogue.ObjectStrategy;
 import org.nakhoda.api.catalogue.Scope;
-import org.nakhoda.api.catalogue.Tree;
 import org.nakhoda.api.validation.FieldErrors;
 import org.nakhoda.api.validation.FieldPath;
-import org.nakhoda.api.validation.Names;
+import org.nakhoda.api.validation.NameValidation;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -14,17 +14,17 @@ final class DeviceClassStrategy extends ObjectStrategy {
     private static final FieldPath SPEC = FieldPath.of("spec");
 
     DeviceClassStrategy() {
-        super(Scope.CLUSTER, Shape.SPEC, Names::subdomain);
+        super(Scope.CLUSTER, Shape.SPEC, NameValidation::subdomain);
     }
 
     @Override
     public void validate(ObjectNode deviceClass, FieldErrors errors) {
         super.validate(deviceClass, errors);
         JsonNode spec = deviceClass.path("spec");
-        DeviceRequests.selectors(spec.path("selectors"), SPEC.child("selectors"), errors);
-        DeviceClaims.configurations(
-                spec.path("config"), DeviceClaims.MOST_CONFIGURATIONS, null, SPEC.child("config"), errors);
-        if (spec.has("extendedResourceName") && !isExtended(Tree.text(spec, "extendedResourceName"))) {
+        DeviceRequestValidation.selectors(spec.path("selectors"), SPEC.child("selectors"), errors);
+        DeviceClaimValidation.configurations(
+                spec.path("config"), DeviceClaimValidation.MOST_CONFIGURATIONS, null, SPEC.child("config"), errors);
+        if (spec.has("extendedResourceName") && !isExtended(JsonTree.text(spec, "extendedResourceName"))) {
             errors.invalid(
                     SPEC.child("extendedResourceName"),
                     spec.path("extendedResourceName"),
@@ -37,6 +37,6 @@ final class DeviceClassStrategy extends ObjectStrategy {
         return name.indexOf('/') > 0
                 && !name.contains("kubernetes.io/")
                 && !name.startsWith("requests.")
-                && Names.qualified("requests." + name) == null;
+                && NameValidation.qualified("requests." + name) == null;
     }
 }

@@ -1,12 +1,12 @@
 package org.nakhoda.api.resource;
 
 import java.util.regex.Pattern;
-import org.nakhoda.api.catalogue.Tree;
+import org.nakhoda.api.catalogue.JsonTree;
 import org.nakhoda.api.storage.DriverNames;
 import org.nakhoda.api.validation.FieldErrors;
 import org.nakhoda.api.validation.FieldPath;
-import org.nakhoda.api.validation.Names;
-import org.nakhoda.api.validation.Values;
+import org.nakhoda.api.validation.NameValidation;
+import org.nakhoda.api.validation.ValueValidation;
 import tools.jackson.databind.JsonNode;
 
 /** The names by which devices, and what is said of them, are told apart. */
@@ -18,11 +18,11 @@ final class DeviceNames {
 
     /** A field that has a label. */
     static void label(JsonNode parent, String field, FieldPath path, FieldErrors errors) {
-        label(Tree.text(parent, field), path.child(field), errors);
+        label(JsonTree.text(parent, field), path.child(field), errors);
     }
 
     static void label(String name, FieldPath path, FieldErrors errors) {
-        String fault = Names.label(name);
+        String fault = NameValidation.label(name);
         if (fault != null) {
             errors.invalid(path, name, fault);
         }
@@ -49,7 +49,7 @@ final class DeviceNames {
 
     /** The same where a driver has to be named. */
     static void fullyQualified(JsonNode parent, String field, FieldPath path, FieldErrors errors) {
-        String name = Tree.text(parent, field);
+        String name = JsonTree.text(parent, field);
         qualified(name, path.child(field), errors);
         if (name.indexOf('/') < 0) {
             errors.invalid(path.child(field), name, "must name a driver before a slash, such as example.com/" + name);
@@ -57,15 +57,15 @@ final class DeviceNames {
     }
 
     static void pool(JsonNode parent, String field, FieldPath path, FieldErrors errors) {
-        if (!Values.required(parent, field, path, errors)) {
+        if (!ValueValidation.required(parent, field, path, errors)) {
             return;
         }
-        String pool = Tree.text(parent, field);
-        if (pool.length() > Names.SUBDOMAIN_LENGTH) {
-            errors.tooLong(path.child(field), Names.SUBDOMAIN_LENGTH);
+        String pool = JsonTree.text(parent, field);
+        if (pool.length() > NameValidation.SUBDOMAIN_LENGTH) {
+            errors.tooLong(path.child(field), NameValidation.SUBDOMAIN_LENGTH);
         }
         for (String part : pool.split("/", -1)) {
-            String fault = Names.subdomain(part);
+            String fault = NameValidation.subdomain(part);
             if (fault != null) {
                 errors.invalid(path.child(field), part, fault);
             }
@@ -74,7 +74,7 @@ final class DeviceNames {
 
     /** Keys of conditions and taints. */
     static void key(String key, FieldPath path, FieldErrors errors) {
-        String fault = Names.qualified(key);
+        String fault = NameValidation.qualified(key);
         if (fault != null) {
             errors.invalid(path, key, fault);
         }

@@ -2,8 +2,8 @@ package org.nakhoda.api.resource;
 
 import java.util.StringJoiner;
 import org.nakhoda.api.catalogue.Columns;
+import org.nakhoda.api.catalogue.JsonTree;
 import org.nakhoda.api.catalogue.ResourceType;
-import org.nakhoda.api.catalogue.Tree;
 import org.nakhoda.api.schema.BuiltinSchemas;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
@@ -40,7 +40,7 @@ public final class ResourceClaimKind {
             states.add("pending");
         } else if (allocated) {
             states.add("allocated");
-            if (!Tree.isEmpty(status.path("reservedFor"))) {
+            if (!JsonTree.isEmpty(status.path("reservedFor"))) {
                 states.add("reserved");
             }
         }

@@ -5,7 +5,7 @@ import java.util.List;
 import org.nakhoda.api.catalogue.ObjectStrategy;
 import org.nakhoda.api.validation.FieldErrors;
 import org.nakhoda.api.validation.FieldPath;
-import org.nakhoda.api.validation.Values;
+import org.nakhoda.api.validation.ValueValidation;
 import tools.jackson.databind.node.ObjectNode;
 
 /** What is special about claims to devices: they never change; what they were given is their status. */
@@ -23,30 +23,30 @@ final class ResourceClaimStrategy extends ObjectStrategy {
 
     @Override
     public void setDefaults(ObjectNode claim) {
-        DeviceClaims.setDefaults(claim.path("spec"));
+        DeviceClaimValidation.setDefaults(claim.path("spec"));
     }
 
     @Override
     public void validate(ObjectNode claim, FieldErrors errors) {
         super.validate(claim, errors);
-        DeviceClaims.validate(claim.path("spec"), SPEC, errors);
+        DeviceClaimValidation.validate(claim.path("spec"), SPEC, errors);
     }
 
     @Override
     public void validateUpdate(ObjectNode claim, ObjectNode old, FieldErrors errors) {
         super.validateUpdate(claim, old, errors);
-        Values.immutable(claim, old, "spec", FieldPath.ROOT, errors);
+        ValueValidation.immutable(claim, old, "spec", FieldPath.ROOT, errors);
     }
 
     @Override
     public void prepareForStatusUpdate(ObjectNode claim, ObjectNode old, Instant now) {
         super.prepareForStatusUpdate(claim, old, now);
-        ClaimStatus.forgetDeallocated(claim, old);
+        ClaimStatusValidation.forgetDeallocated(claim, old);
     }
 
     @Override
     public void validateStatusUpdate(ObjectNode claim, ObjectNode old, FieldErrors errors) {
         super.validateStatusUpdate(claim, old, errors);
-        ClaimStatus.validate(claim, old, errors);
+        ClaimStatusValidation.validate(claim, old, errors);
     }
 }

@@ -4,7 +4,7 @@ import org.nakhoda.api.catalogue.ObjectStrategy;
 import org.nakhoda.api.validation.FieldErrors;
 import org.nakhoda.api.validation.FieldPath;
 import org.nakhoda.api.validation.MetadataValidation;
-import org.nakhoda.api.validation.Values;
+import org.nakhoda.api.validation.ValueValidation;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -18,7 +18,7 @@ final class ResourceClaimTemplateStrategy extends ObjectStrategy {
 
     @Override
     public void setDefaults(ObjectNode template) {
-        DeviceClaims.setDefaults(template.path("spec").path("spec"));
+        DeviceClaimValidation.setDefaults(template.path("spec").path("spec"));
     }
 
     @Override
@@ -27,12 +27,12 @@ final class ResourceClaimTemplateStrategy extends ObjectStrategy {
         JsonNode metadata = template.path("spec").path("metadata");
         MetadataValidation.labels(metadata.path("labels"), SPEC.child("metadata", "labels"), errors);
         MetadataValidation.annotations(metadata.path("annotations"), SPEC.child("metadata", "annotations"), errors);
-        DeviceClaims.validate(template.path("spec").path("spec"), SPEC.child("spec"), errors);
+        DeviceClaimValidation.validate(template.path("spec").path("spec"), SPEC.child("spec"), errors);
     }
 
     @Override
     public void validateUpdate(ObjectNode template, ObjectNode old, FieldErrors errors) {
         super.validateUpdate(template, old, errors);
-        Values.immutable(template, old, "spec", FieldPath.ROOT, errors);
+        ValueValidation.immutable(template, old, "spec", FieldPath.ROOT, errors);
     }
 }

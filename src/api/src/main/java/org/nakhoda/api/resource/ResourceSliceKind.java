@@ -1,8 +1,8 @@
 package org.nakhoda.api.resource;
 
 import org.nakhoda.api.catalogue.Columns;
+import org.nakhoda.api.catalogue.JsonTree;
 import org.nakhoda.api.catalogue.ResourceType;
-import org.nakhoda.api.catalogue.Tree;
 import org.nakhoda.api.schema.BuiltinSchemas;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -16,22 +16,22 @@ public final class ResourceSliceKind {
                 .clusterScoped()
                 .schema(BuiltinSchemas.of("io.k8s.api.resource.v1.ResourceSlice"))
                 .strategy(new ResourceSliceStrategy())
-                .selectable("spec.nodeName", o -> Tree.text(o, "spec", "nodeName"))
-                .selectable("spec.driver", o -> Tree.text(o, "spec", "driver"))
+                .selectable("spec.nodeName", o -> JsonTree.text(o, "spec", "nodeName"))
+                .selectable("spec.driver", o -> JsonTree.text(o, "spec", "driver"))
                 .columns(
                         Columns.NAME,
                         Columns.text("Node", "The node that has the devices", o -> node(o)),
-                        Columns.text("Driver", "The driver that offers them", o -> Tree.text(o, "spec", "driver")),
+                        Columns.text("Driver", "The driver that offers them", o -> JsonTree.text(o, "spec", "driver")),
                         Columns.text(
                                 "Pool",
                                 "The pool that they belong to",
-                                o -> Tree.text(o.path("spec").path("pool"), "name")),
+                                o -> JsonTree.text(o.path("spec").path("pool"), "name")),
                         Columns.AGE)
                 .build();
     }
 
     private static String node(ObjectNode slice) {
-        String name = Tree.text(slice, "spec", "nodeName");
+        String name = JsonTree.text(slice, "spec", "nodeName");
         return name.isEmpty() ? "<unset>" : name;
     }
 }

@@ -1,15 +1,15 @@
 package org.nakhoda.api.resource;
 
 import java.util.List;
+import org.nakhoda.api.catalogue.JsonTree;
 import org.nakhoda.api.catalogue.ObjectStrategy;
 import org.nakhoda.api.catalogue.Scope;
-import org.nakhoda.api.catalogue.Tree;
 import org.nakhoda.api.core.AffinityValidation;
 import org.nakhoda.api.storage.DriverNames;
 import org.nakhoda.api.validation.FieldErrors;
 import org.nakhoda.api.validation.FieldPath;
-import org.nakhoda.api.validation.Names;
-import org.nakhoda.api.validation.Values;
+import org.nakhoda.api.validation.NameValidation;
+import org.nakhoda.api.validation.ValueValidation;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -21,7 +21,7 @@ final class ResourceSliceStrategy extends ObjectStrategy {
     private static final int MOST_COUNTER_SETS = 8;
 
     ResourceSliceStrategy() {
-        super(Scope.CLUSTER, Shape.SPEC, Names::subdomain);
+        super(Scope.CLUSTER, Shape.SPEC, NameValidation::subdomain);
     }
 
     @Override
@@ -38,54 +38,54 @@ final class ResourceSliceStrategy extends ObjectStrategy {
         int most = devices.valueStream().anyMatch(ResourceSliceStrategy::isElaborate)
                 ? MOST_ELABORATE_DEVICES
                 : MOST_DEVICES;
-        if (Limits.holds(devices, most, SPEC.child("devices"), errors)) {
+        if (DraLimits.holds(devices, most, SPEC.child("devices"), errors)) {
             int index = 0;
-            for (ObjectNode device : Tree.objects(devices)) {
-                boolean placed = Tree.flag(spec, "perDeviceNodeSelection");
-                OfferedDevice.validate(device, placed, SPEC.child("devices").index(index++), errors);
+            for (ObjectNode device : JsonTree.objects(devices)) {
+                boolean placed = JsonTree.flag(spec, "perDeviceNodeSelection");
+                DeviceValidation.validate(device, placed, SPEC.child("devices").index(index++), errors);
             }
-            Limits.unique(devices, device -> Tree.text(device, "name"), SPEC.child("devices"), errors);
+            DraLimits.unique(devices, device -> JsonTree.text(device, "name"), SPEC.child("devices"), errors);
         }
         counters(spec.path("sharedCounters"), SPEC.child("sharedCounters"), errors);
     }
 
     /** Whether a scheduler has more to do for a device than to look at its attributes. */
     private static boolean isElaborate(JsonNode device) {
-        return !Tree.isEmpty(device.path("taints"))
-                || !Tree.isEmpty(device.path("consumesCounters"))
+        return !JsonTree.isEmpty(device.path("taints"))
+                || !JsonTree.isEmpty(device.path("consumesCounters"))
                 || device.path("attributes").valueStream().anyMatch(value -> value.valueStream()
                         .anyMatch(JsonNode::isArray));
     }
 
     private static void counters(JsonNode sets, FieldPath path, FieldErrors errors) {
-        if (!Limits.holds(sets, MOST_COUNTER_SETS, path, errors)) {
+        if (!DraLimits.holds(sets, MOST_COUNTER_SETS, path, errors)) {
             return;
         }
         int index = 0;
-        for (ObjectNode set : Tree.objects(sets)) {
+        for (ObjectNode set : JsonTree.objects(sets)) {
             FieldPath at = path.index(index++);
-            if (Values.required(set, "name", at, errors)) {
+            if (ValueValidation.required(set, "name", at, errors)) {
                 DeviceNames.label(set, "name", at, errors);
             }
-            OfferedDevice.counterMap(set, at, errors);
+            DeviceValidation.counterMap(set, at, errors);
         }
-        Limits.unique(sets, set -> Tree.text(set, "name"), path, errors);
+        DraLimits.unique(sets, set -> JsonTree.text(set, "name"), path, errors);
     }
 
     private static void pool(JsonNode pool, FieldPath path, FieldErrors errors) {
         DeviceNames.pool(pool, "name", path, errors);
-        if (Tree.number(pool, "resourceSliceCount", 0) <= 0) {
+        if (JsonTree.number(pool, "resourceSliceCount", 0) <= 0) {
             errors.invalid(
                     path.child("resourceSliceCount"), pool.path("resourceSliceCount"), "must be greater than zero");
         }
-        if (Tree.number(pool, "generation", 0) < 0) {
+        if (JsonTree.number(pool, "generation", 0) < 0) {
             errors.invalid(path.child("generation"), pool.path("generation"), "must be greater than or equal to zero");
         }
     }
 
     private static void where(JsonNode spec, FieldErrors errors) {
         if (spec.has("nodeName")) {
-            OfferedDevice.node(spec.path("nodeName"), SPEC.child("nodeName"), errors);
+            DeviceValidation.node(spec.path("nodeName"), SPEC.child("nodeName"), errors);
         }
         if (spec.path("nodeSelector").isObject()) {
             FieldPath path = SPEC.child("nodeSelector");
@@ -96,14 +96,14 @@ final class ResourceSliceStrategy extends ObjectStrategy {
             }
         }
         for (String flag : List.of("allNodes", "perDeviceNodeSelection")) {
-            if (spec.has(flag) && !Tree.flag(spec, flag)) {
+            if (spec.has(flag) && !JsonTree.flag(spec, flag)) {
                 errors.invalid(SPEC.child(flag), spec.path(flag), "must be either unset or set to true");
             }
         }
-        int ways = (Tree.text(spec, "nodeName").isEmpty() ? 0 : 1)
+        int ways = (JsonTree.text(spec, "nodeName").isEmpty() ? 0 : 1)
                 + (spec.path("nodeSelector").isObject() ? 1 : 0)
-                + (Tree.flag(spec, "allNodes") ? 1 : 0)
-                + (Tree.flag(spec, "perDeviceNodeSelection") ? 1 : 0);
+                + (JsonTree.flag(spec, "allNodes") ? 1 : 0)
+                + (JsonTree.flag(spec, "perDeviceNodeSelection") ? 1 : 0);
         String rule = "exactly one of `nodeName`, `nodeSelector`, `allNodes`, `perDeviceNodeSelection` is required";
         if (ways == 0) {
             errors.required(SPEC, rule);
@@ -117,8 +117,8 @@ final class ResourceSliceStrategy extends ObjectStrategy {
         super.validateUpdate(slice, old, errors);
         JsonNode spec = slice.path("spec");
         JsonNode before = old.path("spec");
-        Values.immutable(spec, before, "driver", SPEC, errors);
-        Values.immutable(spec, before, "nodeName", SPEC, errors);
-        Values.immutable(spec.path("pool"), before.path("pool"), "name", SPEC.child("pool"), errors);
+        ValueValidation.immutable(spec, before, "driver", SPEC, errors);
+        ValueValidation.immutable(spec, before, "nodeName", SPEC, errors);
+        ValueValidation.immutable(spec.path("pool"), before.path("pool"), "name", SPEC.child("pool"), errors);
     }
 }

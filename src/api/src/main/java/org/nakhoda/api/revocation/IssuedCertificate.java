@@ -5,7 +5,7 @@ import java.security.cert.X509Certificate;
 import java.time.Instant;
 import java.util.List;
 import org.nakhoda.api.catalogue.Columns;
-import org.nakhoda.api.catalogue.Tree;
+import org.nakhoda.api.catalogue.JsonTree;
 import org.nakhoda.api.json.Json;
 import org.nakhoda.api.masters.MasterKind;
 import org.nakhoda.api.x509.Subject;
@@ -52,17 +52,17 @@ public record IssuedCertificate(
         JsonNode spec = object.path("spec");
         return new IssuedCertificate(
                 Columns.name(object),
-                Tree.text(spec, "user"),
+                JsonTree.text(spec, "user"),
                 spec.path("groups")
                         .valueStream()
                         .map(group -> group.asString(""))
                         .toList(),
-                Columns.instant(Tree.text(spec, "issuedAt")),
-                Columns.instant(Tree.text(spec, "notAfter")),
-                Tree.text(spec, "requester"),
-                Tree.text(spec, "master"),
-                Tree.text(spec, "file"),
-                Tree.flag(spec, "inUse"));
+                Columns.instant(JsonTree.text(spec, "issuedAt")),
+                Columns.instant(JsonTree.text(spec, "notAfter")),
+                JsonTree.text(spec, "requester"),
+                JsonTree.text(spec, "master"),
+                JsonTree.text(spec, "file"),
+                JsonTree.flag(spec, "inUse"));
     }
 
     public IssuedCertificate usedBy(String masterName, String fileName) {

@@ -4,17 +4,17 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import org.nakhoda.api.catalogue.Columns;
+import org.nakhoda.api.catalogue.JsonTree;
 import org.nakhoda.api.catalogue.ObjectStrategy;
 import org.nakhoda.api.catalogue.ResourceType;
 import org.nakhoda.api.catalogue.Scope;
-import org.nakhoda.api.catalogue.Tree;
-import org.nakhoda.api.fieldmanager.Versions.Shape;
+import org.nakhoda.api.fieldmanager.ManagerVersions.Shape;
 import org.nakhoda.api.masters.MasterKind;
 import org.nakhoda.api.meta.GroupResource;
-import org.nakhoda.api.schema.OwnSchema;
+import org.nakhoda.api.schema.HandWrittenSchema;
 import org.nakhoda.api.schema.Schema;
 import org.nakhoda.api.validation.FieldErrors;
-import org.nakhoda.api.validation.Names;
+import org.nakhoda.api.validation.NameValidation;
 import tools.jackson.databind.node.ObjectNode;
 
 /** The declaration of {@link IssuedCertificate}. */
@@ -28,51 +28,53 @@ public final class IssuedCertificateKind {
 
     public static ResourceType declare() {
         Map<String, Schema> spec = new LinkedHashMap<>();
-        spec.put("user", OwnSchema.text("The subject's common name."));
-        spec.put("groups", OwnSchema.list("The subject's organizations.", OwnSchema.text("A group.")));
+        spec.put("user", HandWrittenSchema.text("The subject's common name."));
+        spec.put("groups", HandWrittenSchema.list("The subject's organizations.", HandWrittenSchema.text("A group.")));
         // text, because times are rounded to seconds and this one is compared with a revocation's
-        spec.put("issuedAt", OwnSchema.text("When it was signed, in RFC 3339."));
-        spec.put("notAfter", OwnSchema.time("When it expires. The object is deleted then."));
-        spec.put("requester", OwnSchema.text("The user who created the CertificateSigningRequest, if there was one."));
-        spec.put("master", OwnSchema.text("The master in whose pki directory it is or was."));
-        spec.put("file", OwnSchema.text("Its base name in that directory."));
-        spec.put("inUse", OwnSchema.flag("Whether it is still in that directory."));
+        spec.put("issuedAt", HandWrittenSchema.text("When it was signed, in RFC 3339."));
+        spec.put("notAfter", HandWrittenSchema.time("When it expires. The object is deleted then."));
+        spec.put(
+                "requester",
+                HandWrittenSchema.text("The user who created the CertificateSigningRequest, if there was one."));
+        spec.put("master", HandWrittenSchema.text("The master in whose pki directory it is or was."));
+        spec.put("file", HandWrittenSchema.text("Its base name in that directory."));
+        spec.put("inUse", HandWrittenSchema.flag("Whether it is still in that directory."));
         return ResourceType.of(MasterKind.GROUP, "v1", KIND)
                 .plural(RESOURCE.resource())
                 .clusterScoped()
-                .schema(OwnSchema.kind(
+                .schema(HandWrittenSchema.kind(
                         "org.nakhoda.v1." + KIND,
                         "A client certificate that the cluster issued, named by its serial number. The masters write these objects.",
-                        Map.of("spec", OwnSchema.object("The certificate.", spec))))
+                        Map.of("spec", HandWrittenSchema.object("The certificate.", spec))))
                 .strategy(new Rules())
                 .columns(
                         Columns.NAME,
-                        Columns.text("User", "The subject's common name", o -> Tree.text(o, "spec", "user")),
-                        Columns.text("Expires", "When it expires", o -> Tree.text(o, "spec", "notAfter")),
+                        Columns.text("User", "The subject's common name", o -> JsonTree.text(o, "spec", "user")),
+                        Columns.text("Expires", "When it expires", o -> JsonTree.text(o, "spec", "notAfter")),
                         Columns.text(
                                 "Master",
                                 "The master that has or had it",
-                                o -> Columns.orNone(Tree.text(o, "spec", "master"))),
+                                o -> Columns.orNone(JsonTree.text(o, "spec", "master"))),
                         Columns.AGE)
-                .selectable("spec.user", o -> Tree.text(o, "spec", "user"))
-                .selectable(IN_USE, o -> Boolean.toString(Tree.flag(o.path("spec"), "inUse")))
+                .selectable("spec.user", o -> JsonTree.text(o, "spec", "user"))
+                .selectable(IN_USE, o -> Boolean.toString(JsonTree.flag(o.path("spec"), "inUse")))
                 .build();
     }
 
     private static final class Rules extends ObjectStrategy {
         Rules() {
-            super(Scope.CLUSTER, Shape.PLAIN, Names::subdomain);
+            super(Scope.CLUSTER, Shape.PLAIN, NameValidation::subdomain);
         }
 
         @Override
         public void validate(ObjectNode object, FieldErrors errors) {
             super.validate(object, errors);
             RevocationKind.validateSerialNumber("metadata.name", Columns.name(object), errors);
-            if (Tree.text(object, "spec", "user").isEmpty()) {
+            if (JsonTree.text(object, "spec", "user").isEmpty()) {
                 errors.required("spec.user", "");
             }
             for (String field : List.of("issuedAt", "notAfter")) {
-                RevocationKind.validateTime(field, Tree.text(object, "spec", field), errors);
+                RevocationKind.validateTime(field, JsonTree.text(object, "spec", field), errors);
             }
         }
     }

@@ -5,17 +5,17 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.nakhoda.api.catalogue.Columns;
+import org.nakhoda.api.catalogue.JsonTree;
 import org.nakhoda.api.catalogue.ObjectStrategy;
 import org.nakhoda.api.catalogue.ResourceType;
 import org.nakhoda.api.catalogue.Scope;
-import org.nakhoda.api.catalogue.Tree;
-import org.nakhoda.api.fieldmanager.Versions.Shape;
+import org.nakhoda.api.fieldmanager.ManagerVersions.Shape;
 import org.nakhoda.api.masters.MasterKind;
 import org.nakhoda.api.meta.GroupResource;
-import org.nakhoda.api.schema.OwnSchema;
+import org.nakhoda.api.schema.HandWrittenSchema;
 import org.nakhoda.api.schema.Schema;
 import org.nakhoda.api.validation.FieldErrors;
-import org.nakhoda.api.validation.Names;
+import org.nakhoda.api.validation.NameValidation;
 import org.nakhoda.api.x509.Subject;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
@@ -34,33 +34,41 @@ public final class RevocationKind {
         Map<String, Schema> spec = new LinkedHashMap<>();
         spec.put(
                 "serialNumber",
-                OwnSchema.text("The certificate's serial number, in lower-case hexadecimal without leading zeros."));
+                HandWrittenSchema.text(
+                        "The certificate's serial number, in lower-case hexadecimal without leading zeros."));
         spec.put(
                 "user",
-                OwnSchema.text("The user whose certificates are revoked, as far as they were issued until revokedAt."));
-        spec.put("reason", OwnSchema.text("A note for other administrators."));
-        spec.put("revokedAt", OwnSchema.text("A time in RFC 3339. Defaults to the present, and is never later."));
+                HandWrittenSchema.text(
+                        "The user whose certificates are revoked, as far as they were issued until revokedAt."));
+        spec.put("reason", HandWrittenSchema.text("A note for other administrators."));
+        spec.put(
+                "revokedAt",
+                HandWrittenSchema.text("A time in RFC 3339. Defaults to the present, and is never later."));
         spec.put(
                 "expiresAt",
-                OwnSchema.time("When the object is deleted. Defaults to a time when its certificates have expired."));
+                HandWrittenSchema.time(
+                        "When the object is deleted. Defaults to a time when its certificates have expired."));
         return ResourceType.of(MasterKind.GROUP, "v1", KIND)
                 .plural(RESOURCE.resource())
                 .clusterScoped()
-                .schema(OwnSchema.kind(
+                .schema(HandWrittenSchema.kind(
                         "org.nakhoda.v1." + KIND,
                         "Makes masters and node agents reject client certificates. Deleting it makes them valid again.",
                         Map.of(
                                 "spec",
-                                OwnSchema.object("What is revoked: exactly one of serialNumber and user.", spec))))
+                                HandWrittenSchema.object(
+                                        "What is revoked: exactly one of serialNumber and user.", spec))))
                 .strategy(new Rules())
                 .columns(
                         Columns.NAME,
                         Columns.text(
                                 "User",
                                 "Whose certificates are revoked",
-                                o -> Columns.orNone(Tree.text(o, "spec", "user"))),
+                                o -> Columns.orNone(JsonTree.text(o, "spec", "user"))),
                         Columns.text(
-                                "Reason", "Why they are revoked", o -> Columns.orNone(Tree.text(o, "spec", "reason"))),
+                                "Reason",
+                                "Why they are revoked",
+                                o -> Columns.orNone(JsonTree.text(o, "spec", "reason"))),
                         Columns.AGE)
                 .build();
     }
@@ -79,15 +87,15 @@ public final class RevocationKind {
 
     private static final class Rules extends ObjectStrategy {
         Rules() {
-            super(Scope.CLUSTER, Shape.PLAIN, Names::subdomain);
+            super(Scope.CLUSTER, Shape.PLAIN, NameValidation::subdomain);
         }
 
         @Override
         public void validate(ObjectNode object, FieldErrors errors) {
             super.validate(object, errors);
             JsonNode spec = object.path("spec");
-            String serialNumber = Tree.text(spec, "serialNumber");
-            String user = Tree.text(spec, "user");
+            String serialNumber = JsonTree.text(spec, "serialNumber");
+            String user = JsonTree.text(spec, "user");
             if (serialNumber.isEmpty() == user.isEmpty()) {
                 errors.required("spec", "exactly one of serialNumber and user");
                 return;
@@ -101,12 +109,12 @@ public final class RevocationKind {
             if (!Columns.name(object).equals(name)) {
                 errors.invalid("metadata.name", Columns.name(object), "must be " + name + " for this spec");
             }
-            if (Tree.text(spec, "reason").length() > MAX_REASON) {
+            if (JsonTree.text(spec, "reason").length() > MAX_REASON) {
                 errors.tooLong("spec.reason", MAX_REASON);
             }
             for (String field : List.of("revokedAt", "expiresAt")) {
-                if (!Tree.text(spec, field).isEmpty()) {
-                    validateTime(field, Tree.text(spec, field), errors);
+                if (!JsonTree.text(spec, field).isEmpty()) {
+                    validateTime(field, JsonTree.text(spec, field), errors);
                 }
             }
         }

@@ -38,7 +38,7 @@ public enum DefaultPlugin {
     }
 
     /** Empty, and a fault of the field, if there is none of its name. */
-    static Optional<DefaultPlugin> named(Field name) {
+    static Optional<DefaultPlugin> named(ConfigField name) {
         String wanted =
                 name.oneOf(Stream.of(values()).map(DefaultPlugin::toString).toList(), null);
         return Stream.of(values()).filter(plugin -> plugin.text.equals(wanted)).findFirst();

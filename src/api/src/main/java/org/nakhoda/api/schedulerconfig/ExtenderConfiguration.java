@@ -34,7 +34,7 @@ public record ExtenderConfiguration(
         boolean ignorable) {
     private static final Pattern URL = Pattern.compile("https?://[\\w.:\\[\\]-]+(/[\\w./~-]*)?");
 
-    static ExtenderConfiguration read(Field stated) {
+    static ExtenderConfiguration read(ConfigField stated) {
         stated.only(
                 "urlPrefix",
                 "filterVerb",
@@ -54,7 +54,7 @@ public record ExtenderConfiguration(
         }
         List<String> managed = new ArrayList<>();
         List<String> ignored = new ArrayList<>();
-        for (Field one : stated.at("managedResources").items()) {
+        for (ConfigField one : stated.at("managedResources").items()) {
             String name = one.only("name", "ignoredByScheduler").at("name").text(null);
             managed.add(name);
             if (one.at("ignoredByScheduler").flag()) {
@@ -77,8 +77,8 @@ public record ExtenderConfiguration(
     }
 
     /** As in Kubernetes, {@code enableHTTPS} without an authority trusts whoever answers. */
-    private static JsonNode tls(Field extender) {
-        Field stated = extender.at("tlsConfig")
+    private static JsonNode tls(ConfigField extender) {
+        ConfigField stated = extender.at("tlsConfig")
                 .only("insecure", "certFile", "keyFile", "caFile", "certData", "keyData", "caData");
         for (String name : List.of("caFile", "certFile", "keyFile")) {
             if (stated.at(name).isSet() && !new File(stated.at(name).text(null)).canRead()) {

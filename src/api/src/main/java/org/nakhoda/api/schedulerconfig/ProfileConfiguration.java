@@ -18,7 +18,7 @@ public record ProfileConfiguration(
         String schedulerName,
         int percentageOfNodesToScore,
         Map<ExtensionPoint, Map<DefaultPlugin, Integer>> plugins,
-        Arguments arguments) {
+        PluginArguments arguments) {
     public static final String DEFAULT_NAME = "default-scheduler";
 
     private static final String MULTI_POINT = "multiPoint";
@@ -30,16 +30,16 @@ public record ProfileConfiguration(
     }
 
     /** @param ofExtenders resources that these look after */
-    static ProfileConfiguration read(Field profile, boolean alone, int percentage, List<String> ofExtenders) {
+    static ProfileConfiguration read(ConfigField profile, boolean alone, int percentage, List<String> ofExtenders) {
         profile.only("schedulerName", "percentageOfNodesToScore", "plugins", "pluginConfig");
         return new ProfileConfiguration(
                 profile.at("schedulerName").text(alone ? DEFAULT_NAME : null),
                 profile.at("percentageOfNodesToScore").number(0, 100, percentage),
                 plugins(profile.at("plugins")),
-                Arguments.read(profile.at("pluginConfig"), ofExtenders));
+                PluginArguments.read(profile.at("pluginConfig"), ofExtenders));
     }
 
-    private static Map<ExtensionPoint, Map<DefaultPlugin, Integer>> plugins(Field stated) {
+    private static Map<ExtensionPoint, Map<DefaultPlugin, Integer>> plugins(ConfigField stated) {
         stated.only(Stream.concat(
                         Stream.of(MULTI_POINT),
                         Stream.of(ExtensionPoint.values()).map(ExtensionPoint::field))
@@ -50,7 +50,7 @@ public record ProfileConfiguration(
         everywhere.putAll(enabled(stated.at(MULTI_POINT)));
         Map<ExtensionPoint, Map<DefaultPlugin, Integer>> all = new EnumMap<>(ExtensionPoint.class);
         for (ExtensionPoint point : ExtensionPoint.values()) {
-            Field here = stated.at(point.field());
+            ConfigField here = stated.at(point.field());
             Map<DefaultPlugin, Integer> plugins = enabled(here);
             plugins.keySet().stream().filter(plugin -> !plugin.serves(point)).forEach(plugin -> here.at("enabled")
                     .fault(plugin + " has nothing to do at this point"));
@@ -68,9 +68,9 @@ public record ProfileConfiguration(
         return all;
     }
 
-    private static Map<DefaultPlugin, Integer> enabled(Field set) {
+    private static Map<DefaultPlugin, Integer> enabled(ConfigField set) {
         Map<DefaultPlugin, Integer> plugins = new LinkedHashMap<>();
-        for (Field one : set.only("enabled", "disabled").at("enabled").items()) {
+        for (ConfigField one : set.only("enabled", "disabled").at("enabled").items()) {
             int weight = Math.max(1, one.only("name", "weight").at("weight").number(0, HEAVIEST, 1));
             DefaultPlugin.named(one.at("name")).ifPresent(plugin -> plugins.put(plugin, weight));
         }
@@ -78,7 +78,7 @@ public record ProfileConfiguration(
     }
 
     /** A name that is not known disables nothing, as in Kubernetes: files outlive plugins. */
-    private static Set<DefaultPlugin> disabled(Field set) {
+    private static Set<DefaultPlugin> disabled(ConfigField set) {
         List<String> names = set.at("disabled").items().stream()
                 .map(one -> one.only("name", "weight").at("name").text(null))
                 .toList();

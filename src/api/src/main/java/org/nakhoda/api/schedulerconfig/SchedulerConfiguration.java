@@ -23,7 +23,7 @@ public record SchedulerConfiguration(
     private static final String KIND = "KubeSchedulerConfiguration";
     private static final int LONGEST_BACKOFF_SECONDS = 86_400;
 
-    public static final SchedulerConfiguration DEFAULT = read(new Field(Json.object(), "", new ArrayList<>()));
+    public static final SchedulerConfiguration DEFAULT = read(new ConfigField(Json.object(), "", new ArrayList<>()));
 
     /** @throws InvalidSettingsException naming every fault of the file at once */
     public static SchedulerConfiguration of(Settings settings) {
@@ -41,9 +41,9 @@ public record SchedulerConfiguration(
 
     /** @throws InvalidSettingsException naming every fault at once */
     public static SchedulerConfiguration parse(String yaml) {
-        Field root;
+        ConfigField root;
         try {
-            root = new Field(Yaml.parse(yaml), "", new ArrayList<>());
+            root = new ConfigField(Yaml.parse(yaml), "", new ArrayList<>());
         } catch (YamlException e) {
             throw refusal(List.of(e.getMessage()));
         }
@@ -62,7 +62,7 @@ public record SchedulerConfiguration(
                 .toList());
     }
 
-    private static SchedulerConfiguration read(Field root) {
+    private static SchedulerConfiguration read(ConfigField root) {
         root.only(
                 "apiVersion",
                 "kind",
@@ -93,9 +93,10 @@ public record SchedulerConfiguration(
         List<String> theirs = extenders.stream()
                 .flatMap(extender -> extender.ignoredResources().stream())
                 .toList();
-        List<Field> stated = root.at("profiles").items();
+        List<ConfigField> stated = root.at("profiles").items();
         List<ProfileConfiguration> profiles = new ArrayList<>();
-        for (Field one : stated.isEmpty() ? List.of(new Field(Json.object(), "profiles[0]", root.faults())) : stated) {
+        for (ConfigField one :
+                stated.isEmpty() ? List.of(new ConfigField(Json.object(), "profiles[0]", root.faults())) : stated) {
             ProfileConfiguration profile = ProfileConfiguration.read(one, stated.size() <= 1, percentage, theirs);
             if (profiles.stream().anyMatch(other -> other.schedulerName().equals(profile.schedulerName()))) {
                 one.at("schedulerName").fault("another profile has this name");

@@ -1,16 +1,16 @@
 package org.nakhoda.api.scheduling;
 
-import static org.nakhoda.api.schema.OwnSchema.integer;
-import static org.nakhoda.api.schema.OwnSchema.list;
-import static org.nakhoda.api.schema.OwnSchema.object;
-import static org.nakhoda.api.schema.OwnSchema.text;
-import static org.nakhoda.api.schema.OwnSchema.time;
+import static org.nakhoda.api.schema.HandWrittenSchema.integer;
+import static org.nakhoda.api.schema.HandWrittenSchema.list;
+import static org.nakhoda.api.schema.HandWrittenSchema.object;
+import static org.nakhoda.api.schema.HandWrittenSchema.text;
+import static org.nakhoda.api.schema.HandWrittenSchema.time;
 
 import java.util.LinkedHashMap;
 import java.util.Map;
 import org.nakhoda.api.catalogue.ResourceType;
 import org.nakhoda.api.masters.MasterKind;
-import org.nakhoda.api.schema.OwnSchema;
+import org.nakhoda.api.schema.HandWrittenSchema;
 import org.nakhoda.api.schema.Schema;
 
 /** Why a pod waits, or is on its node: the body of pods/scheduling. */
@@ -25,7 +25,7 @@ public final class PodSchedulingKind {
         return ResourceType.of(MasterKind.GROUP, "v1", KIND)
                 .plural("podschedulings")
                 .subresourceOnly()
-                .schema(OwnSchema.kind(
+                .schema(HandWrittenSchema.kind(
                         "org.nakhoda.v1." + KIND,
                         "The scheduler's last decisions about a pod. The leading master keeps them in memory only.",
                         Map.of("decisions", list("The newest first. An update adds to them.", decision()))))
@@ -54,7 +54,7 @@ public final class PodSchedulingKind {
         Map<String, Schema> fields = new LinkedHashMap<>();
         fields.put("node", text("Its name."));
         fields.put("total", integer("The sum of its scores."));
-        fields.put("scores", OwnSchema.map("Each plugin's score, times the plugin's weight.", integer("")));
+        fields.put("scores", HandWrittenSchema.map("Each plugin's score, times the plugin's weight.", integer("")));
         return object("A node that the pod fits on.", fields);
     }
 

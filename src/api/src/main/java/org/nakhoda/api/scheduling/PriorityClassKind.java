@@ -1,8 +1,8 @@
 package org.nakhoda.api.scheduling;
 
 import org.nakhoda.api.catalogue.Columns;
+import org.nakhoda.api.catalogue.JsonTree;
 import org.nakhoda.api.catalogue.ResourceType;
-import org.nakhoda.api.catalogue.Tree;
 import org.nakhoda.api.schema.BuiltinSchemas;
 
 /** A name for a pod priority. */
@@ -18,17 +18,17 @@ public final class PriorityClassKind {
                 .strategy(new PriorityClassStrategy())
                 .columns(
                         Columns.NAME,
-                        Columns.number("Value", "The priority", o -> Tree.number(o, "value", 0)),
+                        Columns.number("Value", "The priority", o -> JsonTree.number(o, "value", 0)),
                         Columns.text(
                                         "Global-Default",
                                         "Whether pods without a class get it",
-                                        o -> Boolean.toString(Tree.flag(o, "globalDefault")))
+                                        o -> Boolean.toString(JsonTree.flag(o, "globalDefault")))
                                 .as("boolean"),
                         Columns.AGE,
                         Columns.text(
                                 "PreemptionPolicy",
                                 "Whether its pods may push others out",
-                                o -> Tree.text(o, "preemptionPolicy")))
+                                o -> JsonTree.text(o, "preemptionPolicy")))
                 .build();
     }
 }

@@ -1,18 +1,18 @@
 package org.nakhoda.api.scheduling;
 
-import static org.nakhoda.api.schema.OwnSchema.integer;
-import static org.nakhoda.api.schema.OwnSchema.list;
-import static org.nakhoda.api.schema.OwnSchema.object;
-import static org.nakhoda.api.schema.OwnSchema.text;
+import static org.nakhoda.api.schema.HandWrittenSchema.integer;
+import static org.nakhoda.api.schema.HandWrittenSchema.list;
+import static org.nakhoda.api.schema.HandWrittenSchema.object;
+import static org.nakhoda.api.schema.HandWrittenSchema.text;
 
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.TreeMap;
 import org.nakhoda.api.catalogue.Columns;
+import org.nakhoda.api.catalogue.JsonTree;
 import org.nakhoda.api.catalogue.ResourceType;
-import org.nakhoda.api.catalogue.Tree;
 import org.nakhoda.api.masters.MasterKind;
-import org.nakhoda.api.schema.OwnSchema;
+import org.nakhoda.api.schema.HandWrittenSchema;
 import org.nakhoda.api.schema.Schema;
 
 /** A question to the scheduler about a cluster that does not exist. It answers in the status, and changes nothing else. */
@@ -29,7 +29,7 @@ public final class WhatIfKind {
                 .plural(PLURAL)
                 .clusterScoped()
                 .subresources("status")
-                .schema(OwnSchema.kind(
+                .schema(HandWrittenSchema.kind(
                         "org.nakhoda.v1.WhatIf",
                         "What would become of the pods after a change. The scheduler answers once, and deletes it after ten minutes.",
                         new TreeMap<>(Map.of("spec", spec(), "status", status()))))
@@ -39,11 +39,11 @@ public final class WhatIfKind {
                         Columns.text(
                                 "Phase",
                                 "Answered or Failed",
-                                one -> Columns.orNone(Tree.text(one, "status", "phase"))),
+                                one -> Columns.orNone(JsonTree.text(one, "status", "phase"))),
                         Columns.number(
                                 "Waits",
                                 "How many pods would find no node",
-                                one -> Tree.number(one.path("status"), "waits", 0)),
+                                one -> JsonTree.number(one.path("status"), "waits", 0)),
                         Columns.AGE)
                 .build();
     }

@@ -1,13 +1,13 @@
 package org.nakhoda.api.scheduling;
 
 import java.util.List;
+import org.nakhoda.api.catalogue.JsonTree;
 import org.nakhoda.api.catalogue.ObjectStrategy;
 import org.nakhoda.api.catalogue.Scope;
-import org.nakhoda.api.catalogue.Tree;
 import org.nakhoda.api.validation.FieldErrors;
 import org.nakhoda.api.validation.FieldPath;
-import org.nakhoda.api.validation.Names;
-import org.nakhoda.api.validation.Values;
+import org.nakhoda.api.validation.NameValidation;
+import org.nakhoda.api.validation.ValueValidation;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -18,7 +18,7 @@ final class WhatIfStrategy extends ObjectStrategy {
     private static final int MOST_REPLICAS = 100_000;
 
     WhatIfStrategy() {
-        super(Scope.CLUSTER, Shape.STATUS, Names::subdomain);
+        super(Scope.CLUSTER, Shape.STATUS, NameValidation::subdomain);
     }
 
     @Override
@@ -31,22 +31,22 @@ final class WhatIfStrategy extends ObjectStrategy {
         if (spec.has("scale")) {
             JsonNode scale = spec.path("scale");
             FieldPath at = SPEC.child("scale");
-            if (Values.required(scale, "kind", at, errors)) {
-                Values.oneOf(scale, "kind", List.of("Deployment", "ReplicaSet", "StatefulSet"), at, errors);
+            if (ValueValidation.required(scale, "kind", at, errors)) {
+                ValueValidation.oneOf(scale, "kind", List.of("Deployment", "ReplicaSet", "StatefulSet"), at, errors);
             }
             for (String field : List.of("namespace", "name")) {
-                String fault = Names.subdomain(Tree.text(scale, field));
+                String fault = NameValidation.subdomain(JsonTree.text(scale, field));
                 if (fault != null) {
-                    errors.invalid(at.child(field), Tree.text(scale, field), fault);
+                    errors.invalid(at.child(field), JsonTree.text(scale, field), fault);
                 }
             }
-            Values.within(scale, "replicas", 0, MOST_REPLICAS, at, errors);
+            ValueValidation.within(scale, "replicas", 0, MOST_REPLICAS, at, errors);
         }
     }
 
     @Override
     public void validateUpdate(ObjectNode question, ObjectNode old, FieldErrors errors) {
         super.validateUpdate(question, old, errors);
-        Values.immutable(question, old, "spec", FieldPath.ROOT, errors);
+        ValueValidation.immutable(question, old, "spec", FieldPath.ROOT, errors);
     }
 }

@@ -23,7 +23,7 @@ import tools.jackson.databind.node.ObjectNode;
 public final class BuiltinSchemas {
     public static final String META = "io.k8s.apimachinery.pkg.apis.meta.v1.";
 
-    private static final ConcurrentMap<String, Definition> LOADED = new ConcurrentHashMap<>();
+    private static final ConcurrentMap<String, SchemaDefinition> LOADED = new ConcurrentHashMap<>();
 
     private BuiltinSchemas() {}
 
@@ -38,14 +38,14 @@ public final class BuiltinSchemas {
     }
 
     public static Optional<Schema> find(String name) {
-        Definition known = LOADED.get(name);
+        SchemaDefinition known = LOADED.get(name);
         if (known != null) {
             return Optional.of(known);
         }
         JsonNode fields = Structure.ALL.get(name);
         return fields == null
                 ? Optional.empty()
-                : Optional.of(LOADED.computeIfAbsent(name, n -> new Definition(n, (ObjectNode) fields)));
+                : Optional.of(LOADED.computeIfAbsent(name, n -> new SchemaDefinition(n, (ObjectNode) fields)));
     }
 
     /** Every packed definition's name, sorted. */

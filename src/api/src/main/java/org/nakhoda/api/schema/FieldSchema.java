@@ -17,7 +17,7 @@ final class FieldSchema implements Schema {
     private final String reference;
     private final Schema items;
     private final Schema values;
-    private final MergeFacts.Fact merge;
+    private final ListMergeStrategies.Fact merge;
     private final String mapType;
     private final JsonNode defaultValue;
     private final boolean omitsZero;
@@ -39,11 +39,11 @@ final class FieldSchema implements Schema {
         this.reference = reference;
         this.items = items;
         this.values = values;
-        this.merge = field.isEmpty() ? MergeFacts.NONE : MergeFacts.of(owner, field);
-        this.mapType = type == Type.ANY || StructureFacts.isAtomic(owner, field)
+        this.merge = field.isEmpty() ? ListMergeStrategies.NONE : ListMergeStrategies.of(owner, field);
+        this.mapType = type == Type.ANY || AtomicStructures.isAtomic(owner, field)
                 ? "atomic"
-                : StructureFacts.isGranular(owner, field) ? "granular" : null;
-        this.defaultValue = StructureFacts.defaultOf(owner, field);
+                : AtomicStructures.isGranular(owner, field) ? "granular" : null;
+        this.defaultValue = AtomicStructures.defaultOf(owner, field);
         this.omitsZero = omitsZero;
     }
 

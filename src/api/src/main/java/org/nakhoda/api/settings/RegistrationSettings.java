@@ -7,7 +7,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import org.nakhoda.api.validation.Names;
+import org.nakhoda.api.validation.NameValidation;
 import org.nakhoda.api.validation.NodeOwnedLabels;
 
 /** What an agent gives its Node beyond the standard labels. Whatever the API would reject is rejected here, before the start. */
@@ -65,6 +65,6 @@ public record RegistrationSettings(Map<String, String> labels, List<Taint> taint
     }
 
     private static boolean isLabel(String key, String value) {
-        return Names.qualified(key) == null && Names.labelValue(value) == null;
+        return NameValidation.qualified(key) == null && NameValidation.labelValue(value) == null;
     }
 }

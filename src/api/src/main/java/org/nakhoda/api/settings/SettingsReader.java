@@ -22,8 +22,8 @@ import org.nakhoda.api.quantity.Quantity;
 import org.nakhoda.api.settings.Settings.Database;
 import org.nakhoda.api.settings.Settings.MasterPorts;
 import org.nakhoda.api.settings.Settings.PortRange;
-import org.nakhoda.api.validation.Addresses;
-import org.nakhoda.api.validation.Names;
+import org.nakhoda.api.validation.AddressValidation;
+import org.nakhoda.api.validation.NameValidation;
 
 /** Reads each setting and remembers what is wrong with it. */
 final class SettingsReader {
@@ -48,7 +48,7 @@ final class SettingsReader {
     }
 
     Settings read() {
-        Networks networks = new Networks(faults);
+        NetworkSettingsReader networks = new NetworkSettingsReader(faults);
         List<IpRange> pods = networks.pods(text(Setting.CLUSTER_CIDR));
         int mask = number(Setting.NODE_CIDR_MASK, 8, 30);
         int maskIpv6 = number(Setting.NODE_CIDR_MASK_IPV6, 8, 126);
@@ -165,7 +165,8 @@ final class SettingsReader {
                 .map(name -> name.toLowerCase(Locale.ROOT))
                 .toList();
         for (String name : names) {
-            boolean dnsName = Names.subdomain(name.replaceFirst("^\\*\\.", "")) == null && !name.matches("[0-9.]+");
+            boolean dnsName =
+                    NameValidation.subdomain(name.replaceFirst("^\\*\\.", "")) == null && !name.matches("[0-9.]+");
             if (!dnsName && IpAddress.tryParse(name).isEmpty()) {
                 faults.add(
                         "tls-san: \"" + name + "\" is neither a DNS name nor an IP address; leave out scheme and port");
@@ -288,7 +289,8 @@ final class SettingsReader {
                 .toList();
         if (addresses.size() > 2
                 || addresses.size() == 2
-                        && !(Addresses.isIpv4(addresses.get(0)) && Addresses.isIpv6(addresses.get(1)))) {
+                        && !(AddressValidation.isIpv4(addresses.get(0))
+                                && AddressValidation.isIpv6(addresses.get(1)))) {
             faults.add("node-address: beside an IPv4 address there may be an IPv6 one after a comma, and no other");
         }
         return addresses;

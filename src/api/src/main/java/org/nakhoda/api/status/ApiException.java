@@ -91,7 +91,7 @@ public final class ApiException extends RuntimeException {
     }
 
     /** An object with faulty fields: 422, one cause a field. Kubernetes puts the kind, not the plural, in details. */
-    public static ApiException invalid(String group, String kind, String name, List<Cause> causes) {
+    public static ApiException invalid(String group, String kind, String name, List<StatusCause> causes) {
         String listed = causes.stream().map(c -> c.field() + ": " + c.message()).collect(Collectors.joining(", "));
         String message = (group.isEmpty() ? kind : kind + "." + group) + " \"" + name + "\" is invalid: "
                 + (causes.size() > 1 ? "[" + listed + "]" : listed);
@@ -100,9 +100,9 @@ public final class ApiException extends RuntimeException {
         return new ApiException(Reason.INVALID, message, details);
     }
 
-    private static ArrayNode array(List<Cause> causes) {
+    private static ArrayNode array(List<StatusCause> causes) {
         ArrayNode array = Json.array();
-        for (Cause cause : causes) {
+        for (StatusCause cause : causes) {
             ObjectNode entry = array.addObject().put("reason", cause.reason()).put("message", cause.message());
             if (!cause.field().isEmpty()) {
                 entry.put("field", cause.field());
@@ -112,7 +112,7 @@ public final class ApiException extends RuntimeException {
     }
 
     /** Server-side apply would change what others manage: 409, one cause a field and manager. */
-    public static ApiException applyConflict(String message, List<Cause> causes) {
+    public static ApiException applyConflict(String message, List<StatusCause> causes) {
         ObjectNode details = Json.object();
         details.set("causes", array(causes));
         return new ApiException(Reason.CONFLICT, message, details);
@@ -132,7 +132,7 @@ public final class ApiException extends RuntimeException {
     public static ApiException tryAgain(Reason reason, String message, int seconds, String cause) {
         ObjectNode details = seconds > 0 ? Json.object().put("retryAfterSeconds", seconds) : Json.object();
         ApiException refusal = new ApiException(reason, message, details);
-        return cause.isEmpty() ? refusal : refusal.because(new Cause(cause, message, ""));
+        return cause.isEmpty() ? refusal : refusal.because(new StatusCause(cause, message, ""));
     }
 
     /**
@@ -140,7 +140,7 @@ public final class ApiException extends RuntimeException {
      *
      * @param cause its field may be empty
      */
-    public ApiException because(Cause cause) {
+    public ApiException because(StatusCause cause) {
         ObjectNode caused = details == null ? Json.object() : details.deepCopy();
         caused.set("causes", array(List.of(cause)));
         return new ApiException(reason, getMessage(), caused, continueToken);

@@ -1,8 +1,8 @@
 package org.nakhoda.api.storage;
 
 import org.nakhoda.api.catalogue.Columns;
+import org.nakhoda.api.catalogue.JsonTree;
 import org.nakhoda.api.catalogue.ResourceType;
-import org.nakhoda.api.catalogue.Tree;
 import org.nakhoda.api.schema.BuiltinSchemas;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
@@ -23,17 +23,17 @@ public final class CsiDriverKind {
                         Columns.text(
                                         "AttachRequired",
                                         "Whether volumes are attached before they are mounted",
-                                        o -> Tree.scalar(o.path("spec").path("attachRequired")))
+                                        o -> JsonTree.scalar(o.path("spec").path("attachRequired")))
                                 .as("boolean"),
                         Columns.text(
                                         "PodInfoOnMount",
                                         "Whether the driver is told about the pod",
-                                        o -> Tree.scalar(o.path("spec").path("podInfoOnMount")))
+                                        o -> JsonTree.scalar(o.path("spec").path("podInfoOnMount")))
                                 .as("boolean"),
                         Columns.text(
                                         "StorageCapacity",
                                         "Whether the scheduler looks at capacity",
-                                        o -> Tree.scalar(o.path("spec").path("storageCapacity")))
+                                        o -> JsonTree.scalar(o.path("spec").path("storageCapacity")))
                                 .as("boolean"),
                         Columns.text(
                                 "TokenRequests",
@@ -42,7 +42,7 @@ public final class CsiDriverKind {
                         Columns.text(
                                         "RequiresRepublish",
                                         "Whether volumes are published again from time to time",
-                                        o -> Boolean.toString(Tree.flag(o.path("spec"), "requiresRepublish")))
+                                        o -> Boolean.toString(JsonTree.flag(o.path("spec"), "requiresRepublish")))
                                 .as("boolean"),
                         Columns.text(
                                 "Modes",

@@ -4,12 +4,12 @@ import java.time.Instant;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import org.nakhoda.api.catalogue.JsonTree;
 import org.nakhoda.api.catalogue.ObjectStrategy;
 import org.nakhoda.api.catalogue.Scope;
-import org.nakhoda.api.catalogue.Tree;
 import org.nakhoda.api.validation.FieldErrors;
 import org.nakhoda.api.validation.FieldPath;
-import org.nakhoda.api.validation.Values;
+import org.nakhoda.api.validation.ValueValidation;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -47,15 +47,15 @@ final class CsiDriverStrategy extends ObjectStrategy {
 
     @Override
     public void setDefaults(ObjectNode driver) {
-        ObjectNode spec = Tree.child(driver, "spec");
-        Tree.defaultFlag(spec, "attachRequired", true);
-        Tree.defaultFlag(spec, "podInfoOnMount", false);
-        Tree.defaultFlag(spec, "storageCapacity", false);
-        Tree.defaultFlag(spec, "requiresRepublish", false);
-        Tree.defaultFlag(spec, "seLinuxMount", false);
-        Tree.defaultChoice(spec, "fsGroupPolicy", "ReadWriteOnceWithFSType");
-        if (Tree.isEmpty(spec.path("volumeLifecycleModes"))) {
-            Tree.list(spec, "volumeLifecycleModes").add("Persistent");
+        ObjectNode spec = JsonTree.child(driver, "spec");
+        JsonTree.defaultFlag(spec, "attachRequired", true);
+        JsonTree.defaultFlag(spec, "podInfoOnMount", false);
+        JsonTree.defaultFlag(spec, "storageCapacity", false);
+        JsonTree.defaultFlag(spec, "requiresRepublish", false);
+        JsonTree.defaultFlag(spec, "seLinuxMount", false);
+        JsonTree.defaultChoice(spec, "fsGroupPolicy", "ReadWriteOnceWithFSType");
+        if (JsonTree.isEmpty(spec.path("volumeLifecycleModes"))) {
+            JsonTree.list(spec, "volumeLifecycleModes").add("Persistent");
         }
     }
 
@@ -63,7 +63,7 @@ final class CsiDriverStrategy extends ObjectStrategy {
     public void validate(ObjectNode driver, FieldErrors errors) {
         super.validate(driver, errors);
         JsonNode spec = driver.path("spec");
-        Values.oneOf(spec, "fsGroupPolicy", List.of("File", "None", "ReadWriteOnceWithFSType"), SPEC, errors);
+        ValueValidation.oneOf(spec, "fsGroupPolicy", List.of("File", "None", "ReadWriteOnceWithFSType"), SPEC, errors);
         for (JsonNode mode : spec.path("volumeLifecycleModes")) {
             if (!MODES.contains(mode.asString(""))) {
                 errors.notSupported(SPEC.child("volumeLifecycleModes"), mode, MODES);
@@ -71,12 +71,12 @@ final class CsiDriverStrategy extends ObjectStrategy {
         }
         Set<String> audiences = new HashSet<>();
         int index = 0;
-        for (ObjectNode token : Tree.objects(spec, "tokenRequests")) {
+        for (ObjectNode token : JsonTree.objects(spec, "tokenRequests")) {
             FieldPath at = SPEC.child("tokenRequests").index(index++);
-            if (!audiences.add(Tree.text(token, "audience"))) {
+            if (!audiences.add(JsonTree.text(token, "audience"))) {
                 errors.duplicate(at.child("audience"), token.path("audience"));
             }
-            long seconds = Tree.number(token, "expirationSeconds", LEAST_TOKEN_SECONDS);
+            long seconds = JsonTree.number(token, "expirationSeconds", LEAST_TOKEN_SECONDS);
             if (seconds < LEAST_TOKEN_SECONDS) {
                 errors.invalid(
                         at.child("expirationSeconds"),
@@ -89,7 +89,7 @@ final class CsiDriverStrategy extends ObjectStrategy {
                         "may not specify a duration larger than 2^32 seconds");
             }
         }
-        if (Tree.number(spec, "nodeAllocatableUpdatePeriodSeconds", 10) < 10) {
+        if (JsonTree.number(spec, "nodeAllocatableUpdatePeriodSeconds", 10) < 10) {
             errors.invalid(
                     SPEC.child("nodeAllocatableUpdatePeriodSeconds"),
                     spec.path("nodeAllocatableUpdatePeriodSeconds"),
@@ -100,7 +100,7 @@ final class CsiDriverStrategy extends ObjectStrategy {
     @Override
     public void validateUpdate(ObjectNode driver, ObjectNode old, FieldErrors errors) {
         super.validateUpdate(driver, old, errors);
-        Values.immutable(driver.path("spec"), old.path("spec"), "attachRequired", SPEC, errors);
-        Values.immutable(driver.path("spec"), old.path("spec"), "volumeLifecycleModes", SPEC, errors);
+        ValueValidation.immutable(driver.path("spec"), old.path("spec"), "attachRequired", SPEC, errors);
+        ValueValidation.immutable(driver.path("spec"), old.path("spec"), "volumeLifecycleModes", SPEC, errors);
     }
 }

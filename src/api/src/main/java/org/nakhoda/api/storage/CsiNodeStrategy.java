@@ -2,13 +2,13 @@ package org.nakhoda.api.storage;
 
 import java.util.HashSet;
 import java.util.Set;
+import org.nakhoda.api.catalogue.JsonTree;
 import org.nakhoda.api.catalogue.ObjectStrategy;
 import org.nakhoda.api.catalogue.Scope;
-import org.nakhoda.api.catalogue.Tree;
 import org.nakhoda.api.validation.FieldErrors;
 import org.nakhoda.api.validation.FieldPath;
-import org.nakhoda.api.validation.Names;
-import org.nakhoda.api.validation.Values;
+import org.nakhoda.api.validation.NameValidation;
+import org.nakhoda.api.validation.ValueValidation;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -18,7 +18,7 @@ final class CsiNodeStrategy extends ObjectStrategy {
     private static final int MOST_ID_BYTES = 256;
 
     CsiNodeStrategy() {
-        super(Scope.CLUSTER, Shape.PLAIN, Names::subdomain);
+        super(Scope.CLUSTER, Shape.PLAIN, NameValidation::subdomain);
     }
 
     @Override
@@ -26,18 +26,18 @@ final class CsiNodeStrategy extends ObjectStrategy {
         super.validate(node, errors);
         Set<String> names = new HashSet<>();
         int index = 0;
-        for (ObjectNode driver : Tree.objects(node.path("spec"), "drivers")) {
+        for (ObjectNode driver : JsonTree.objects(node.path("spec"), "drivers")) {
             FieldPath at = DRIVERS.index(index++);
             DriverNames.required(driver, "name", at, errors);
-            if (!names.add(Tree.text(driver, "name"))) {
+            if (!names.add(JsonTree.text(driver, "name"))) {
                 errors.duplicate(at.child("name"), driver.path("name"));
             }
-            if (Values.required(driver, "nodeID", at, errors)
-                    && Tree.text(driver, "nodeID").length() > MOST_ID_BYTES) {
+            if (ValueValidation.required(driver, "nodeID", at, errors)
+                    && JsonTree.text(driver, "nodeID").length() > MOST_ID_BYTES) {
                 errors.invalid(
                         at.child("nodeID"), driver.path("nodeID"), "must be " + MOST_ID_BYTES + " characters or less");
             }
-            Values.notNegative(driver.path("allocatable"), "count", at.child("allocatable"), errors);
+            ValueValidation.notNegative(driver.path("allocatable"), "count", at.child("allocatable"), errors);
             topology(driver.path("topologyKeys"), at, errors);
         }
     }
@@ -46,7 +46,7 @@ final class CsiNodeStrategy extends ObjectStrategy {
     private static void topology(JsonNode keys, FieldPath path, FieldErrors errors) {
         Set<String> seen = new HashSet<>();
         for (JsonNode key : keys) {
-            String fault = Names.qualified(key.asString(""));
+            String fault = NameValidation.qualified(key.asString(""));
             if (fault != null) {
                 errors.invalid(path, key, fault);
             } else if (!seen.add(key.asString(""))) {
@@ -58,12 +58,12 @@ final class CsiNodeStrategy extends ObjectStrategy {
     @Override
     public void validateUpdate(ObjectNode node, ObjectNode old, FieldErrors errors) {
         super.validateUpdate(node, old, errors);
-        for (ObjectNode driver : Tree.objects(node.path("spec"), "drivers")) {
-            for (ObjectNode before : Tree.objects(old.path("spec"), "drivers")) {
+        for (ObjectNode driver : JsonTree.objects(node.path("spec"), "drivers")) {
+            for (ObjectNode before : JsonTree.objects(old.path("spec"), "drivers")) {
                 boolean same = before.path("name").equals(driver.path("name"));
                 ObjectNode rest = driver.deepCopy();
-                Tree.carry(before, rest, "allocatable");
-                if (same && !Values.same(rest, before)) {
+                JsonTree.carry(before, rest, "allocatable");
+                if (same && !ValueValidation.same(rest, before)) {
                     errors.invalid(DRIVERS, driver, "field is immutable");
                 }
             }

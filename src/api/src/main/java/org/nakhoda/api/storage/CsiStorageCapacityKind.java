@@ -1,8 +1,8 @@
 package org.nakhoda.api.storage;
 
 import org.nakhoda.api.catalogue.Columns;
+import org.nakhoda.api.catalogue.JsonTree;
 import org.nakhoda.api.catalogue.ResourceType;
-import org.nakhoda.api.catalogue.Tree;
 import org.nakhoda.api.schema.BuiltinSchemas;
 
 /** How much a driver can still provide, and where. */
@@ -20,8 +20,8 @@ public final class CsiStorageCapacityKind {
                         Columns.text(
                                 "StorageClassName",
                                 "The storage class that the capacity is for",
-                                o -> Tree.text(o, "storageClassName")),
-                        Columns.text("Capacity", "What is left", o -> Tree.scalar(o.path("capacity"))))
+                                o -> JsonTree.text(o, "storageClassName")),
+                        Columns.text("Capacity", "What is left", o -> JsonTree.scalar(o.path("capacity"))))
                 .build();
     }
 }

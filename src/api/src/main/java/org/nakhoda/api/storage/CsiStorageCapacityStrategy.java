@@ -1,16 +1,16 @@
 package org.nakhoda.api.storage;
 
 import java.util.List;
+import org.nakhoda.api.catalogue.JsonTree;
 import org.nakhoda.api.catalogue.ObjectStrategy;
-import org.nakhoda.api.catalogue.Tree;
-import org.nakhoda.api.core.NodeLabels;
+import org.nakhoda.api.core.DeprecatedNodeLabels;
 import org.nakhoda.api.core.ResourceValidation;
 import org.nakhoda.api.core.SelectorValidation;
 import org.nakhoda.api.quantity.Quantity;
 import org.nakhoda.api.validation.FieldErrors;
 import org.nakhoda.api.validation.FieldPath;
-import org.nakhoda.api.validation.Names;
-import org.nakhoda.api.validation.Values;
+import org.nakhoda.api.validation.NameValidation;
+import org.nakhoda.api.validation.ValueValidation;
 import tools.jackson.databind.node.ObjectNode;
 
 /** What is special about capacities: what they are about stays, how much it is changes. */
@@ -22,8 +22,8 @@ final class CsiStorageCapacityStrategy extends ObjectStrategy {
     @Override
     public void validate(ObjectNode capacity, FieldErrors errors) {
         super.validate(capacity, errors);
-        String storageClass = Tree.text(capacity, "storageClassName");
-        String fault = Names.subdomain(storageClass);
+        String storageClass = JsonTree.text(capacity, "storageClassName");
+        String fault = NameValidation.subdomain(storageClass);
         if (fault != null) {
             errors.invalid("storageClassName", storageClass, fault);
         }
@@ -39,16 +39,16 @@ final class CsiStorageCapacityStrategy extends ObjectStrategy {
         super.validateUpdate(capacity, old, errors);
         // a selector of every node is another topology than none
         if (capacity.has("nodeTopology") == old.has("nodeTopology")) {
-            Values.immutable(capacity, old, "nodeTopology", FieldPath.ROOT, errors);
+            ValueValidation.immutable(capacity, old, "nodeTopology", FieldPath.ROOT, errors);
         } else {
             errors.invalid("nodeTopology", capacity.get("nodeTopology"), "field is immutable");
         }
-        Values.immutable(capacity, old, "storageClassName", FieldPath.ROOT, errors);
+        ValueValidation.immutable(capacity, old, "storageClassName", FieldPath.ROOT, errors);
     }
 
     @Override
     public List<String> warnings(ObjectNode capacity) {
-        return NodeLabels.ofExpressions(
+        return DeprecatedNodeLabels.ofExpressions(
                 capacity.path("nodeTopology").path("matchExpressions"),
                 FieldPath.of("nodeTopology").child("matchExpressions"));
     }

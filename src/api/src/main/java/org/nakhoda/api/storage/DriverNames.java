@@ -1,11 +1,11 @@
 package org.nakhoda.api.storage;
 
 import java.util.Locale;
-import org.nakhoda.api.catalogue.Tree;
+import org.nakhoda.api.catalogue.JsonTree;
 import org.nakhoda.api.validation.FieldErrors;
 import org.nakhoda.api.validation.FieldPath;
-import org.nakhoda.api.validation.Names;
-import org.nakhoda.api.validation.Values;
+import org.nakhoda.api.validation.NameValidation;
+import org.nakhoda.api.validation.ValueValidation;
 import tools.jackson.databind.JsonNode;
 
 /** Names of CSI drivers: DNS subdomains of at most 63 characters, whatever their case. */
@@ -18,13 +18,13 @@ public final class DriverNames {
     public static String fault(String name) {
         return name.length() > MOST_CHARACTERS
                 ? "must be no more than " + MOST_CHARACTERS + " characters"
-                : Names.subdomain(name.toLowerCase(Locale.ROOT));
+                : NameValidation.subdomain(name.toLowerCase(Locale.ROOT));
     }
 
     /** Absent or empty is a fault. */
     public static void required(JsonNode parent, String field, FieldPath path, FieldErrors errors) {
-        if (Values.required(parent, field, path, errors)) {
-            String fault = fault(Tree.text(parent, field));
+        if (ValueValidation.required(parent, field, path, errors)) {
+            String fault = fault(JsonTree.text(parent, field));
             if (fault != null) {
                 errors.invalid(path.child(field), parent.path(field), fault);
             }

@@ -2,8 +2,8 @@ package org.nakhoda.api.storage;
 
 import org.nakhoda.api.catalogue.Column;
 import org.nakhoda.api.catalogue.Columns;
+import org.nakhoda.api.catalogue.JsonTree;
 import org.nakhoda.api.catalogue.ResourceType;
-import org.nakhoda.api.catalogue.Tree;
 import org.nakhoda.api.schema.BuiltinSchemas;
 
 /** A way of providing volumes. */
@@ -25,17 +25,19 @@ public final class StorageClassKind {
                                 "Name of the class, marked if it is the default",
                                 0,
                                 (o, now) -> Columns.node(StorageClassStrategy.shownName(o))),
-                        Columns.text("Provisioner", "What provides the volumes", o -> Tree.text(o, "provisioner")),
+                        Columns.text("Provisioner", "What provides the volumes", o -> JsonTree.text(o, "provisioner")),
                         Columns.text(
                                 "ReclaimPolicy",
                                 "What happens to released volumes",
-                                o -> Tree.text(o, "reclaimPolicy")),
+                                o -> JsonTree.text(o, "reclaimPolicy")),
                         Columns.text(
-                                "VolumeBindingMode", "When volumes are bound", o -> Tree.text(o, "volumeBindingMode")),
+                                "VolumeBindingMode",
+                                "When volumes are bound",
+                                o -> JsonTree.text(o, "volumeBindingMode")),
                         Columns.text(
                                 "AllowVolumeExpansion",
                                 "Whether volumes can grow",
-                                o -> Boolean.toString(Tree.flag(o, "allowVolumeExpansion"))),
+                                o -> Boolean.toString(JsonTree.flag(o, "allowVolumeExpansion"))),
                         Columns.AGE)
                 .build();
     }

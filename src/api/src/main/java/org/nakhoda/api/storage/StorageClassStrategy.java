@@ -5,14 +5,14 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
+import org.nakhoda.api.catalogue.JsonTree;
 import org.nakhoda.api.catalogue.ObjectStrategy;
 import org.nakhoda.api.catalogue.Scope;
-import org.nakhoda.api.catalogue.Tree;
-import org.nakhoda.api.core.NodeLabels;
+import org.nakhoda.api.core.DeprecatedNodeLabels;
 import org.nakhoda.api.validation.FieldErrors;
 import org.nakhoda.api.validation.FieldPath;
-import org.nakhoda.api.validation.Names;
-import org.nakhoda.api.validation.Values;
+import org.nakhoda.api.validation.NameValidation;
+import org.nakhoda.api.validation.ValueValidation;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -22,35 +22,35 @@ final class StorageClassStrategy extends ObjectStrategy {
     private static final String OLD_DEFAULT = "storageclass.beta.kubernetes.io/is-default-class";
 
     StorageClassStrategy() {
-        super(Scope.CLUSTER, Shape.PLAIN, Names::subdomain);
+        super(Scope.CLUSTER, Shape.PLAIN, NameValidation::subdomain);
     }
 
     /** The name, marked if claims without a class get this one. */
     static String shownName(ObjectNode storageClass) {
-        String name = Tree.text(storageClass, "metadata", "name");
+        String name = JsonTree.text(storageClass, "metadata", "name");
         JsonNode annotations = storageClass.path("metadata").path("annotations");
-        boolean marked = Tree.text(annotations, DEFAULT).equals("true")
-                || Tree.text(annotations, OLD_DEFAULT).equals("true");
+        boolean marked = JsonTree.text(annotations, DEFAULT).equals("true")
+                || JsonTree.text(annotations, OLD_DEFAULT).equals("true");
         return marked ? name + " (default)" : name;
     }
 
     @Override
     public void setDefaults(ObjectNode storageClass) {
-        Tree.defaultChoice(storageClass, "reclaimPolicy", "Delete");
-        Tree.defaultChoice(storageClass, "volumeBindingMode", "Immediate");
+        JsonTree.defaultChoice(storageClass, "reclaimPolicy", "Delete");
+        JsonTree.defaultChoice(storageClass, "volumeBindingMode", "Immediate");
     }
 
     @Override
     public void validate(ObjectNode storageClass, FieldErrors errors) {
         super.validate(storageClass, errors);
-        if (Values.required(storageClass, "provisioner", FieldPath.ROOT, errors)) {
-            String provisioner = Tree.text(storageClass, "provisioner").toLowerCase(Locale.ROOT);
-            if (Names.qualified(provisioner) != null) {
-                errors.invalid("provisioner", provisioner, Names.qualified(provisioner));
+        if (ValueValidation.required(storageClass, "provisioner", FieldPath.ROOT, errors)) {
+            String provisioner = JsonTree.text(storageClass, "provisioner").toLowerCase(Locale.ROOT);
+            if (NameValidation.qualified(provisioner) != null) {
+                errors.invalid("provisioner", provisioner, NameValidation.qualified(provisioner));
             }
         }
-        Values.oneOf(storageClass, "reclaimPolicy", List.of("", "Delete", "Retain"), FieldPath.ROOT, errors);
-        Values.oneOf(
+        ValueValidation.oneOf(storageClass, "reclaimPolicy", List.of("", "Delete", "Retain"), FieldPath.ROOT, errors);
+        ValueValidation.oneOf(
                 storageClass,
                 "volumeBindingMode",
                 List.of("Immediate", "WaitForFirstConsumer"),
@@ -65,22 +65,23 @@ final class StorageClassStrategy extends ObjectStrategy {
     private static void topologies(ObjectNode storageClass, FieldErrors errors) {
         Set<JsonNode> terms = new HashSet<>();
         int index = 0;
-        for (ObjectNode term : Tree.objects(storageClass, "allowedTopologies")) {
+        for (ObjectNode term : JsonTree.objects(storageClass, "allowedTopologies")) {
             FieldPath path = FieldPath.of("allowedTopologies").index(index++).child("matchLabelExpressions");
-            if (!terms.add(term.path("matchLabelExpressions")) || Tree.isEmpty(term.path("matchLabelExpressions"))) {
+            if (!terms.add(term.path("matchLabelExpressions"))
+                    || JsonTree.isEmpty(term.path("matchLabelExpressions"))) {
                 errors.duplicate(path, term.stringNode(""));
             }
             Set<String> keys = new HashSet<>();
             int position = 0;
-            for (ObjectNode expression : Tree.objects(term, "matchLabelExpressions")) {
+            for (ObjectNode expression : JsonTree.objects(term, "matchLabelExpressions")) {
                 FieldPath at = path.index(position++);
-                String fault = Names.qualified(Tree.text(expression, "key"));
+                String fault = NameValidation.qualified(JsonTree.text(expression, "key"));
                 if (fault != null) {
                     errors.invalid(at.child("key"), expression.path("key"), fault);
-                } else if (!keys.add(Tree.text(expression, "key"))) {
+                } else if (!keys.add(JsonTree.text(expression, "key"))) {
                     errors.duplicate(at.child("key"), expression.path("key"));
                 }
-                Values.required(expression, "values", at, errors);
+                ValueValidation.required(expression, "values", at, errors);
             }
         }
     }
@@ -89,7 +90,7 @@ final class StorageClassStrategy extends ObjectStrategy {
     public void validateUpdate(ObjectNode storageClass, ObjectNode old, FieldErrors errors) {
         super.validateUpdate(storageClass, old, errors);
         for (String field : List.of("parameters", "provisioner", "reclaimPolicy", "volumeBindingMode")) {
-            Values.immutable(storageClass, old, field, FieldPath.ROOT, errors);
+            ValueValidation.immutable(storageClass, old, field, FieldPath.ROOT, errors);
         }
     }
 
@@ -97,9 +98,9 @@ final class StorageClassStrategy extends ObjectStrategy {
     public List<String> warnings(ObjectNode storageClass) {
         List<String> warnings = new ArrayList<>(0);
         int index = 0;
-        for (ObjectNode term : Tree.objects(storageClass, "allowedTopologies")) {
+        for (ObjectNode term : JsonTree.objects(storageClass, "allowedTopologies")) {
             FieldPath at = FieldPath.of("allowedTopologies").index(index++).child("matchLabelExpressions");
-            warnings.addAll(NodeLabels.ofExpressions(term.path("matchLabelExpressions"), at));
+            warnings.addAll(DeprecatedNodeLabels.ofExpressions(term.path("matchLabelExpressions"), at));
         }
         return warnings;
     }

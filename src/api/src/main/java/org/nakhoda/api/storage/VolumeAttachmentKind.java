@@ -1,8 +1,8 @@
 package org.nakhoda.api.storage;
 
 import org.nakhoda.api.catalogue.Columns;
+import org.nakhoda.api.catalogue.JsonTree;
 import org.nakhoda.api.catalogue.ResourceType;
-import org.nakhoda.api.catalogue.Tree;
 import org.nakhoda.api.schema.BuiltinSchemas;
 
 /** A volume's attachment to a node. */
@@ -19,17 +19,17 @@ public final class VolumeAttachmentKind {
                 .strategy(new VolumeAttachmentStrategy())
                 .columns(
                         Columns.NAME,
-                        Columns.text("Attacher", "The driver that attaches", o -> Tree.text(o, "spec", "attacher"))
+                        Columns.text("Attacher", "The driver that attaches", o -> JsonTree.text(o, "spec", "attacher"))
                                 .identifying(),
                         Columns.text(
                                 "PV",
                                 "The persistent volume",
-                                o -> Tree.text(o.path("spec").path("source"), "persistentVolumeName")),
-                        Columns.text("Node", "The node", o -> Tree.text(o.path("spec"), "nodeName")),
+                                o -> JsonTree.text(o.path("spec").path("source"), "persistentVolumeName")),
+                        Columns.text("Node", "The node", o -> JsonTree.text(o.path("spec"), "nodeName")),
                         Columns.text(
                                         "Attached",
                                         "Whether the volume is attached",
-                                        o -> Boolean.toString(Tree.flag(o.path("status"), "attached")))
+                                        o -> Boolean.toString(JsonTree.flag(o.path("status"), "attached")))
                                 .as("boolean"),
                         Columns.AGE)
                 .build();

@@ -1,14 +1,14 @@
 package org.nakhoda.api.storage;
 
 import java.util.List;
+import org.nakhoda.api.catalogue.JsonTree;
 import org.nakhoda.api.catalogue.ObjectStrategy;
 import org.nakhoda.api.catalogue.Scope;
-import org.nakhoda.api.catalogue.Tree;
 import org.nakhoda.api.json.Json;
 import org.nakhoda.api.validation.FieldErrors;
 import org.nakhoda.api.validation.FieldPath;
-import org.nakhoda.api.validation.Names;
-import org.nakhoda.api.validation.Values;
+import org.nakhoda.api.validation.NameValidation;
+import org.nakhoda.api.validation.ValueValidation;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -17,7 +17,7 @@ final class VolumeAttachmentStrategy extends ObjectStrategy {
     private static final FieldPath SPEC = FieldPath.of("spec");
 
     VolumeAttachmentStrategy() {
-        super(Scope.CLUSTER, Shape.STATUS, Names::subdomain);
+        super(Scope.CLUSTER, Shape.STATUS, NameValidation::subdomain);
     }
 
     @Override
@@ -30,8 +30,8 @@ final class VolumeAttachmentStrategy extends ObjectStrategy {
         super.validate(attachment, errors);
         JsonNode spec = attachment.path("spec");
         DriverNames.required(spec, "attacher", SPEC, errors);
-        String node = Tree.text(spec, "nodeName");
-        String fault = Names.subdomain(node);
+        String node = JsonTree.text(spec, "nodeName");
+        String fault = NameValidation.subdomain(node);
         if (fault != null) {
             errors.invalid(SPEC.child("nodeName"), node, fault);
         }
@@ -45,7 +45,7 @@ final class VolumeAttachmentStrategy extends ObjectStrategy {
             errors.forbidden(
                     SPEC.child("source"), "must specify exactly one of inlineVolumeSpec and persistentVolumeName");
         } else if (named) {
-            fault = Names.subdomain(Tree.text(source, "persistentVolumeName"));
+            fault = NameValidation.subdomain(JsonTree.text(source, "persistentVolumeName"));
             if (fault != null) {
                 errors.invalid(
                         SPEC.child("source", "persistentVolumeName"), source.path("persistentVolumeName"), fault);
@@ -56,7 +56,7 @@ final class VolumeAttachmentStrategy extends ObjectStrategy {
     @Override
     public void validateUpdate(ObjectNode attachment, ObjectNode old, FieldErrors errors) {
         super.validateUpdate(attachment, old, errors);
-        Values.immutable(attachment, old, "spec", FieldPath.ROOT, errors);
+        ValueValidation.immutable(attachment, old, "spec", FieldPath.ROOT, errors);
     }
 
     @Override

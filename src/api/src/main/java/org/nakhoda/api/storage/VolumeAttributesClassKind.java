@@ -1,8 +1,8 @@
 package org.nakhoda.api.storage;
 
 import org.nakhoda.api.catalogue.Columns;
+import org.nakhoda.api.catalogue.JsonTree;
 import org.nakhoda.api.catalogue.ResourceType;
-import org.nakhoda.api.catalogue.Tree;
 import org.nakhoda.api.schema.BuiltinSchemas;
 
 /** Attributes of volumes that can be changed while they are in use. */
@@ -18,7 +18,7 @@ public final class VolumeAttributesClassKind {
                 .strategy(new VolumeAttributesClassStrategy())
                 .columns(
                         Columns.NAME,
-                        Columns.text("DriverName", "The CSI driver", o -> Tree.text(o, "driverName")),
+                        Columns.text("DriverName", "The CSI driver", o -> JsonTree.text(o, "driverName")),
                         Columns.AGE)
                 .build();
     }

@@ -9,8 +9,8 @@ import java.util.function.BiConsumer;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.nakhoda.api.json.Json;
-import org.nakhoda.api.status.Cause;
 import org.nakhoda.api.status.ErrorBudget;
+import org.nakhoda.api.status.StatusCause;
 import tools.jackson.databind.JsonNode;
 
 /**
@@ -20,7 +20,7 @@ import tools.jackson.databind.JsonNode;
 public final class FieldErrors {
     private static final Pattern INDEX = Pattern.compile("\\[\\d+]");
 
-    private final List<Cause> causes = new ArrayList<>();
+    private final List<StatusCause> causes = new ArrayList<>();
     private final ErrorBudget budget = new ErrorBudget();
 
     public void required(String field, String detail) {
@@ -125,14 +125,14 @@ public final class FieldErrors {
         rules.accept(old, stored);
         Map<String, Integer> known = new HashMap<>();
         stored.causes.forEach(cause -> known.merge(identity(cause), 1, Integer::sum));
-        for (Cause cause : found.causes) {
+        for (StatusCause cause : found.causes) {
             if (known.merge(identity(cause), -1, Integer::sum) < 0) {
                 causes.add(cause);
             }
         }
     }
 
-    private static String identity(Cause cause) {
+    private static String identity(StatusCause cause) {
         String field = cause.reason().equals("FieldValueInvalid")
                 ? INDEX.matcher(cause.field()).replaceAll("[]")
                 : cause.field();
@@ -141,7 +141,7 @@ public final class FieldErrors {
 
     private void add(String reason, String field, String message) {
         budget.add(field, message);
-        causes.add(new Cause(reason, message, field));
+        causes.add(new StatusCause(reason, message, field));
     }
 
     private static String shown(JsonNode value) {
@@ -152,7 +152,7 @@ public final class FieldErrors {
         return causes.isEmpty();
     }
 
-    public List<Cause> causes() {
+    public List<StatusCause> causes() {
         return List.copyOf(causes);
     }
 }

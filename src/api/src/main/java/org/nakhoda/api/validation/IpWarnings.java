@@ -10,23 +10,23 @@ public final class IpWarnings {
     public static void address(JsonNode value, FieldPath path, List<String> warnings) {
         String text = value.asString("");
         if (text.indexOf(':') >= 0
-                && Addresses.isIpv6(text)
-                && !Addresses.canonicalIpv6(text).equals(text)) {
+                && AddressValidation.isIpv6(text)
+                && !AddressValidation.canonicalIpv6(text).equals(text)) {
             warnings.add(path + ": IPv6 address \"" + text + "\" should be in RFC 5952 canonical format (\""
-                    + Addresses.canonicalIpv6(text) + "\")");
+                    + AddressValidation.canonicalIpv6(text) + "\")");
         }
     }
 
     public static void range(JsonNode value, FieldPath path, List<String> warnings) {
         String text = value.asString("").strip();
         int slash = text.indexOf('/');
-        if (text.indexOf(':') < 0 || !Addresses.isCidr(text)) {
+        if (text.indexOf(':') < 0 || !AddressValidation.isCidr(text)) {
             return;
         }
         String address = text.substring(0, slash);
-        if (!Addresses.canonicalIpv6(address).equals(address)) {
+        if (!AddressValidation.canonicalIpv6(address).equals(address)) {
             warnings.add(path + ": IPv6 CIDR value \"" + text + "\" should be in RFC 5952 canonical format (\""
-                    + Addresses.canonicalIpv6(address) + text.substring(slash) + "\")");
+                    + AddressValidation.canonicalIpv6(address) + text.substring(slash) + "\")");
         }
     }
 

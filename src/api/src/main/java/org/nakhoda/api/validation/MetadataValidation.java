@@ -73,7 +73,7 @@ public final class MetadataValidation {
     /**
      * @param namespaced whether the kind lives in namespaces
      */
-    public static void validate(JsonNode object, boolean namespaced, Names.Rule nameRule, FieldErrors errors) {
+    public static void validate(JsonNode object, boolean namespaced, NameValidation.Rule nameRule, FieldErrors errors) {
         JsonNode metadata = object.path("metadata");
         name(metadata, nameRule, errors);
         namespace(metadata, namespaced, errors);
@@ -115,7 +115,7 @@ public final class MetadataValidation {
         }
     }
 
-    private static void name(JsonNode metadata, Names.Rule rule, FieldErrors errors) {
+    private static void name(JsonNode metadata, NameValidation.Rule rule, FieldErrors errors) {
         String name = metadata.path("name").asString("");
         String prefix = metadata.path("generateName").asString("");
         if (!prefix.isEmpty()) {
@@ -144,7 +144,7 @@ public final class MetadataValidation {
     }
 
     /** What names are generated from: a dash at its end is followed by something. */
-    private static void prefix(String prefix, Names.Rule rule, FieldErrors errors) {
+    private static void prefix(String prefix, NameValidation.Rule rule, FieldErrors errors) {
         boolean open = prefix.length() > 1 && prefix.endsWith("-");
         String fault = rule.fault(open ? prefix.substring(0, prefix.length() - 1) + "a" : prefix);
         if (fault != null) {
@@ -162,7 +162,7 @@ public final class MetadataValidation {
         } else if (text.isEmpty()) {
             errors.required(METADATA.child("namespace"), "");
         } else {
-            String fault = Names.label(text);
+            String fault = NameValidation.label(text);
             if (fault != null) {
                 errors.invalid(METADATA.child("namespace"), namespace, fault);
             }
@@ -172,11 +172,11 @@ public final class MetadataValidation {
     /** Labels anywhere: on objects, in templates, in selectors. */
     public static void labels(JsonNode labels, FieldPath path, FieldErrors errors) {
         for (Map.Entry<String, JsonNode> label : labels.properties()) {
-            String fault = Names.qualified(label.getKey());
+            String fault = NameValidation.qualified(label.getKey());
             if (fault != null) {
                 errors.invalid(path, label.getKey(), fault);
             }
-            fault = Names.labelValue(label.getValue().asString(""));
+            fault = NameValidation.labelValue(label.getValue().asString(""));
             if (fault != null) {
                 errors.invalid(path, label.getValue(), fault);
             }
@@ -186,7 +186,7 @@ public final class MetadataValidation {
     public static void annotations(JsonNode annotations, FieldPath path, FieldErrors errors) {
         long total = 0;
         for (Map.Entry<String, JsonNode> annotation : annotations.properties()) {
-            String fault = Names.qualified(annotation.getKey().toLowerCase(java.util.Locale.ROOT));
+            String fault = NameValidation.qualified(annotation.getKey().toLowerCase(java.util.Locale.ROOT));
             if (fault != null) {
                 errors.invalid(path, annotation.getKey(), fault);
             }
@@ -240,7 +240,7 @@ public final class MetadataValidation {
         int index = 0;
         for (JsonNode finalizer : finalizers) {
             FieldPath at = path.apply(index++);
-            String fault = Names.qualified(finalizer.asString(""));
+            String fault = NameValidation.qualified(finalizer.asString(""));
             if (fault != null) {
                 errors.invalid(at, finalizer, fault);
             } else {
@@ -254,7 +254,7 @@ public final class MetadataValidation {
         boolean foreground = false;
         for (JsonNode finalizer : finalizers) {
             String text = finalizer.asString("");
-            String fault = Names.qualified(text);
+            String fault = NameValidation.qualified(text);
             if (fault != null) {
                 errors.invalid(METADATA.child("finalizers"), finalizer, fault);
             }

@@ -47,7 +47,7 @@ class RatchetingTest {
     void an_update_is_judged_by_what_it_changes(String old, String now, String expected) {
         FieldErrors errors = new FieldErrors();
 
-        StructuralValidation.judge(Yaml.parse(SCHEMA), Yaml.parse(now), Yaml.parse(old), errors);
+        CustomResourceValidation.judge(Yaml.parse(SCHEMA), Yaml.parse(now), Yaml.parse(old), errors);
 
         assertThat(errors.causes().stream().map(cause -> cause.field()).collect(Collectors.joining(",")))
                 .isEqualTo(expected);

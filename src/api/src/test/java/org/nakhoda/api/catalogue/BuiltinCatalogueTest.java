@@ -35,7 +35,7 @@ class BuiltinCatalogueTest {
     @TestFactory
     List<DynamicTest> eachStoredKindHasNamesAndColumnsThatReadAnEmptyObject() {
         return CATALOGUE.all().stream()
-                .filter(type -> type.exposure() == Exposure.STORED)
+                .filter(type -> type.exposure() == ResourceExposure.STORED)
                 .map(type -> DynamicTest.dynamicTest(type.toString(), () -> {
                     assertThat(type.resource().resource()).matches("[a-z]+");
                     assertThat(type.singular()).isEqualTo(type.kind().toLowerCase(java.util.Locale.ROOT));

@@ -19,8 +19,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 import org.nakhoda.api.json.Yaml;
 import org.nakhoda.api.patch.MergePatch;
-import org.nakhoda.api.schema.Conformance;
-import org.nakhoda.api.status.Cause;
+import org.nakhoda.api.schema.SchemaConformance;
+import org.nakhoda.api.status.StatusCause;
 import org.nakhoda.api.validation.FieldErrors;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
@@ -55,7 +55,7 @@ class KindTableTest {
     void everyStoredKindStandsInTheTablesAndNoOther() {
         TreeSet<String> stored = new TreeSet<>();
         BuiltinCatalogue.instance().all().stream()
-                .filter(type -> type.exposure() == Exposure.STORED)
+                .filter(type -> type.exposure() == ResourceExposure.STORED)
                 .forEach(type -> stored.add(type.toString()));
         assertThat(ROWS.keySet()).containsExactlyElementsOf(stored);
     }
@@ -74,7 +74,7 @@ class KindTableTest {
     List<DynamicTest> eachKindHasAMinimalValidObjectThatIsCompleted() {
         return each((type, row) -> {
             ObjectNode object = object(row.path("valid"));
-            Conformance conformance = Conformance.check(type.schema(), object);
+            SchemaConformance conformance = SchemaConformance.check(type.schema(), object);
             assertThat(conformance.unknownFields()).isEmpty();
             assertThat(conformance.faults()).isEmpty();
             ObjectNode created = created(type, object);
@@ -89,7 +89,8 @@ class KindTableTest {
             ObjectNode again = created.deepCopy();
             type.strategy().setDefaults(again);
             assertThat(again).as("defaulting once more").isEqualTo(created);
-            assertThat(Conformance.check(type.schema(), again).unknownFields()).isEmpty();
+            assertThat(SchemaConformance.check(type.schema(), again).unknownFields())
+                    .isEmpty();
             ObjectNode updated = created.deepCopy();
             type.strategy().prepareForUpdate(updated, created);
             assertThat(updated).as("an update that changes nothing").hasToString(created.toString());
@@ -105,9 +106,10 @@ class KindTableTest {
             List<String> missed = new ArrayList<>();
             row.path("faults").properties().forEach(fault -> {
                 ObjectNode object = patched(object(row.path("valid")), fault.getValue());
-                assertThat(Conformance.check(type.schema(), object).faults()).isEmpty();
+                assertThat(SchemaConformance.check(type.schema(), object).faults())
+                        .isEmpty();
                 ObjectNode created = created(type, object);
-                List<Cause> causes = causes(errors -> {
+                List<StatusCause> causes = causes(errors -> {
                     type.strategy().validate(created, errors);
                     type.strategy().validateCreate(created, errors);
                 });
@@ -154,7 +156,7 @@ class KindTableTest {
         return old;
     }
 
-    private static List<Cause> updateCauses(ResourceType type, ObjectNode old, JsonNode patch) {
+    private static List<StatusCause> updateCauses(ResourceType type, ObjectNode old, JsonNode patch) {
         ObjectNode next = patched(old.deepCopy(), patch);
         type.strategy().setDefaults(next);
         type.strategy().prepareForUpdate(next, old);
@@ -166,7 +168,7 @@ class KindTableTest {
         return each(type -> !ROWS.get(type.toString()).path("frozen").isEmpty(), (type, row) -> {
             List<String> missed = new ArrayList<>();
             row.path("frozen").forEach(frozen -> {
-                List<Cause> causes = updateCauses(type, before(type, row, frozen), frozen.path("patch"));
+                List<StatusCause> causes = updateCauses(type, before(type, row, frozen), frozen.path("patch"));
                 if (causes.stream().noneMatch(cause -> cause.field()
                         .equals(frozen.path("field").asString()))) {
                     missed.add(frozen + ", found " + causes);
@@ -182,7 +184,7 @@ class KindTableTest {
 
     private static List<DynamicTest> each(Predicate<ResourceType> which, BiConsumer<ResourceType, JsonNode> check) {
         return BuiltinCatalogue.instance().all().stream()
-                .filter(type -> type.exposure() == Exposure.STORED)
+                .filter(type -> type.exposure() == ResourceExposure.STORED)
                 .filter(which)
                 .map(type -> DynamicTest.dynamicTest(type.toString(), () -> {
                     JsonNode row = ROWS.get(type.toString());
@@ -229,7 +231,7 @@ class KindTableTest {
         return created;
     }
 
-    private static List<Cause> causes(java.util.function.Consumer<FieldErrors> rules) {
+    private static List<StatusCause> causes(java.util.function.Consumer<FieldErrors> rules) {
         FieldErrors errors = new FieldErrors();
         rules.accept(errors);
         return errors.causes();

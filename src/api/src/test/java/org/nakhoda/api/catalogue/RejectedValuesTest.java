@@ -14,7 +14,7 @@ import org.nakhoda.api.flowcontrol.MandatorySpecs;
 import org.nakhoda.api.json.Json;
 import org.nakhoda.api.json.Yaml;
 import org.nakhoda.api.patch.MergePatch;
-import org.nakhoda.api.status.Cause;
+import org.nakhoda.api.status.StatusCause;
 import org.nakhoda.api.validation.FieldErrors;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
@@ -71,7 +71,7 @@ class RejectedValuesTest {
         } else {
             errors.addNew(object, old, strategy::validate);
         }
-        return errors.causes().stream().map(Cause::field).distinct().toList();
+        return errors.causes().stream().map(StatusCause::field).distinct().toList();
     }
 
     @Test

@@ -3,7 +3,7 @@ package org.nakhoda.api.catalogue;
 import java.time.Instant;
 import java.util.List;
 import org.nakhoda.api.json.Json;
-import org.nakhoda.api.status.Cause;
+import org.nakhoda.api.status.StatusCause;
 import org.nakhoda.api.validation.FieldErrors;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
@@ -79,7 +79,7 @@ public final class Story {
         return errors.causes().stream().map(Story::shown).toList();
     }
 
-    private static String shown(Cause cause) {
+    private static String shown(StatusCause cause) {
         return cause.field() + ": " + cause.message();
     }
 }

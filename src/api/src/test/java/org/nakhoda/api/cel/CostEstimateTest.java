@@ -16,9 +16,10 @@ import tools.jackson.databind.node.ObjectNode;
 
 /** The figures are those that Kubernetes has for the same expressions and schemas. */
 class CostEstimateTest {
-    private static Expressions.Compiled compiled(JsonNode schema, String rule) throws Expressions.CompilationFault {
+    private static ExpressionCompiler.Compiled compiled(JsonNode schema, String rule)
+            throws ExpressionCompiler.CompilationFault {
         DeclaredTypes types = new DeclaredTypes(schema, false);
-        return Expressions.over(types, Map.of("self", types.root(), "oldSelf", types.root()))
+        return ExpressionCompiler.over(types, Map.of("self", types.root(), "oldSelf", types.root()))
                 .compile("rule", rule, SimpleType.BOOL);
     }
 
@@ -75,7 +76,7 @@ class CostEstimateTest {
     void an_expression_can_cost(String schema, String rule, long most) throws Exception {
         JsonNode parsed = Yaml.parse(schema);
 
-        assertThat(CostEstimate.most(compiled(parsed, rule).tree(), DeclaredSizes.of(parsed, false)))
+        assertThat(CostEstimate.most(compiled(parsed, rule).tree(), SchemaSizeEstimates.of(parsed, false)))
                 .isEqualTo(most);
     }
 
@@ -98,7 +99,7 @@ class CostEstimateTest {
             })
     void an_evaluation_costs_what_it_does(String schema, String value, String rule, long expected) throws Exception {
         JsonNode parsed = Yaml.parse(schema);
-        Cost cost = new Cost();
+        CostBudget cost = new CostBudget();
 
         compiled(parsed, rule).value(Map.of("self", DeclaredValues.of(parsed, Yaml.parse(value), false)), cost);
 
@@ -107,7 +108,7 @@ class CostEstimateTest {
 
     private static String faults(String schema) {
         FieldErrors errors = new FieldErrors();
-        RuleLanguage.check(Yaml.parse(schema), FieldPath.of("s"), errors);
+        CrdCelEnvironment.check(Yaml.parse(schema), FieldPath.of("s"), errors);
         return errors.causes().stream()
                 .map(cause -> cause.field() + ": " + cause.message())
                 .collect(Collectors.joining("\n"));
@@ -171,7 +172,7 @@ class CostEstimateTest {
         FieldErrors errors = new FieldErrors();
 
         String many = "1, ".repeat(400);
-        new RuleLanguage().of(schema).judge((ObjectNode) Yaml.parse("{l: [" + many + "2]}"), null, errors);
+        new CrdCelEnvironment().of(schema).judge((ObjectNode) Yaml.parse("{l: [" + many + "2]}"), null, errors);
 
         assertThat(errors.causes()).hasSize(1);
         assertThat(errors.causes().get(0).message())

@@ -55,7 +55,7 @@ class DeclaredListsTest {
     void holds(String rule) {
         FieldErrors errors = new FieldErrors();
 
-        new RuleLanguage()
+        new CrdCelEnvironment()
                 .of(Yaml.parse(SCHEMA.formatted(rule)))
                 .judge((ObjectNode) Yaml.parse(OBJECT), (ObjectNode) Yaml.parse(OLD), errors);
 
@@ -76,7 +76,7 @@ class DeclaredListsTest {
         ((ObjectNode) schema.path("properties"))
                 .set("free", Yaml.parse("{x-kubernetes-preserve-unknown-fields: true}"));
 
-        RuleLanguage.check(schema, FieldPath.ROOT, errors);
+        CrdCelEnvironment.check(schema, FieldPath.ROOT, errors);
 
         assertThat(errors.causes()).hasSize(1);
         assertThat(errors.causes().get(0).message()).contains("compilation failed: ERROR: <input>:1:");

@@ -12,12 +12,12 @@ import org.nakhoda.api.json.Yaml;
 
 /** The functions that an expression may call, over a value of which nothing is known. */
 class LibrariesTest {
-    private static final Expressions LANGUAGE =
-            Expressions.over(new DeclaredTypes(Yaml.parse("{type: object}"), false), Map.of("object", SimpleType.DYN));
+    private static final ExpressionCompiler LANGUAGE = ExpressionCompiler.over(
+            new DeclaredTypes(Yaml.parse("{type: object}"), false), Map.of("object", SimpleType.DYN));
 
-    private static Object value(String text) throws Expressions.CompilationFault {
+    private static Object value(String text) throws ExpressionCompiler.CompilationFault {
         Object object = DeclaredValues.of(Yaml.parse("{num: 3, s: text, l: [3, 1, 2], m: {a: 1, b: 2}}"));
-        return LANGUAGE.compile("expression", text, SimpleType.BOOL).value(Map.of("object", object), new Cost());
+        return LANGUAGE.compile("expression", text, SimpleType.BOOL).value(Map.of("object", object), new CostBudget());
     }
 
     @ParameterizedTest
@@ -70,7 +70,7 @@ class LibrariesTest {
             })
     void literals_that_mean_nothing_are_faults_before_anything_runs(String expression) {
         assertThatThrownBy(() -> value(expression))
-                .isInstanceOf(Expressions.CompilationFault.class)
+                .isInstanceOf(ExpressionCompiler.CompilationFault.class)
                 .hasMessageStartingWith("compilation failed: ");
     }
 
@@ -93,11 +93,11 @@ class LibrariesTest {
     void a_language_may_have_functions_of_its_own_and_change_what_it_runs() throws Exception {
         FunctionLibrary own =
                 new FunctionLibrary().global("twice", SimpleType.INT, a -> 2 * (Long) a[0], SimpleType.INT);
-        Expressions language = Expressions.over(
+        ExpressionCompiler language = ExpressionCompiler.over(
                 new DeclaredTypes(Yaml.parse("{type: object}"), false),
                 Map.of("object", SimpleType.DYN),
                 cel -> cel.addCompilerLibraries(own).addRuntimeLibraries(own));
-        Cost cost = new Cost();
+        CostBudget cost = new CostBudget();
 
         Object value = language.compile("[twice(object.num)].sortBy(x, -x) + [1] == [6, 1]", tree -> tree)
                 .value(Map.of("object", DeclaredValues.of(Yaml.parse("{num: 3}"))), cost);

@@ -21,15 +21,15 @@ class ManagedFieldsTest {
     @Test
     void a_writer_takes_what_it_changes_and_others_keep_the_rest() {
         ObjectNode before = tree("{spec: {nodeName: a, hostname: h}}");
-        ManagedFields managed = Tracking.created(POD, before, updater("one"), EARLIER);
+        ManagedFields managed = UpdateTracker.created(POD, before, updater("one"), EARLIER);
 
-        ManagedFields after = Tracking.updated(
+        ManagedFields after = UpdateTracker.updated(
                 POD,
                 before,
                 tree("{spec: {nodeName: b, hostname: h, subdomain: s}}"),
                 managed,
                 updater("two"),
-                Versions.ONE,
+                ManagerVersions.ONE,
                 NOW);
 
         assertThat(paths(after, "one")).isEqualTo(".spec.hostname");
@@ -41,10 +41,10 @@ class ManagedFieldsTest {
     @Test
     void what_is_gone_is_nobodys_and_who_only_removes_is_not_noted() {
         ObjectNode before = tree("{metadata: {labels: {a: b}}, spec: {hostname: h}}");
-        ManagedFields managed = Tracking.created(POD, before, updater("one"), EARLIER);
+        ManagedFields managed = UpdateTracker.created(POD, before, updater("one"), EARLIER);
 
-        ManagedFields after = Tracking.updated(
-                POD, before, tree("{spec: {hostname: h}}"), managed, updater("two"), Versions.ONE, NOW);
+        ManagedFields after = UpdateTracker.updated(
+                POD, before, tree("{spec: {hostname: h}}"), managed, updater("two"), ManagerVersions.ONE, NOW);
 
         assertThat(paths(after, "one")).isEqualTo(".spec.hostname");
         assertThat(after.find(updater("two"))).isEmpty();
@@ -53,9 +53,10 @@ class ManagedFieldsTest {
     @Test
     void a_change_of_nothing_leaves_the_managers_as_they_are() {
         ObjectNode object = tree("{spec: {hostname: h}}");
-        ManagedFields managed = Tracking.created(POD, object, updater("one"), EARLIER);
+        ManagedFields managed = UpdateTracker.created(POD, object, updater("one"), EARLIER);
 
-        assertThat(Tracking.updated(POD, object, object.deepCopy(), managed, updater("two"), Versions.ONE, NOW))
+        assertThat(UpdateTracker.updated(
+                        POD, object, object.deepCopy(), managed, updater("two"), ManagerVersions.ONE, NOW))
                 .isSameAs(managed);
     }
 

@@ -9,7 +9,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.nakhoda.api.validation.FieldErrors;
 import org.nakhoda.api.validation.FieldPath;
-import org.nakhoda.api.validation.IpRules;
+import org.nakhoda.api.validation.IpFieldValidation;
 
 class IpAddressTest {
     @ParameterizedTest
@@ -50,7 +50,7 @@ class IpAddressTest {
     void a_special_address_is_no_endpoint_in_any_notation(String text) {
         FieldErrors errors = new FieldErrors();
 
-        IpRules.reachable(IpAddress.parse(text), FieldPath.of("ip"), errors);
+        IpFieldValidation.reachable(IpAddress.parse(text), FieldPath.of("ip"), errors);
 
         assertThat(errors.isEmpty()).isFalse();
         assertThat(IpAddress.parse(text).isGlobalUnicast()).isFalse();

@@ -282,7 +282,7 @@ class ProtobufEncoderTest {
     }
 
     private static Descriptor descriptor(String apiVersion, String kind) {
-        String[] name = Messages.nameOf(apiVersion, kind).split("\\.");
+        String[] name = MessageDescriptors.nameOf(apiVersion, kind).split("\\.");
         String packaged = name[name.length - 3];
         String version = name[name.length - 2].replace('v', 'V');
         String file = packaged.equals("core")

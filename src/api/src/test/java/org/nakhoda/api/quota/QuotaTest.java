@@ -101,18 +101,23 @@ class QuotaTest {
         for (String name : new String[] {"gold", "silver"}) {
             assertThat(quota("{scopeName: VolumeAttributesClass, operator: In, values: [" + name + "]}")
                             .covers(
-                                    Measures.of(GroupResource.core("persistentvolumeclaims"), RelatedObjects.NONE),
+                                    QuotaEvaluators.of(
+                                            GroupResource.core("persistentvolumeclaims"), RelatedObjects.NONE),
                                     claim))
                     .isTrue();
         }
         assertThat(quota("{scopeName: VolumeAttributesClass, operator: In, values: [iron]}")
-                        .covers(Measures.of(GroupResource.core("persistentvolumeclaims"), RelatedObjects.NONE), claim))
+                        .covers(
+                                QuotaEvaluators.of(GroupResource.core("persistentvolumeclaims"), RelatedObjects.NONE),
+                                claim))
                 .isFalse();
         assertThat(quota("{scopeName: PriorityClass, operator: DoesNotExist}")
-                        .covers(Measures.of(PODS, RelatedObjects.NONE), Yaml.parse("{}")))
+                        .covers(QuotaEvaluators.of(PODS, RelatedObjects.NONE), Yaml.parse("{}")))
                 .isTrue();
         assertThat(quota("{scopeName: BestEffort, operator: Exists}")
-                        .covers(Measures.of(GroupResource.core("services"), RelatedObjects.NONE), Yaml.parse("{}")))
+                        .covers(
+                                QuotaEvaluators.of(GroupResource.core("services"), RelatedObjects.NONE),
+                                Yaml.parse("{}")))
                 .isFalse();
     }
 
@@ -125,10 +130,10 @@ class QuotaTest {
     void containers_need_not_say_what_their_pod_says_for_them() {
         String containers = "containers: [{name: a}]";
 
-        assertThat(Measures.of(PODS, RelatedObjects.NONE)
+        assertThat(QuotaEvaluators.of(PODS, RelatedObjects.NONE)
                         .missing(Set.of("limits.cpu"), Yaml.parse("{spec: {" + containers + "}}")))
                 .contains("must specify limits.cpu for: a");
-        assertThat(Measures.of(PODS, RelatedObjects.NONE)
+        assertThat(QuotaEvaluators.of(PODS, RelatedObjects.NONE)
                         .missing(
                                 Set.of("limits.cpu"),
                                 Yaml.parse("{spec: {resources: {requests: {memory: 1Gi}}, " + containers + "}}")))
@@ -137,7 +142,7 @@ class QuotaTest {
 
     @Test
     void a_quota_says_which_resources_it_counts() {
-        assertThat(Measures.concerned(Set.of(
+        assertThat(QuotaEvaluators.concerned(Set.of(
                         "limits.cpu",
                         "secrets",
                         "count/jobs.batch",
@@ -147,12 +152,12 @@ class QuotaTest {
                         GroupResource.core("secrets"),
                         new GroupResource("batch", "jobs"),
                         GroupResource.core("persistentvolumeclaims"));
-        assertThat(Measures.concerned(Set.of("requests.nvidia.com/gpu")))
-                .containsExactlyInAnyOrder(PODS, DeviceMeasure.RESOURCE);
+        assertThat(QuotaEvaluators.concerned(Set.of("requests.nvidia.com/gpu")))
+                .containsExactlyInAnyOrder(PODS, ResourceClaimQuotaEvaluator.RESOURCE);
     }
 
     private static String usage(GroupResource resource, String object) {
-        return Measures.of(resource, RelatedObjects.NONE)
+        return QuotaEvaluators.of(resource, RelatedObjects.NONE)
                 .usage(Yaml.parse(object), NOW)
                 .toString();
     }

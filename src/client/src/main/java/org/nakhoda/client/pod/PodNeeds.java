@@ -13,7 +13,7 @@ import java.util.Optional;
 import org.nakhoda.api.pod.PodResources;
 import org.nakhoda.api.pod.PodResources.InitContainer;
 import org.nakhoda.api.pod.Requirements;
-import org.nakhoda.api.pod.Resizable;
+import org.nakhoda.api.pod.ResizableRequirements;
 
 /** What a typed pod asks of its node: effective requests and limits, and the quality of service that follows from them. */
 public final class PodNeeds {
@@ -47,7 +47,7 @@ public final class PodNeeds {
                 resizeRefused(status));
     }
 
-    private static Resizable ofContainer(Container container, List<ContainerStatus> statuses) {
+    private static ResizableRequirements ofContainer(Container container, List<ContainerStatus> statuses) {
         if (statuses != null) {
             for (ContainerStatus status : statuses) {
                 if (container.getName().equals(status.getName())) {
@@ -55,12 +55,12 @@ public final class PodNeeds {
                 }
             }
         }
-        return Resizable.fixed(requirements(container));
+        return ResizableRequirements.fixed(requirements(container));
     }
 
-    private static Resizable resizable(
+    private static ResizableRequirements resizable(
             ResourceRequirements wanted, ResourceRequirements applied, Map<String, Quantity> allocated) {
-        return new Resizable(
+        return new ResizableRequirements(
                 requirements(wanted), Optional.ofNullable(applied).map(PodNeeds::requirements), Amounts.of(allocated));
     }
 

@@ -24,7 +24,7 @@ import org.nakhoda.api.meta.GroupResource;
 import org.nakhoda.api.pod.PodResources;
 import org.nakhoda.api.quantity.Quantity;
 import org.nakhoda.api.quantity.ResourceList;
-import org.nakhoda.api.quota.Measures;
+import org.nakhoda.api.quota.QuotaEvaluators;
 import org.nakhoda.api.quota.RelatedObjects;
 import org.nakhoda.client.connect.Serialization;
 import tools.jackson.databind.JsonNode;
@@ -72,8 +72,8 @@ class PodRulesTest {
     }
 
     private static void isCharged(JsonNode pod, JsonNode expected) {
-        ResourceList usage =
-                Measures.of(GroupResource.core("pods"), RelatedObjects.NONE).usage(pod, Instant.EPOCH);
+        ResourceList usage = QuotaEvaluators.of(GroupResource.core("pods"), RelatedObjects.NONE)
+                .usage(pod, Instant.EPOCH);
 
         for (String list : List.of("requests", "limits")) {
             ResourceList amounts = ResourceList.of(expected.path(list));

@@ -10,13 +10,13 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.zip.GZIPOutputStream;
-import org.nakhoda.api.backup.AsOf;
 import org.nakhoda.api.backup.BackupException;
 import org.nakhoda.api.backup.BackupHeader;
 import org.nakhoda.api.backup.BackupReader;
 import org.nakhoda.api.backup.BackupRecord;
 import org.nakhoda.api.backup.BackupRecord.KeyFile;
 import org.nakhoda.api.backup.RestorePoints;
+import org.nakhoda.api.backup.RestoreTarget;
 import org.nakhoda.api.encryption.EncryptionConfiguration;
 import org.nakhoda.api.encryption.EncryptionException;
 import org.nakhoda.api.meta.Revision;
@@ -64,7 +64,7 @@ public final class Restore {
      *
      * @throws Failure if the cluster is one of several masters, or the file cannot be used
      */
-    public Placed replace(Path file, AsOf asked, Shutdown shutdown, Path formerDatabase) throws Exception {
+    public Placed replace(Path file, RestoreTarget asked, Shutdown shutdown, Path formerDatabase) throws Exception {
         refuseIfBegun();
         if (Files.exists(layout.masters())) {
             throw new Failure("--replace is for a cluster that has always had one master. For several, see"
@@ -85,13 +85,13 @@ public final class Restore {
      *
      * @throws Failure if there is a cluster already, or the file cannot be used
      */
-    public Placed place(Path file, AsOf asked) throws IOException, Failure {
+    public Placed place(Path file, RestoreTarget asked) throws IOException, Failure {
         refuseIfBegun();
         refuseIfThereIsACluster();
         return submit(check(file, asked), copy(file));
     }
 
-    private Checked check(Path file, AsOf asked) throws IOException, Failure {
+    private Checked check(Path file, RestoreTarget asked) throws IOException, Failure {
         List<KeyFile> keys = new ArrayList<>();
         BackupHeader header;
         Revision revision;

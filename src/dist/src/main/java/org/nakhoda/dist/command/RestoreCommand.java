@@ -4,7 +4,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
-import org.nakhoda.api.backup.AsOf;
+import org.nakhoda.api.backup.RestoreTarget;
 import org.nakhoda.api.encryption.EncryptionConfiguration;
 import org.nakhoda.api.encryption.EncryptionException;
 import org.nakhoda.api.settings.Settings;
@@ -50,7 +50,7 @@ final class RestoreCommand extends ClusterCommand {
             throw new Failure("--replace does not change an external database. Run `nakhoda down`, drop or rename the"
                     + " schema nakhoda, and restore without --replace; volumes are kept");
         }
-        AsOf asked = asked();
+        RestoreTarget asked = asked();
         Path formerDatabase =
                 layout.postgres().resolve("replaced-" + Instant.now().getEpochSecond());
         try (Progress progress = Progress.onStandardOutput()) {
@@ -89,12 +89,12 @@ final class RestoreCommand extends ClusterCommand {
         }
     }
 
-    private AsOf asked() throws Failure {
+    private RestoreTarget asked() throws Failure {
         if (asOf == null) {
-            return new AsOf.Newest();
+            return new RestoreTarget.Newest();
         }
         try {
-            return AsOf.parse(asOf);
+            return RestoreTarget.parse(asOf);
         } catch (IllegalArgumentException e) {
             throw new Failure("--as-of: " + e.getMessage());
         }

@@ -16,7 +16,7 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import org.nakhoda.api.validation.Names;
+import org.nakhoda.api.validation.NameValidation;
 import org.nakhoda.client.host.Failure;
 import org.nakhoda.client.join.ApiCalls;
 import org.nakhoda.client.join.BootstrapToken;
@@ -46,7 +46,7 @@ public final class Tokens {
         if (nodeName.isPresent() && joiner != BootstrapToken.Joiner.WORKER) {
             throw new Failure("--for-node needs --worker: a token for masters cannot be restricted");
         }
-        if (nodeName.filter(name -> Names.subdomain(name) != null).isPresent()) {
+        if (nodeName.filter(name -> NameValidation.subdomain(name) != null).isPresent()) {
             throw new Failure("--for-node " + nodeName.get() + " is not a valid node name");
         }
         BootstrapToken token = BootstrapToken.random();

@@ -6,7 +6,7 @@ import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
 import java.time.Duration;
 import java.util.Optional;
-import org.nakhoda.api.catalogue.Tree;
+import org.nakhoda.api.catalogue.JsonTree;
 import org.nakhoda.api.json.Json;
 import org.nakhoda.api.scheduling.PodSchedulingKind;
 import org.nakhoda.api.scheduling.WhatIfKind;
@@ -46,15 +46,15 @@ public final class Questions {
     public String whatIf(ObjectNode spec) throws Failure, InterruptedException {
         ObjectNode question = Json.object().set("spec", spec);
         question.putObject("metadata").put("generateName", "asked-");
-        String path = WhatIfKind.PATH + "/" + Tree.text(ask("POST", WhatIfKind.PATH, question), "metadata", "name");
+        String path = WhatIfKind.PATH + "/" + JsonTree.text(ask("POST", WhatIfKind.PATH, question), "metadata", "name");
         try {
             long begin = System.nanoTime();
             while (System.nanoTime() - begin < PATIENCE.toNanos()) {
                 JsonNode status = ask("GET", path, null).path("status");
-                if (Tree.text(status, "phase").equals(WhatIfKind.FAILED)) {
-                    throw new Failure(Tree.text(status, "message"));
+                if (JsonTree.text(status, "phase").equals(WhatIfKind.FAILED)) {
+                    throw new Failure(JsonTree.text(status, "message"));
                 }
-                if (Tree.text(status, "phase").equals(WhatIfKind.ANSWERED)) {
+                if (JsonTree.text(status, "phase").equals(WhatIfKind.ANSWERED)) {
                     return WhatIfText.of(status);
                 }
                 Thread.sleep(PAUSE_MILLIS);

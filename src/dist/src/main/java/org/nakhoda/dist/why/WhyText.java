@@ -6,7 +6,7 @@ import java.util.Map;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.nakhoda.api.catalogue.Columns;
-import org.nakhoda.api.catalogue.Tree;
+import org.nakhoda.api.catalogue.JsonTree;
 import org.nakhoda.api.text.Printable;
 import tools.jackson.databind.JsonNode;
 
@@ -34,12 +34,12 @@ final class WhyText {
     /** @param scheduling its subresource */
     WhyText(JsonNode pod, JsonNode scheduling, boolean everyNode) {
         this.everyNode = everyNode;
-        String name = Tree.text(pod, "metadata", "namespace") + "/" + Tree.text(pod, "metadata", "name");
-        String node = Tree.text(pod, "spec", "nodeName");
+        String name = JsonTree.text(pod, "metadata", "namespace") + "/" + JsonTree.text(pod, "metadata", "name");
+        String node = JsonTree.text(pod, "spec", "nodeName");
         JsonNode decision = scheduling.path("decisions").path(0);
         if (node.isEmpty()) {
             pending(name, pod, decision);
-        } else if (node.equals(Tree.text(decision, "node"))) {
+        } else if (node.equals(JsonTree.text(decision, "node"))) {
             placed(name, node, decision);
         } else {
             line(
@@ -56,15 +56,15 @@ final class WhyText {
         } else if (decision.isMissingNode()) {
             line(
                     "%s waits, and no decision about it is known. It is for the scheduler %s.",
-                    name, Tree.text(pod, "spec", "schedulerName"));
+                    name, JsonTree.text(pod, "spec", "schedulerName"));
             pod.path("status")
                     .path("conditions")
                     .valueStream()
                     .filter(condition ->
-                            Tree.text(condition, "type").equals("PodScheduled") && condition.has("message"))
-                    .forEach(condition -> line("It was last told: %s", Tree.text(condition, "message")));
+                            JsonTree.text(condition, "type").equals("PodScheduled") && condition.has("message"))
+                    .forEach(condition -> line("It was last told: %s", JsonTree.text(condition, "message")));
         } else if (decision.path("refusals").isEmpty()) {
-            line("%s waits: %s.", name, Tree.text(decision, "message"));
+            line("%s waits: %s.", name, JsonTree.text(decision, "message"));
             queue(decision.path("queue"));
         } else {
             line("%s waits: at %s it fitted on no node.", name, time(decision, "time"));
@@ -72,7 +72,7 @@ final class WhyText {
             if (decision.has("nominatedNode")) {
                 String victims =
                         decision.has("victims") ? ": preempted are " + joined(decision.path("victims"), ", ") : "";
-                line("Room is being made for it on %s%s.", Tree.text(decision, "nominatedNode"), victims);
+                line("Room is being made for it on %s%s.", JsonTree.text(decision, "nominatedNode"), victims);
             }
             queue(decision.path("queue"));
         }
@@ -80,20 +80,20 @@ final class WhyText {
 
     private void refusals(JsonNode decision) {
         for (JsonNode refusal : decision.path("refusals")) {
-            long count = Tree.number(refusal, "count", 0);
-            List<String> state = STATES.get(Tree.text(refusal, "plugin"));
+            long count = JsonTree.number(refusal, "count", 0);
+            List<String> state = STATES.get(JsonTree.text(refusal, "plugin"));
             String said =
                     state == null ? "refused: " + joined(refusal.path("reasons"), ", ") : state.get(count == 1 ? 0 : 1);
             JsonNode nearest = refusal.path("nodes").path(0);
             String which = count == 1 ? "" : "the nearest is ";
             if (everyNode) {
-                line("  %s %s (%s)", nodes(count), said, Tree.text(refusal, "plugin"));
+                line("  %s %s (%s)", nodes(count), said, JsonTree.text(refusal, "plugin"));
                 refusal.path("nodes")
-                        .forEach(one -> line("    %s: %s", Tree.text(one, "name"), Tree.text(one, "remedy")));
+                        .forEach(one -> line("    %s: %s", JsonTree.text(one, "name"), JsonTree.text(one, "remedy")));
             } else {
                 line(
                         "  %s %s; %s%s: %s",
-                        nodes(count), said, which, Tree.text(nearest, "name"), Tree.text(nearest, "remedy"));
+                        nodes(count), said, which, JsonTree.text(nearest, "name"), JsonTree.text(nearest, "remedy"));
             }
         }
     }
@@ -108,30 +108,30 @@ final class WhyText {
                 joined(queue.path("wakesOn"), ", or "), time(queue, "notAfter"));
         line(
                 "That was attempt %d. Behind it in the queue: %d%s. Refused like it: %d.",
-                Tree.number(queue, "attempts", 0),
-                Tree.number(queue, "ready", 0),
+                JsonTree.number(queue, "attempts", 0),
+                JsonTree.number(queue, "ready", 0),
                 queue.path("next").isEmpty() ? "" : ", first " + joined(queue.path("next"), ", "),
-                Tree.number(queue, "waiting", 0));
+                JsonTree.number(queue, "waiting", 0));
     }
 
     private void placed(String name, String node, JsonNode decision) {
-        long feasible = Tree.number(decision, "feasible", 0);
+        long feasible = JsonTree.number(decision, "feasible", 0);
         line(
                 "%s is on %s since %s: %s",
                 name,
                 node,
                 time(decision, "time"),
                 feasible == 1
-                        ? "the only one of " + nodes(Tree.number(decision, "nodes", 0)) + " that was found to fit."
+                        ? "the only one of " + nodes(JsonTree.number(decision, "nodes", 0)) + " that was found to fit."
                         : "the best of " + feasible + " that were found to fit, among "
-                                + nodes(Tree.number(decision, "nodes", 0)) + ".");
+                                + nodes(JsonTree.number(decision, "nodes", 0)) + ".");
         JsonNode candidates = decision.path("candidates");
         if (candidates.size() > 1) {
-            row("", candidates, one -> Tree.text(one, "node"));
+            row("", candidates, one -> JsonTree.text(one, "node"));
             for (String plugin : candidates.path(0).path("scores").propertyNames()) {
-                row(plugin, candidates, one -> Long.toString(Tree.number(one.path("scores"), plugin, 0)));
+                row(plugin, candidates, one -> Long.toString(JsonTree.number(one.path("scores"), plugin, 0)));
             }
-            row("sum", candidates, one -> Long.toString(Tree.number(one, "total", 0)));
+            row("sum", candidates, one -> Long.toString(JsonTree.number(one, "total", 0)));
             if (candidates.path(0).path("total").equals(candidates.path(1).path("total"))) {
                 line("Of equals it has the fewest pods, or the first name.");
             }
@@ -151,7 +151,7 @@ final class WhyText {
                                                 2
                                                         + Math.max(
                                                                 4,
-                                                                Tree.text(one, "node")
+                                                                JsonTree.text(one, "node")
                                                                         .length())
                                                         - cell.apply(one).length()))
                                 + cell.apply(one))
@@ -167,7 +167,7 @@ final class WhyText {
     }
 
     private static String time(JsonNode parent, String field) {
-        return Tree.text(parent, field).replaceFirst("\\.\\d+", "");
+        return JsonTree.text(parent, field).replaceFirst("\\.\\d+", "");
     }
 
     private void line(String pattern, Object... values) {

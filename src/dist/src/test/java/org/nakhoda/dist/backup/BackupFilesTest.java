@@ -22,14 +22,14 @@ import java.util.zip.GZIPInputStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.nakhoda.api.backup.AsOf;
 import org.nakhoda.api.backup.BackupException;
 import org.nakhoda.api.backup.BackupHeader;
 import org.nakhoda.api.backup.BackupRecord.Event;
 import org.nakhoda.api.backup.BackupRecord.KeyFile;
 import org.nakhoda.api.backup.BackupRecord.StoredObject;
 import org.nakhoda.api.backup.BackupWriter;
-import org.nakhoda.api.backup.Origin;
+import org.nakhoda.api.backup.RestoreTarget;
+import org.nakhoda.api.backup.WriteOrigin;
 import org.nakhoda.api.encryption.EncryptionConfiguration;
 import org.nakhoda.api.encryption.KeyId;
 import org.nakhoda.api.meta.GroupResource;
@@ -76,7 +76,7 @@ class BackupFilesTest {
                 "u",
                 previous,
                 CREATED.minusSeconds(10 - revision),
-                Origin.UNKNOWN,
+                WriteOrigin.UNKNOWN,
                 DOCUMENT);
     }
 
@@ -133,13 +133,13 @@ class BackupFilesTest {
     void a_backup_is_put_where_the_first_start_finds_it() throws Exception {
         write(sent());
 
-        Restore.Placed placed = restore().place(file, new AsOf.Newest());
+        Restore.Placed placed = restore().place(file, new RestoreTarget.Newest());
 
         assertThat(placed.asOf()).isEqualTo(new Revision(7));
         assertThat(placed.withKeys()).isFalse();
         assertThat(files(layout.restore())).containsExactly("backup.gz");
         assertThat(layout.restore().resolve("backup.gz")).hasSameBinaryContentAs(file);
-        assertThatThrownBy(() -> restore().place(file, new AsOf.Newest()))
+        assertThatThrownBy(() -> restore().place(file, new RestoreTarget.Newest()))
                 .isInstanceOf(Failure.class)
                 .hasMessageContaining("has begun already");
     }
@@ -148,7 +148,7 @@ class BackupFilesTest {
     void a_backup_that_a_browser_has_unpacked_is_packed_again() throws Exception {
         Files.write(file, sent());
 
-        assertThat(restore().place(file, new AsOf.Newest()).asOf()).isEqualTo(new Revision(7));
+        assertThat(restore().place(file, new RestoreTarget.Newest()).asOf()).isEqualTo(new Revision(7));
 
         file = layout.restore().resolve("backup.gz");
         assertThat(unpacked()).isEqualTo(new String(sent(), StandardCharsets.UTF_8));
@@ -158,7 +158,7 @@ class BackupFilesTest {
     void a_backup_whose_encryption_key_is_missing_is_refused_before_anything_is_written() throws Exception {
         write(sent(new KeyId("aesgcm", "of: May", "0123")));
 
-        assertThatThrownBy(() -> restore().place(file, new AsOf.Newest()))
+        assertThatThrownBy(() -> restore().place(file, new RestoreTarget.Newest()))
                 .isInstanceOf(Failure.class)
                 .hasMessageContainingAll("the aesgcm key \"of: May\" (0123)", "--encryption-provider-config");
         assertThat(layout.data()).doesNotExist();
@@ -168,7 +168,7 @@ class BackupFilesTest {
     void a_time_becomes_the_revision_of_then() throws Exception {
         write(sent());
 
-        restore().place(file, AsOf.parse("2026-03-01T12:59:56.5+01:00"));
+        restore().place(file, RestoreTarget.parse("2026-03-01T12:59:56.5+01:00"));
 
         assertThat(layout.restore().resolve("as-of")).hasContent("6\n");
     }
@@ -178,7 +178,7 @@ class BackupFilesTest {
         write(sent());
 
         for (String asked : List.of("2026-03-01T11:00:00Z", "2026-03-01T13:00:00Z", "8", "4")) {
-            assertThatThrownBy(() -> restore().place(file, AsOf.parse(asked)))
+            assertThatThrownBy(() -> restore().place(file, RestoreTarget.parse(asked)))
                     .isInstanceOf(Failure.class)
                     .hasMessageContaining("can be restored as of revision 5 to 7, which is from 2026-03-01T11:59:56Z to"
                             + " 2026-03-01T12:00:00Z");
@@ -190,13 +190,13 @@ class BackupFilesTest {
     void keys_come_back_unless_others_are_there() throws Exception {
         write(sent(), key("ca.key", "one"), key("sa.pub", "two"));
 
-        assertThat(restore().place(file, new AsOf.Newest()).withKeys()).isTrue();
+        assertThat(restore().place(file, new RestoreTarget.Newest()).withKeys()).isTrue();
         assertThat(layout.pki().resolve("ca.key")).hasContent("one");
         assertThat(layout.pki().resolve("sa.pub")).hasContent("two");
 
         Files.delete(layout.restore().resolve("backup.gz"));
         Files.writeString(layout.pki().resolve("ca.key"), "another");
-        assertThatThrownBy(() -> restore().place(file, new AsOf.Newest()))
+        assertThatThrownBy(() -> restore().place(file, new RestoreTarget.Newest()))
                 .isInstanceOf(Failure.class)
                 .hasMessageContaining("move that folder away");
     }
@@ -205,7 +205,7 @@ class BackupFilesTest {
     void a_key_cannot_leave_its_folder() throws Exception {
         write(sent(), key("../evil", "one"));
 
-        assertThatThrownBy(() -> restore().place(file, new AsOf.Newest()))
+        assertThatThrownBy(() -> restore().place(file, new RestoreTarget.Newest()))
                 .isInstanceOf(BackupException.class)
                 .hasMessageContaining("impossible name");
         assertThat(layout.data().resolve("evil")).doesNotExist();
@@ -216,7 +216,7 @@ class BackupFilesTest {
         write(sent());
         Files.createDirectories(layout.database());
 
-        assertThatThrownBy(() -> restore().place(file, new AsOf.Newest()))
+        assertThatThrownBy(() -> restore().place(file, new RestoreTarget.Newest()))
                 .isInstanceOf(Failure.class)
                 .hasMessageContaining("there is a cluster in")
                 .hasMessageContaining("--replace");
@@ -232,12 +232,12 @@ class BackupFilesTest {
         AtomicInteger stops = new AtomicInteger();
         Files.writeString(file, "no backup");
 
-        assertThatThrownBy(() -> restore().replace(file, new AsOf.Newest(), stops::incrementAndGet, former))
+        assertThatThrownBy(() -> restore().replace(file, new RestoreTarget.Newest(), stops::incrementAndGet, former))
                 .isInstanceOf(Failure.class);
         assertThat(stops).hasValue(0);
 
         write(sent());
-        restore().replace(file, new AsOf.Newest(), stops::incrementAndGet, former);
+        restore().replace(file, new RestoreTarget.Newest(), stops::incrementAndGet, former);
 
         assertThat(stops).hasValue(1);
         assertThat(layout.database()).doesNotExist();
@@ -252,7 +252,7 @@ class BackupFilesTest {
         byte[] whole = Files.readAllBytes(file);
         Files.write(file, Arrays.copyOf(whole, whole.length - 30));
 
-        assertThatThrownBy(() -> restore().place(file, new AsOf.Newest()))
+        assertThatThrownBy(() -> restore().place(file, new RestoreTarget.Newest()))
                 .isInstanceOf(Failure.class)
                 .hasMessageContaining("cut off");
         assertThat(layout.data()).doesNotExist();

@@ -7,7 +7,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import org.nakhoda.api.catalogue.BuiltinCatalogue;
-import org.nakhoda.api.catalogue.Exposure;
+import org.nakhoda.api.catalogue.ResourceExposure;
 import org.nakhoda.api.catalogue.ResourceType;
 import org.nakhoda.api.json.Yaml;
 import tools.jackson.databind.node.ObjectNode;
@@ -74,6 +74,6 @@ record Sample(ResourceType type, ObjectNode object) {
 
     /** Whether there are objects of the kind; others are only asked. */
     boolean isStored() {
-        return type.exposure() == Exposure.STORED;
+        return type.exposure() == ResourceExposure.STORED;
     }
 }

@@ -7,7 +7,7 @@ import java.util.Arrays;
 import java.util.Base64;
 import java.util.List;
 import java.util.function.Consumer;
-import org.nakhoda.api.apiextensions.PrinterPath;
+import org.nakhoda.api.apiextensions.SimpleJsonPath;
 import org.nakhoda.api.encryption.EncryptionConfiguration;
 import org.nakhoda.api.encryption.EncryptionException;
 import org.nakhoda.api.json.Json;
@@ -23,8 +23,8 @@ import org.nakhoda.api.protobuf.ProtobufEncoder;
 import org.nakhoda.api.quantity.InvalidQuantityException;
 import org.nakhoda.api.quantity.Quantity;
 import org.nakhoda.api.schema.BuiltinSchemas;
-import org.nakhoda.api.schema.Conformance;
 import org.nakhoda.api.schema.Schema;
+import org.nakhoda.api.schema.SchemaConformance;
 import org.nakhoda.api.selector.FieldSelector;
 import org.nakhoda.api.selector.InvalidSelectorException;
 import org.nakhoda.api.selector.LabelSelector;
@@ -92,7 +92,7 @@ public final class ParserTarget {
         try {
             JsonNode value = Json.parseSent(input);
             if (value instanceof ObjectNode object) {
-                Conformance.check(POD, object);
+                SchemaConformance.check(POD, object);
                 Json.parse(Json.bytes(object));
             }
         } catch (JacksonException e) {
@@ -160,7 +160,7 @@ public final class ParserTarget {
 
     private static void printerPath(byte[] input) {
         try {
-            PrinterPath.parse(text(input)).all(Json.parse(OBJECT));
+            SimpleJsonPath.parse(text(input)).all(Json.parse(OBJECT));
         } catch (IllegalArgumentException e) {
             // no path
         }

@@ -41,7 +41,7 @@ import tools.jackson.databind.node.ObjectNode;
 
 /**
  * Walks from the messages that have a packed schema to every message they use, and writes down their fields in the
- * notation that {@code org.nakhoda.api.protobuf.Messages} documents. What the descriptors do not tell (names in JSON, what JSON
+ * notation that {@code org.nakhoda.api.protobuf.MessageDescriptors} documents. What the descriptors do not tell (names in JSON, what JSON
  * inlines, which zeros are values) comes from {@link GoTypes}.
  */
 final class DescriptorReader {

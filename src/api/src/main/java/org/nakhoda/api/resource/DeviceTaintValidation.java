@@ -1,0 +1,69 @@
+package org.nakhoda.api.resource;
+
+import java.util.List;
+import org.nakhoda.api.catalogue.JsonTree;
+import org.nakhoda.api.validation.FieldErrors;
+import org.nakhoda.api.validation.FieldPath;
+import org.nakhoda.api.validation.NameValidation;
+import org.nakhoda.api.validation.ValueValidation;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
+
+/** Taints of devices, and who tolerates them. */
+final class DeviceTaintValidation {
+    private static final int MOST = 16;
+    private static final List<String> EFFECTS = List.of("NoExecute", "NoSchedule", "None");
+
+    private DeviceTaintValidation() {}
+
+    static void taints(JsonNode taints, FieldPath path, FieldErrors errors) {
+        if (!DraLimits.holds(taints, MOST, path, errors)) {
+            return;
+        }
+        int index = 0;
+        for (ObjectNode taint : JsonTree.objects(taints)) {
+            FieldPath at = path.index(index++);
+            DeviceNames.key(JsonTree.text(taint, "key"), at.child("key"), errors);
+            value(taint, at, errors);
+            if (ValueValidation.required(taint, "effect", at, errors)) {
+                ValueValidation.oneOf(taint, "effect", EFFECTS, at, errors);
+            }
+        }
+    }
+
+    static void tolerations(JsonNode tolerations, FieldPath path, FieldErrors errors) {
+        if (!DraLimits.holds(tolerations, MOST, path, errors)) {
+            return;
+        }
+        int index = 0;
+        for (ObjectNode toleration : JsonTree.objects(tolerations)) {
+            FieldPath at = path.index(index++);
+            String key = JsonTree.text(toleration, "key");
+            if (!key.isEmpty()) {
+                DeviceNames.key(key, at.child("key"), errors);
+            }
+            String value = JsonTree.text(toleration, "value");
+            switch (JsonTree.text(toleration, "operator")) {
+                case "Exists" -> {
+                    if (!value.isEmpty()) {
+                        errors.invalid(at.child("value"), value, "must be empty for operator `Exists`");
+                    }
+                }
+                case "Equal" -> value(toleration, at, errors);
+                default ->
+                    errors.notSupported(at.child("operator"), toleration.path("operator"), List.of("Equal", "Exists"));
+            }
+            if (!JsonTree.text(toleration, "effect").isEmpty()) {
+                ValueValidation.oneOf(toleration, "effect", EFFECTS, at, errors);
+            }
+        }
+    }
+
+    private static void value(JsonNode parent, FieldPath path, FieldErrors errors) {
+        String value = JsonTree.text(parent, "value");
+        String fault = NameValidation.labelValue(value);
+        if (fault != null) {
+            errors.invalid(path.child("value"), value, fault);
+        }
+    }
+}

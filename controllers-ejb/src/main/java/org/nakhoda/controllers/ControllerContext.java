@@ -7,7 +7,7 @@ import java.util.function.Function;
 import org.nakhoda.client.event.EventRecorder;
 import org.nakhoda.client.informer.Informers;
 import org.nakhoda.client.reconcile.ControllerRunner;
-import org.nakhoda.client.reconcile.LoopObserver;
+import org.nakhoda.client.reconcile.ReconcileObserver;
 import org.nakhoda.client.reconcile.Reconciler;
 
 /**
@@ -20,7 +20,7 @@ public record ControllerContext(
         Function<String, KubernetesClient> clients,
         Executor executor,
         InstantSource clock,
-        LoopObserver observer,
+        ReconcileObserver observer,
         ClusterFacts facts) {
 
     /** @param account the controller's service account in kube-system, such as {@code deployment-controller} */

@@ -12,7 +12,7 @@ import java.util.concurrent.locks.ReentrantLock;
 import org.nakhoda.client.ControlPlane;
 import org.nakhoda.client.informer.Informers;
 import org.nakhoda.client.reconcile.ControllerRunner;
-import org.nakhoda.client.reconcile.LoopObserver;
+import org.nakhoda.client.reconcile.ReconcileObserver;
 import org.nakhoda.controllers.attachment.AttachmentController;
 import org.nakhoda.controllers.autoscaling.AutoscalingController;
 import org.nakhoda.controllers.certificates.NodeClientApproval;
@@ -80,7 +80,7 @@ public final class ControllerManager implements AutoCloseable {
     private final ControlPlane controlPlane;
     private final Executor executor;
     private final InstantSource clock;
-    private final LoopObserver observer;
+    private final ReconcileObserver observer;
     private final ClusterFacts facts;
     private final boolean signingAlone;
 
@@ -104,7 +104,7 @@ public final class ControllerManager implements AutoCloseable {
             ControlPlane controlPlane,
             Executor executor,
             InstantSource clock,
-            LoopObserver observer,
+            ReconcileObserver observer,
             ClusterFacts facts) {
         this(controlPlane, executor, clock, observer, facts, false);
     }
@@ -117,7 +117,7 @@ public final class ControllerManager implements AutoCloseable {
             ControlPlane controlPlane,
             Executor executor,
             InstantSource clock,
-            LoopObserver observer,
+            ReconcileObserver observer,
             ClusterFacts facts,
             boolean signingAlone) {
         this.controlPlane = controlPlane;

@@ -22,7 +22,7 @@ import org.nakhoda.api.patch.StrategicMergePatch;
 import org.nakhoda.api.schema.BuiltinSchemas;
 import org.nakhoda.client.informer.Informers;
 import org.nakhoda.client.reconcile.ControllerRunner;
-import org.nakhoda.client.reconcile.LoopObserver;
+import org.nakhoda.client.reconcile.ReconcileObserver;
 import org.nakhoda.client.write.ObjectPath;
 import org.nakhoda.controllers.Loopback.Answer;
 import org.nakhoda.controllers.pod.Some;
@@ -45,7 +45,7 @@ public final class LaggingApi {
     private final List<String> log = new ArrayList<>();
     private final Map<String, String> refusals = new HashMap<>();
     private final Informers informers = new Informers(client, tasks::add);
-    private final List<LoopObserver.Outcome> outcomes = new ArrayList<>();
+    private final List<ReconcileObserver.Outcome> outcomes = new ArrayList<>();
     private int revision;
 
     /** Events are named after their time. */
@@ -127,7 +127,7 @@ public final class LaggingApi {
     }
 
     /** How a controller's last run ended: but for {@code DONE} there will be another one. */
-    public LoopObserver.Outcome lastOutcome() {
+    public ReconcileObserver.Outcome lastOutcome() {
         return outcomes.get(outcomes.size() - 1);
     }
 

@@ -20,7 +20,7 @@ import java.util.regex.Pattern;
 import java.util.zip.ZipEntry;
 import org.nakhoda.api.settings.Settings;
 import org.nakhoda.client.certificate.CertificateFiles;
-import org.nakhoda.client.connect.Connection;
+import org.nakhoda.client.connect.ClientConfiguration;
 import org.nakhoda.client.event.EventRecorder;
 import org.nakhoda.client.informer.Informers;
 import org.nakhoda.node.cri.Cri;
@@ -51,7 +51,7 @@ final class AgentWarmUp {
         CertificateFiles known = new CertificateFiles(pki, "kubelet-client");
         known.current();
         String name = settings.nodeName();
-        try (KubernetesClient client = Connection.byCertificate(
+        try (KubernetesClient client = ClientConfiguration.byCertificate(
                                 settings.apiServer(), pki.resolve("ca.crt"), known.certificate(), known.key())
                         .named("kubelet")
                         .open();

@@ -10,9 +10,9 @@ import java.util.concurrent.TimeUnit;
 import org.nakhoda.api.net.IpAddress;
 import org.nakhoda.api.settings.Settings;
 import org.nakhoda.client.certificate.CertificateFiles;
-import org.nakhoda.client.connect.Connection;
+import org.nakhoda.client.connect.ClientConfiguration;
+import org.nakhoda.client.host.DataDirectoryLayout;
 import org.nakhoda.client.host.DnsFiles;
-import org.nakhoda.client.host.Layout;
 import org.nakhoda.client.informer.Informers;
 import org.nakhoda.node.dns.ZonePublisher;
 import org.nakhoda.node.dns.ZoneSource;
@@ -30,13 +30,13 @@ final class DnsMigration {
     private DnsMigration() {}
 
     static void run(Settings settings) throws Exception {
-        Layout layout = new Layout(settings.dataDir());
+        DataDirectoryLayout layout = new DataDirectoryLayout(settings.dataDir());
         Path pki = layout.pki();
         CertificateFiles known = new CertificateFiles(pki, "kubelet-client");
         IpAddress address = IpAddress.parse(settings.dnsServiceAddress());
         ExecutorService executor = Executors.newCachedThreadPool();
         try (KnownMasters masters = KnownMasters.of(settings, InstantSource.system());
-                KubernetesClient client = Connection.byCertificate(
+                KubernetesClient client = ClientConfiguration.byCertificate(
                                 settings.apiServer(), pki.resolve("ca.crt"), known.certificate(), known.key())
                         .named("kubelet")
                         .withServers(masters.servers())

@@ -11,7 +11,7 @@ import java.util.function.BiConsumer;
 import java.util.stream.Collectors;
 import org.nakhoda.api.settings.Settings;
 import org.nakhoda.client.event.EventRecorder;
-import org.nakhoda.client.host.Layout;
+import org.nakhoda.client.host.DataDirectoryLayout;
 import org.nakhoda.client.informer.Informer;
 import org.nakhoda.node.cgroup.GroupReader;
 import org.nakhoda.node.eviction.Evictions;
@@ -110,7 +110,8 @@ final class MachineParts {
                 new PressureMeter(
                         around.cri(), GroupReader.at(PodParts.CGROUPS), parts.cgroups, parts.files, around.clock()),
                 parts.pressure,
-                new ImageCollector(around.cri(), around.clock(), new Layout(settings.dataDir()).archivedImages()),
+                new ImageCollector(
+                        around.cri(), around.clock(), new DataDirectoryLayout(settings.dataDir()).archivedImages()),
                 parts.workers,
                 warningsOf(node),
                 around.activity(),

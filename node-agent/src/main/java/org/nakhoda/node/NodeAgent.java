@@ -26,8 +26,8 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.nakhoda.api.settings.Settings;
 import org.nakhoda.client.certificate.CertificateFiles;
 import org.nakhoda.client.certificate.NodeCertificate;
-import org.nakhoda.client.connect.ClientIdentity;
-import org.nakhoda.client.connect.Connection;
+import org.nakhoda.client.connect.ClientCertificateReloader;
+import org.nakhoda.client.connect.ClientConfiguration;
 import org.nakhoda.client.event.EventRecorder;
 import org.nakhoda.client.host.DataPermissions;
 import org.nakhoda.client.informer.Informer;
@@ -116,12 +116,12 @@ final class NodeAgent implements AutoCloseable {
         known.current();
         serving.current();
         KnownMasters masters = opened(KnownMasters.of(settings, clock));
-        ClientIdentity identity = new ClientIdentity();
-        KubernetesClient client = opened(
-                Connection.byCertificate(settings.apiServer(), pki.resolve("ca.crt"), known.certificate(), known.key())
-                        .named("kubelet")
-                        .withServers(masters.servers(), identity)
-                        .open());
+        ClientCertificateReloader identity = new ClientCertificateReloader();
+        KubernetesClient client = opened(ClientConfiguration.byCertificate(
+                        settings.apiServer(), pki.resolve("ca.crt"), known.certificate(), known.key())
+                .named("kubelet")
+                .withServers(masters.servers(), identity)
+                .open());
         Activity activity = new Activity();
         Cri cri = opened(new Cri(criSocket(settings), executor, activity));
         Informers informers = opened(new Informers(client, executor));

@@ -13,7 +13,7 @@ import org.nakhoda.api.quantity.ResourceList;
 import org.nakhoda.api.settings.Settings;
 import org.nakhoda.client.event.EventRecorder;
 import org.nakhoda.client.informer.Informer;
-import org.nakhoda.client.pod.Amounts;
+import org.nakhoda.client.pod.ResourceQuantities;
 import org.nakhoda.node.cgroup.CpuUnits;
 import org.nakhoda.node.cgroup.PodCgroups;
 import org.nakhoda.node.cgroup.PodLimits;
@@ -92,7 +92,7 @@ final class PodParts {
         // last, for they resolve the names of devices that the others have added
         kinds.addAll(new DeviceParts(around).equipment());
         Allocations allocations =
-                new Allocations(() -> Amounts.of(around.objects().allocatable()), around.wake(), equipment);
+                new Allocations(() -> ResourceQuantities.of(around.objects().allocatable()), around.wake(), equipment);
         NodeAdmission admission = new NodeGate(around, shutdown, pressure, this::makeRoom);
         PodServices shared = new PodServices(
                 new NodeIdentity(

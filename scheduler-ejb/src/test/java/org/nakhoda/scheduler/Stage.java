@@ -34,7 +34,7 @@ import org.nakhoda.api.json.Yaml;
 import org.nakhoda.api.patch.MergePatch;
 import org.nakhoda.api.schedulerconfig.SchedulerConfiguration;
 import org.nakhoda.api.selector.LabelSelector;
-import org.nakhoda.client.connect.Serialization;
+import org.nakhoda.client.connect.ClientSerialization;
 import org.nakhoda.client.queue.ObjectName;
 import org.nakhoda.scheduler.cycle.Disruptions;
 import org.nakhoda.scheduler.cycle.Reporter;
@@ -118,11 +118,11 @@ public final class Stage implements Reporter, Disruptions, BindingPlugin, Dynami
     }
 
     public static <T extends HasMetadata> T read(Class<T> kind, String yaml) {
-        return Serialization.reader(kind).apply(Json.bytes(Yaml.parse(yaml)));
+        return ClientSerialization.reader(kind).apply(Json.bytes(Yaml.parse(yaml)));
     }
 
     private static JsonNode json(Object object) {
-        return Json.parse(Serialization.lean().asJson(object));
+        return Json.parse(ClientSerialization.lean().asJson(object));
     }
 
     private static <T extends HasMetadata> T merged(Class<T> kind, String base, String... patches) {
@@ -130,7 +130,7 @@ public final class Stage implements Reporter, Disruptions, BindingPlugin, Dynami
         for (String patch : patches) {
             whole = new MergePatch(Yaml.parse("{" + patch + "}")).apply(whole);
         }
-        return Serialization.reader(kind).apply(Json.bytes(whole));
+        return ClientSerialization.reader(kind).apply(Json.bytes(whole));
     }
 
     /** With 4 processors and 8 GiB, unless the patches say otherwise. */

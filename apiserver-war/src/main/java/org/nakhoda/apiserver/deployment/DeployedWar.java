@@ -22,10 +22,10 @@ import org.nakhoda.apiserver.jaxrs.JerseyDispatcher;
 import org.nakhoda.apiserver.start.Closing;
 import org.nakhoda.apiserver.start.Master;
 import org.nakhoda.client.ControlPlane;
-import org.nakhoda.client.component.Deployment;
-import org.nakhoda.client.component.Part;
-import org.nakhoda.client.host.Failure;
-import org.nakhoda.client.settings.Machine;
+import org.nakhoda.client.component.ComponentHost;
+import org.nakhoda.client.component.ControlPlaneComponent;
+import org.nakhoda.client.host.UserErrorException;
+import org.nakhoda.client.settings.HostDefaults;
 import org.nakhoda.client.settings.ProcessSettings;
 import org.nakhoda.client.settings.SettingsResolver;
 import org.nakhoda.db.ClusterStores;
@@ -39,7 +39,7 @@ import org.slf4j.LoggerFactory;
  *
  * <p>The server's threads do as little as can be: they outlive the application, with all that libraries leave in them.
  */
-public final class DeployedWar implements Deployment {
+public final class DeployedWar implements ComponentHost {
     private static final Logger LOG = LoggerFactory.getLogger(DeployedWar.class);
 
     private final Master master = new Master();
@@ -61,7 +61,7 @@ public final class DeployedWar implements Deployment {
                 begin(ProcessSettings.load(system).orElseThrow(), Optional.empty(), JerseyDispatcher::new);
                 return;
             }
-            SettingsResolver resolver = new SettingsResolver(environment, Machine.current());
+            SettingsResolver resolver = new SettingsResolver(environment, HostDefaults.current());
             Stream.concat(resolver.unknownVariables().stream(), ProcessSettings.unknown(system).stream())
                     .forEach(name -> LOG.warn("{} is no setting and has no effect", name));
             Settings asked = ProcessSettings.resolve(system, resolver);
@@ -82,7 +82,7 @@ public final class DeployedWar implements Deployment {
     }
 
     private static Settings withParts(Settings asked) {
-        for (Part part : Part.values()) {
+        for (ControlPlaneComponent part : ControlPlaneComponent.values()) {
             if (part.connection(asked).isPresent()) {
                 LOG.info("{} runs here, for masters elsewhere", part.component());
             }
@@ -93,7 +93,7 @@ public final class DeployedWar implements Deployment {
     private static HostedFolder prepare(Settings asked, Optional<PooledPostgres> pool) throws Exception {
         Optional<String> fault = pool.flatMap(ClusterStores::fault);
         if (fault.isPresent()) {
-            throw new Failure(fault.get());
+            throw new UserErrorException(fault.get());
         }
         return HostedFolder.open(asked);
     }
@@ -107,7 +107,7 @@ public final class DeployedWar implements Deployment {
         if (fault instanceof InvalidSettingsException invalid) {
             return new DeploymentRefused(String.join(". Also: ", invalid.faults()));
         }
-        if (fault instanceof Failure) {
+        if (fault instanceof UserErrorException) {
             return new DeploymentRefused(fault.getMessage());
         }
         LOG.warn("the data folder could not be prepared", fault);

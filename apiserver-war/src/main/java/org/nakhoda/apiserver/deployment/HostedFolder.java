@@ -10,17 +10,17 @@ import java.util.Optional;
 import org.nakhoda.api.settings.Setting;
 import org.nakhoda.api.settings.Settings;
 import org.nakhoda.client.host.CommandLock;
-import org.nakhoda.client.host.DataFolder;
+import org.nakhoda.client.host.DataDirectoryCheck;
+import org.nakhoda.client.host.DataDirectoryLayout;
 import org.nakhoda.client.host.DataPermissions;
-import org.nakhoda.client.host.Failure;
 import org.nakhoda.client.host.FileTree;
-import org.nakhoda.client.host.Layout;
 import org.nakhoda.client.host.PidFile;
-import org.nakhoda.client.host.Ports;
+import org.nakhoda.client.host.PortCheck;
 import org.nakhoda.client.host.PrivateFiles;
 import org.nakhoda.client.host.ProcessRef;
-import org.nakhoda.client.join.Invitation;
-import org.nakhoda.client.join.Join;
+import org.nakhoda.client.host.UserErrorException;
+import org.nakhoda.client.join.JoinParameters;
+import org.nakhoda.client.join.MasterJoiner;
 import org.nakhoda.client.pki.CertificateRenewal;
 import org.nakhoda.client.pki.ClusterPki;
 import org.nakhoda.client.pki.Kubeconfig;
@@ -36,7 +36,7 @@ final class HostedFolder implements AutoCloseable {
     private final PidFile holder;
     private final Thread renewal;
 
-    private HostedFolder(Settings settings, Layout layout) throws IOException {
+    private HostedFolder(Settings settings, DataDirectoryLayout layout) throws IOException {
         this.settings = settings;
         this.holder = new PidFile(layout.run(), PidFile.SERVER);
         holder.write(ProcessRef.of(ProcessHandle.current().pid()).orElseThrow());
@@ -46,20 +46,20 @@ final class HostedFolder implements AutoCloseable {
         renewal.start();
     }
 
-    /** @throws Failure if who runs the server has to do something */
+    /** @throws UserErrorException if who runs the server has to do something */
     static HostedFolder open(Settings asked) throws Exception {
         if (asked.worker()) {
-            throw new Failure("master-url: is a worker's setting, and the WAR is a master; if " + asked.dataDir()
-                    + " is a worker's folder, choose another with --data-dir");
+            throw new UserErrorException("master-url: is a worker's setting, and the WAR is a master; if "
+                    + asked.dataDir() + " is a worker's folder, choose another with --data-dir");
         }
         // no agent runs here, and the token is written nowhere
         Settings settings = SettingsFile.with(asked, Map.of(Setting.CONTROL_PLANE_ONLY, "true", Setting.JOIN, ""));
-        Layout layout = new Layout(settings.dataDir());
+        DataDirectoryLayout layout = new DataDirectoryLayout(settings.dataDir());
         Optional<String> join = asked.hosted().join();
         check(settings, layout, join.isPresent());
         if (join.isPresent()) {
-            Invitation invitation = Invitation.parse(join.get());
-            settings = new Join(settings, new Logged())
+            JoinParameters invitation = JoinParameters.parse(join.get());
+            settings = new MasterJoiner(settings, new Logged())
                     .run(invitation.server(), invitation.token(), invitation.hash(), () -> {});
         }
         try (CommandLock lock = CommandLock.take(layout)) {
@@ -76,8 +76,9 @@ final class HostedFolder implements AutoCloseable {
         }
     }
 
-    private static void check(Settings settings, Layout layout, boolean joins) throws IOException, Failure {
-        List<String> faults = new ArrayList<>(new DataFolder(settings).faults());
+    private static void check(Settings settings, DataDirectoryLayout layout, boolean joins)
+            throws IOException, UserErrorException {
+        List<String> faults = new ArrayList<>(new DataDirectoryCheck(settings).faults());
         if (new PidFile(layout.run(), PidFile.SUPERVISOR).running().isPresent()) {
             faults.add("`nakhoda up` runs a cluster in " + layout.data()
                     + "; end it with `nakhoda down`, or choose another folder with --data-dir");
@@ -85,15 +86,15 @@ final class HostedFolder implements AutoCloseable {
         if (!joins && Files.exists(layout.joining())) {
             faults.add(layout.data() + " has not finished joining a cluster; set --join again");
         }
-        Ports.fault(settings.apiAddress(), settings.apiPort(), Setting.API_PORT.key())
+        PortCheck.fault(settings.apiAddress(), settings.apiPort(), Setting.API_PORT.key())
                 .ifPresent(faults::add);
         if (joins || Files.isDirectory(layout.masters())) {
             // a database that there is may have outlived its server, and is taken over with its port
-            faults.addAll(Ports.faultsOfSeveral(
+            faults.addAll(PortCheck.faultsOfSeveral(
                     settings.masterPorts(), settings.embeddedDatabase() && !Files.isDirectory(layout.database())));
         }
         if (!faults.isEmpty()) {
-            throw new Failure(String.join(". Also: ", faults));
+            throw new UserErrorException(String.join(". Also: ", faults));
         }
     }
 
@@ -108,7 +109,7 @@ final class HostedFolder implements AutoCloseable {
         holder.delete();
     }
 
-    private static final class Logged implements Join.Report {
+    private static final class Logged implements MasterJoiner.Report {
         @Override
         public void begin(String step) {
             say(step);

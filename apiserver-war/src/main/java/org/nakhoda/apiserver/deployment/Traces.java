@@ -11,7 +11,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.nakhoda.apiserver.start.Closing;
 import org.nakhoda.client.connect.HttpClients;
-import org.nakhoda.client.queue.Delays;
+import org.nakhoda.client.queue.DelayScheduler;
 import org.nakhoda.db.StoreLibraries;
 
 /** What libraries and Java itself would keep of an application after its end: one trace holds all its classes in memory. */
@@ -34,7 +34,7 @@ public final class Traces {
     public static void remove() {
         Closing.all(
                 HttpClients::endAll,
-                Delays::forgetAll,
+                DelayScheduler::forgetAll,
                 StoreLibraries::release,
                 () -> leaveIdleThreads(Traces.class.getClassLoader()),
                 Traces::displaceLastRecord);

@@ -11,7 +11,7 @@ import java.util.function.BooleanSupplier;
 import org.nakhoda.apiserver.authn.UserInfo;
 import org.nakhoda.apiserver.request.ApiHandler;
 import org.nakhoda.client.ControlPlane;
-import org.nakhoda.client.connect.Serialization;
+import org.nakhoda.client.connect.ClientSerialization;
 
 /** Gives the components of this process clients that talk to the pipeline directly. */
 public final class InVmControlPlane implements ControlPlane {
@@ -55,7 +55,7 @@ public final class InVmControlPlane implements ControlPlane {
                 .withConfig(config)
                 .withHttpClientFactory(new InVmHttpClientFactory(api, identity(user), executor))
                 .withTaskExecutor(executor)
-                .withKubernetesSerialization(Serialization.lean())
+                .withKubernetesSerialization(ClientSerialization.lean())
                 .build();
     }
 

@@ -9,7 +9,7 @@ import java.util.function.Supplier;
 import org.nakhoda.apiserver.deployment.DeployedWar;
 import org.nakhoda.apiserver.deployment.Traces;
 import org.nakhoda.apiserver.start.Master;
-import org.nakhoda.client.component.Deployment;
+import org.nakhoda.client.component.ComponentHost;
 
 /** The application's one master, as its servlet and its EJBs find it. */
 @ApplicationScoped
@@ -31,7 +31,7 @@ public class MasterBean {
     }
 
     @Produces
-    public Deployment deployment() {
+    public ComponentHost deployment() {
         return war;
     }
 

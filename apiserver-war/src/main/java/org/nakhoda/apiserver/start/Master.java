@@ -21,7 +21,7 @@ import org.nakhoda.apiserver.invm.InVmControlPlane;
 import org.nakhoda.apiserver.request.ApiRequest;
 import org.nakhoda.apiserver.request.ApiResponse;
 import org.nakhoda.client.ControlPlane;
-import org.nakhoda.client.host.Layout;
+import org.nakhoda.client.host.DataDirectoryLayout;
 import org.nakhoda.db.ClusterStores;
 import org.nakhoda.db.postgres.PooledPostgres;
 import org.slf4j.Logger;
@@ -133,7 +133,7 @@ public final class Master implements Api {
             LOG.info(
                     "Kubernetes API on {} · export KUBECONFIG={}",
                     settings.apiServerForOthers(),
-                    new Layout(settings.dataDir()).adminKubeconfig());
+                    new DataDirectoryLayout(settings.dataDir()).adminKubeconfig());
         } else if (!stopped) {
             timer.schedule(this::announce, FIRST_PAUSE_MILLIS, TimeUnit.MILLISECONDS);
         }

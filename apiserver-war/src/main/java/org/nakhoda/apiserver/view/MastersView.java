@@ -8,7 +8,7 @@ import org.nakhoda.api.json.Json;
 import org.nakhoda.api.masters.MasterKind;
 import org.nakhoda.api.settings.Settings;
 import org.nakhoda.api.x509.Pem;
-import org.nakhoda.client.join.AuthorityHash;
+import org.nakhoda.client.join.CaCertHash;
 import org.nakhoda.db.store.ClusterStore;
 import org.nakhoda.db.store.KeyStatus;
 import tools.jackson.databind.node.ObjectNode;
@@ -40,10 +40,10 @@ final class MastersView implements View {
         return answer;
     }
 
-    private AuthorityHash authority() {
+    private CaCertHash authority() {
         Path file = settings.dataDir().resolve("pki").resolve("ca.crt");
         try {
-            return AuthorityHash.of(Pem.certificate(Files.readString(file)));
+            return CaCertHash.of(Pem.certificate(Files.readString(file)));
         } catch (IOException | GeneralSecurityException e) {
             throw new IllegalStateException(file + " cannot be read", e);
         }

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.nakhoda.apiserver.invm.InVmControlPlane;
-import org.nakhoda.client.reconcile.LoopObserver;
+import org.nakhoda.client.reconcile.ReconcileObserver;
 import org.nakhoda.controllers.ClusterFacts;
 import org.nakhoda.controllers.ControllerManager;
 import tools.jackson.databind.JsonNode;
@@ -37,7 +37,7 @@ class AccountsAndEndpointsTest {
                 new InVmControlPlane(RunningApi.server()::handle, () -> true, RunningApi.executor()),
                 RunningApi.executor(),
                 InstantSource.system(),
-                LoopObserver.NONE,
+                ReconcileObserver.NONE,
                 new ClusterFacts(Optional.empty(), Optional.of("-----BEGIN CERTIFICATE-----"), Optional.empty()));
         controllers.beat();
     }

@@ -39,11 +39,11 @@ import org.nakhoda.apiserver.authn.Authenticator.Credentials;
 import org.nakhoda.apiserver.authn.ClientCertificateAuthenticator;
 import org.nakhoda.apiserver.authn.UserInfo;
 import org.nakhoda.apiserver.invm.InVmControlPlane;
-import org.nakhoda.client.certificate.CertificateOrder;
+import org.nakhoda.client.certificate.CertificateDeniedException;
+import org.nakhoda.client.certificate.CertificateRequestWithKey;
 import org.nakhoda.client.certificate.NodeCertificate;
-import org.nakhoda.client.certificate.RefusedCertificateException;
 import org.nakhoda.client.certificate.SignedKey;
-import org.nakhoda.client.reconcile.LoopObserver;
+import org.nakhoda.client.reconcile.ReconcileObserver;
 import org.nakhoda.controllers.ClusterFacts;
 import org.nakhoda.controllers.ControllerManager;
 import org.nakhoda.controllers.certificates.ClusterAuthority;
@@ -82,7 +82,7 @@ class CertificatesTest {
                 new InVmControlPlane(RunningApi.server()::handle, () -> true, RunningApi.executor()),
                 RunningApi.executor(),
                 InstantSource.system(),
-                LoopObserver.NONE,
+                ReconcileObserver.NONE,
                 new ClusterFacts(
                         Optional.empty(),
                         Optional.empty(),
@@ -148,16 +148,16 @@ class CertificatesTest {
                 .isEqualTo("cluster.local");
         machine.get("/api/v1/namespaces/kube-system/secrets").refused(403, "Forbidden");
 
-        Client node = as(CertificateOrder.of(NodeCertificate.CLIENT, "w1", List.of())
+        Client node = as(CertificateRequestWithKey.of(NodeCertificate.CLIENT, "w1", List.of())
                 .place(new Asking(machine), Duration.ofMinutes(1)));
         node.post("/api/v1/nodes", "{metadata: {name: w1}}").expect(201);
         node.merge(
                         "/api/v1/nodes/w1/status",
                         "{status: {addresses: [{type: InternalIP, address: 10.0.0.7}, {type: Hostname, address: w1}]}}")
                 .expect(200);
-        SignedKey serving = CertificateOrder.of(NodeCertificate.SERVING, "w1", List.of("w1", "10.0.0.7"))
+        SignedKey serving = CertificateRequestWithKey.of(NodeCertificate.SERVING, "w1", List.of("w1", "10.0.0.7"))
                 .place(new Asking(node), Duration.ofMinutes(1));
-        SignedKey renewed = CertificateOrder.of(NodeCertificate.CLIENT, "w1", List.of())
+        SignedKey renewed = CertificateRequestWithKey.of(NodeCertificate.CLIENT, "w1", List.of())
                 .place(new Asking(node), Duration.ofMinutes(1));
 
         assertThat(parse(serving.certificate()).getSubjectAlternativeNames())
@@ -170,17 +170,18 @@ class CertificatesTest {
     @Test
     void aNodeGetsNoCertificateForTheAddressOfAnother() throws Exception {
         Client machine = new Client(RunningApi.server()::handle, new Credentials(null, workersToken()));
-        Client node = as(CertificateOrder.of(NodeCertificate.CLIENT, "w2", List.of())
+        Client node = as(CertificateRequestWithKey.of(NodeCertificate.CLIENT, "w2", List.of())
                 .place(new Asking(machine), Duration.ofMinutes(1)));
         node.post("/api/v1/nodes", "{metadata: {name: w2}}").expect(201);
         node.merge("/api/v1/nodes/w2/status", "{status: {addresses: [{type: InternalIP, address: 10.0.0.8}]}}")
                 .expect(200);
 
         Asking asking = new Asking(node);
-        assertThatThrownBy(() -> CertificateOrder.of(NodeCertificate.SERVING, "w2", List.of("10.0.0.9"))
+        assertThatThrownBy(() -> CertificateRequestWithKey.of(NodeCertificate.SERVING, "w2", List.of("10.0.0.9"))
                         .place(asking, Duration.ZERO))
-                .isInstanceOf(RefusedCertificateException.class);
-        CertificateOrder.of(NodeCertificate.SERVING, "w2", List.of("10.0.0.8")).place(asking, Duration.ofMinutes(1));
+                .isInstanceOf(CertificateDeniedException.class);
+        CertificateRequestWithKey.of(NodeCertificate.SERVING, "w2", List.of("10.0.0.8"))
+                .place(asking, Duration.ofMinutes(1));
 
         assertThat(text(asking.first)).doesNotContain("Approved");
         admin.delete("/api/v1/nodes/w2").expect(200);
@@ -213,12 +214,12 @@ class CertificatesTest {
     }
 
     private static SignedKey clientCertificate(String node, Client requester) throws Exception {
-        return CertificateOrder.of(NodeCertificate.CLIENT, node, List.of())
+        return CertificateRequestWithKey.of(NodeCertificate.CLIENT, node, List.of())
                 .place(new Asking(requester), Duration.ofMinutes(1));
     }
 
     /** Asks over the real pipeline, and remembers the name of the first request. */
-    private static final class Asking implements CertificateOrder.Requests {
+    private static final class Asking implements CertificateRequestWithKey.Requests {
         private final Client client;
         private String first = "";
 

@@ -23,9 +23,9 @@ import org.nakhoda.api.json.Json;
 import org.nakhoda.apiserver.invm.InVmControlPlane;
 import org.nakhoda.apiserver.request.ApiRequest;
 import org.nakhoda.apiserver.request.ApiResponse;
-import org.nakhoda.client.informer.Change;
 import org.nakhoda.client.informer.ExtractInformer;
 import org.nakhoda.client.informer.Informer;
+import org.nakhoda.client.informer.InformerEvent;
 import org.nakhoda.client.informer.Informers;
 import org.nakhoda.client.queue.ObjectName;
 import tools.jackson.databind.JsonNode;
@@ -87,7 +87,7 @@ class InformersTest {
         return answer;
     }
 
-    private void record(Change<ConfigMap> change) {
+    private void record(InformerEvent<ConfigMap> change) {
         String name = change.latest().getMetadata().getName();
         if (namespace.equals(change.latest().getMetadata().getNamespace())) {
             seen.add((change.isAddition() ? "added " : change.isDeletion() ? "deleted " : "changed ") + name);

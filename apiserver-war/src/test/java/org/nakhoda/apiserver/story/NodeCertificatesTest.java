@@ -34,7 +34,7 @@ import org.nakhoda.apiserver.authn.Authenticator.Credentials;
 import org.nakhoda.apiserver.invm.InVmControlPlane;
 import org.nakhoda.apiserver.proxy.TestCertificates;
 import org.nakhoda.client.certificate.NodeNameGroup;
-import org.nakhoda.client.reconcile.LoopObserver;
+import org.nakhoda.client.reconcile.ReconcileObserver;
 import org.nakhoda.controllers.ClusterFacts;
 import org.nakhoda.controllers.ControllerManager;
 import org.nakhoda.controllers.certificates.ClusterAuthority;
@@ -75,7 +75,7 @@ class NodeCertificatesTest {
                 new InVmControlPlane(cluster.node("a").server::handle, () -> true, RunningApi.executor()),
                 RunningApi.executor(),
                 InstantSource.system(),
-                LoopObserver.NONE,
+                ReconcileObserver.NONE,
                 new ClusterFacts(
                         Optional.empty(), Optional.empty(), Optional.of(ClusterAuthority.load(certificate, key))));
         controllers.beat();

@@ -6,7 +6,7 @@ import java.util.Optional;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import org.nakhoda.apiserver.invm.InVmControlPlane;
-import org.nakhoda.client.reconcile.LoopObserver;
+import org.nakhoda.client.reconcile.ReconcileObserver;
 import org.nakhoda.controllers.ClusterFacts;
 import org.nakhoda.controllers.ControllerManager;
 
@@ -25,7 +25,7 @@ final class RunningControllers implements AutoCloseable {
                 new InVmControlPlane(RunningApi.server()::handle, () -> true, RunningApi.executor()),
                 RunningApi.executor(),
                 InstantSource.system(),
-                LoopObserver.NONE,
+                ReconcileObserver.NONE,
                 facts);
         manager.beat();
     }

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 import org.nakhoda.apiserver.invm.InVmControlPlane;
 import org.nakhoda.client.informer.Informers;
 import org.nakhoda.client.reconcile.ControllerRunner;
-import org.nakhoda.client.reconcile.LoopObserver;
+import org.nakhoda.client.reconcile.ReconcileObserver;
 import org.nakhoda.controllers.ClusterFacts;
 import org.nakhoda.controllers.ControllerContext;
 import org.nakhoda.controllers.serviceaccount.StaleTokenController;
@@ -99,7 +99,7 @@ class SecretTokensTest {
                     account -> plane.clientFor("system:serviceaccount:kube-system:" + account),
                     RunningApi.executor(),
                     () -> Instant.now().plus(ahead),
-                    LoopObserver.NONE,
+                    ReconcileObserver.NONE,
                     new ClusterFacts(Optional.empty(), Optional.empty(), Optional.empty())));
             runner.start();
             informers.start();

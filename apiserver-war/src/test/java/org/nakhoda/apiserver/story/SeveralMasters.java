@@ -28,7 +28,7 @@ import org.nakhoda.apiserver.memory.MemoryMasters;
 import org.nakhoda.apiserver.memory.MemoryStore;
 import org.nakhoda.apiserver.proxy.TestPki;
 import org.nakhoda.apiserver.start.ApiServer;
-import org.nakhoda.client.reconcile.LoopObserver;
+import org.nakhoda.client.reconcile.ReconcileObserver;
 import org.nakhoda.controllers.ClusterFacts;
 import org.nakhoda.controllers.ControllerManager;
 import org.nakhoda.db.identity.MasterIdentity;
@@ -95,7 +95,7 @@ final class SeveralMasters implements AutoCloseable {
                     new InVmControlPlane(server::handle, server::leading, server::serving, executor),
                     executor,
                     InstantSource.system(),
-                    LoopObserver.NONE,
+                    ReconcileObserver.NONE,
                     new ClusterFacts(Optional.empty(), Optional.empty(), Optional.empty()));
         }
 

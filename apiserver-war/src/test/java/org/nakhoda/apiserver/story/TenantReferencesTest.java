@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Test;
 import org.nakhoda.apiserver.invm.InVmControlPlane;
 import org.nakhoda.client.informer.Informer;
 import org.nakhoda.client.informer.Informers;
-import org.nakhoda.client.write.References;
+import org.nakhoda.client.write.ReferenceLookup;
 
 /** Controllers and agents act with wide rights on names and uids that tenants wrote. */
 class TenantReferencesTest {
@@ -76,10 +76,11 @@ class TenantReferencesTest {
         try (KubernetesClient client = client()) {
             var objects = client.configMaps().inNamespace(namespace);
 
-            assertThat(References.get(objects, "a")).isPresent();
+            assertThat(ReferenceLookup.get(objects, "a")).isPresent();
             assertThat(List.of("a#b", "a?pretty=true", "a/", "%61", "/", "..", "a b", ""))
-                    .allSatisfy(name ->
-                            assertThat(References.get(objects, name)).as(name).isEmpty());
+                    .allSatisfy(name -> assertThat(ReferenceLookup.get(objects, name))
+                            .as(name)
+                            .isEmpty());
         }
     }
 

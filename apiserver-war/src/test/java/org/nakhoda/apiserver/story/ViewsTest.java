@@ -13,7 +13,7 @@ import org.nakhoda.api.catalogue.BuiltinCatalogue;
 import org.nakhoda.api.catalogue.ResourceType;
 import org.nakhoda.api.json.Json;
 import org.nakhoda.api.x509.Pem;
-import org.nakhoda.client.join.AuthorityHash;
+import org.nakhoda.client.join.CaCertHash;
 import tools.jackson.databind.JsonNode;
 
 /** What the console is told of an application that is half broken. */
@@ -233,7 +233,7 @@ class ViewsTest {
         JsonNode masters = view("masters");
 
         assertThat(masters.path("caHash").asString())
-                .isEqualTo(AuthorityHash.of(Pem.certificate(
+                .isEqualTo(CaCertHash.of(Pem.certificate(
                                 Files.readString(RunningApi.pki().resolve("ca.crt"))))
                         .toString());
         assertThat(masters.path("server").asString()).startsWith("https://");

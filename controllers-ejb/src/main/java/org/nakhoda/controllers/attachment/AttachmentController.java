@@ -23,8 +23,8 @@ import org.nakhoda.client.reconcile.ControllerRunner;
 import org.nakhoda.client.reconcile.Reconciler;
 import org.nakhoda.client.reconcile.Result;
 import org.nakhoda.client.volume.CsiVolumeId;
-import org.nakhoda.client.write.Deletion;
 import org.nakhoda.client.write.MergePatch;
+import org.nakhoda.client.write.UidPreconditionDelete;
 import org.nakhoda.controllers.ControllerContext;
 import org.nakhoda.controllers.attachment.Site.Step;
 import org.slf4j.Logger;
@@ -172,7 +172,7 @@ public final class AttachmentController implements Reconciler<CsiVolumeId> {
         if (site.node().filter(site.volume()::isInUseOn).isPresent()) {
             LOG.warn("{} is detached by force from node {}", site.volume().uniqueName(), site.name());
         }
-        Deletion.plain().of(site.attachment().orElseThrow(), client);
+        UidPreconditionDelete.plain().of(site.attachment().orElseThrow(), client);
     }
 
     private void report(Site site, boolean attached) {

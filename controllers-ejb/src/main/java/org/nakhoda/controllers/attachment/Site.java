@@ -8,8 +8,8 @@ import io.fabric8.kubernetes.api.model.storage.VolumeAttachmentStatus;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import org.nakhoda.client.meta.ConditionKind;
-import org.nakhoda.client.meta.Owners;
+import org.nakhoda.client.meta.ConditionAccessor;
+import org.nakhoda.client.meta.OwnerReferences;
 import org.nakhoda.client.volume.CsiVolumeId;
 
 /**
@@ -57,7 +57,7 @@ record Site(
         if (attachment.isEmpty()) {
             return reported ? Step.WITHDRAW : users.isEmpty() ? Step.NONE : first(elsewhere);
         }
-        if (Owners.isTerminating(attachment.get())) {
+        if (OwnerReferences.isTerminating(attachment.get())) {
             return reported ? Step.WITHDRAW : Step.NONE;
         }
         if (users.isEmpty()) {
@@ -90,7 +90,7 @@ record Site(
                 && node.getSpec().getTaints().stream().anyMatch(taint -> OUT_OF_SERVICE.equals(taint.getKey()));
         boolean ready = node.getStatus().getConditions().stream()
                 .anyMatch(condition ->
-                        "Ready".equals(condition.getType()) && ConditionKind.TRUE.equals(condition.getStatus()));
+                        "Ready".equals(condition.getType()) && ConditionAccessor.TRUE.equals(condition.getStatus()));
         return outOfService || (!ready && unneeded.compareTo(PATIENCE) >= 0);
     }
 

@@ -16,12 +16,12 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.nakhoda.client.informer.Informer;
 import org.nakhoda.client.informer.Informers;
-import org.nakhoda.client.meta.Owners;
+import org.nakhoda.client.meta.OwnerReferences;
 import org.nakhoda.client.queue.ObjectName;
-import org.nakhoda.client.reconcile.Feed;
+import org.nakhoda.client.reconcile.KeySource;
 import org.nakhoda.client.volume.CsiVolumeId;
-import org.nakhoda.client.volume.PodClaims;
-import org.nakhoda.client.volume.VolumeMatch;
+import org.nakhoda.client.volume.PodVolumeClaims;
+import org.nakhoda.client.volume.VolumeMatcher;
 import org.nakhoda.controllers.pod.PodFacts;
 
 /** Finds in the caches the nodes that have to do with a volume, and the volumes that a change concerns. */
@@ -45,7 +45,7 @@ final class Sites {
         nodes = informers.of(Node.class);
         attachments = informers.of(VolumeAttachment.class);
         drivers = informers.of(CSIDriver.class);
-        pods.index(PodClaims.INDEX, PodClaims::indexValues);
+        pods.index(PodVolumeClaims.INDEX, PodVolumeClaims::indexValues);
         volumes.index(BY_VOLUME, volume -> names(CsiVolumeId.of(volume).stream()));
         nodes.index(BY_VOLUME, node -> names(reported(node)));
         attachments.index(BY_VOLUME, attachment -> names(marked(attachment)));
@@ -53,15 +53,15 @@ final class Sites {
                 Informers.BY_NODE, attachment -> List.of(attachment.getSpec().getNodeName()));
     }
 
-    List<Feed<CsiVolumeId>> feeds() {
+    List<KeySource<CsiVolumeId>> feeds() {
         return List.of(
-                Feed.of(pods, pod -> PodClaims.of(pod).stream()
+                KeySource.of(pods, pod -> PodVolumeClaims.of(pod).stream()
                         .flatMap(use -> claims.get(use.claim()).stream())
                         .flatMap(this::boundTo)),
-                Feed.of(claims, this::boundTo),
-                Feed.of(volumes, volume -> CsiVolumeId.of(volume).stream()),
-                Feed.of(attachments, Sites::marked),
-                Feed.of(
+                KeySource.of(claims, this::boundTo),
+                KeySource.of(volumes, volume -> CsiVolumeId.of(volume).stream()),
+                KeySource.of(attachments, Sites::marked),
+                KeySource.of(
                         nodes,
                         node -> Stream.concat(
                                 reported(node),
@@ -71,7 +71,7 @@ final class Sites {
                                                 node.getMetadata().getName())
                                         .stream()
                                         .flatMap(Sites::marked))),
-                Feed.of(drivers, driver -> volumes.stream()
+                KeySource.of(drivers, driver -> volumes.stream()
                         .flatMap(volume -> CsiVolumeId.of(volume).stream())
                         .filter(id -> id.driver().equals(driver.getMetadata().getName()))));
     }
@@ -114,10 +114,10 @@ final class Sites {
                 .flatMap(owner -> claims.get(new ObjectName(owner.getNamespace(), owner.getName())))
                 .filter(claim ->
                         volume.getMetadata().getName().equals(claim.getSpec().getVolumeName())
-                                && VolumeMatch.isReservedFor(volume, claim))
+                                && VolumeMatcher.isReservedFor(volume, claim))
                 .stream()
                 .flatMap(claim -> pods
-                        .indexed(PodClaims.INDEX, ObjectName.of(claim).toString())
+                        .indexed(PodVolumeClaims.INDEX, ObjectName.of(claim).toString())
                         .stream()
                         .filter(pod -> needs(pod, claim)))
                 .map(pod -> new Site.User(pod, volume));
@@ -126,9 +126,9 @@ final class Sites {
     private static boolean needs(Pod pod, PersistentVolumeClaim claim) {
         return PodFacts.isScheduled(pod)
                 && !PodFacts.isFinished(pod)
-                && PodClaims.of(pod).stream()
+                && PodVolumeClaims.of(pod).stream()
                         .filter(use -> use.claim().equals(ObjectName.of(claim)))
-                        .anyMatch(use -> !use.ephemeral() || Owners.isControlledBy(claim, pod));
+                        .anyMatch(use -> !use.ephemeral() || OwnerReferences.isControlledBy(claim, pod));
     }
 
     private Stream<CsiVolumeId> boundTo(PersistentVolumeClaim claim) {

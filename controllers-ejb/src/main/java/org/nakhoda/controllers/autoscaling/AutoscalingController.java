@@ -21,10 +21,10 @@ import org.nakhoda.client.event.EventRecorder;
 import org.nakhoda.client.informer.Lister;
 import org.nakhoda.client.queue.ObjectName;
 import org.nakhoda.client.reconcile.ControllerRunner;
-import org.nakhoda.client.reconcile.Feed;
+import org.nakhoda.client.reconcile.KeySource;
 import org.nakhoda.client.reconcile.Reconciler;
 import org.nakhoda.client.reconcile.Result;
-import org.nakhoda.client.write.Statuses;
+import org.nakhoda.client.write.StatusEquality;
 import org.nakhoda.controllers.ControllerContext;
 import org.nakhoda.controllers.pod.PodControl;
 import org.nakhoda.controllers.scale.Scales;
@@ -68,8 +68,8 @@ public final class AutoscalingController implements Reconciler<ObjectName> {
                                 client,
                                 context.events(client, ACCOUNT),
                                 context.clock()))
-                .fedBy(Feed.of(autoscalers))
-                .fedBy(Feed.lookedUp(context.informers().of(Pod.class)))
+                .fedBy(KeySource.of(autoscalers))
+                .fedBy(KeySource.lookedUp(context.informers().of(Pod.class)))
                 .build();
     }
 
@@ -87,7 +87,7 @@ public final class AutoscalingController implements Reconciler<ObjectName> {
             return Result.after(wait);
         }
         HorizontalPodAutoscalerStatus status = look(key, autoscaler, now);
-        if (!Statuses.areEqual(client, status, autoscaler.getStatus())) {
+        if (!StatusEquality.areEqual(client, status, autoscaler.getStatus())) {
             client.resource(new HorizontalPodAutoscalerBuilder(autoscaler)
                             .withStatus(status)
                             .build())

@@ -10,8 +10,8 @@ import java.util.HashSet;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import org.nakhoda.client.meta.ConditionKind;
-import org.nakhoda.client.meta.Owners;
+import org.nakhoda.client.meta.ConditionAccessor;
+import org.nakhoda.client.meta.OwnerReferences;
 import org.nakhoda.client.meta.Timestamps;
 import org.nakhoda.controllers.pod.PodFacts;
 
@@ -35,7 +35,7 @@ record PodGroups(Map<String, Long> measured, Set<String> unready, Set<String> mi
         for (Pod pod : pods) {
             String name = pod.getMetadata().getName();
             Sample sample = samples.get(name);
-            if (Owners.isTerminating(pod) || PodFacts.isFailed(pod)) {
+            if (OwnerReferences.isTerminating(pod) || PodFacts.isFailed(pod)) {
                 continue;
             }
             if (PodFacts.phase(pod).equals("Pending")) {
@@ -57,7 +57,7 @@ record PodGroups(Map<String, Long> measured, Set<String> unready, Set<String> mi
         if (ready.isEmpty() || started.isEmpty()) {
             return true;
         }
-        boolean unready = ConditionKind.FALSE.equals(ready.get().getStatus());
+        boolean unready = ConditionAccessor.FALSE.equals(ready.get().getStatus());
         Instant changed = Timestamps.parse(ready.get().getLastTransitionTime()).orElse(Instant.EPOCH);
         return started.get().plus(START).isAfter(now)
                 ? unready || sample.at().isBefore(changed.plus(sample.window()))

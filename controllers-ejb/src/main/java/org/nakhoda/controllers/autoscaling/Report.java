@@ -7,12 +7,12 @@ import io.fabric8.kubernetes.api.model.autoscaling.v2.HorizontalPodAutoscalerSta
 import io.fabric8.kubernetes.api.model.autoscaling.v2.MetricStatus;
 import java.time.Instant;
 import java.util.List;
-import org.nakhoda.client.meta.ConditionKind;
+import org.nakhoda.client.meta.ConditionAccessor;
 import org.nakhoda.client.meta.Timestamps;
 
 /** The status of an autoscaler while it is looked at: the last one with what turns up. For one thread. */
 final class Report {
-    private static final ConditionKind<HorizontalPodAutoscalerCondition> CONDITIONS = new ConditionKind<>(
+    private static final ConditionAccessor<HorizontalPodAutoscalerCondition> CONDITIONS = new ConditionAccessor<>(
             HorizontalPodAutoscalerCondition::getType,
             HorizontalPodAutoscalerCondition::getStatus,
             HorizontalPodAutoscalerCondition::getLastTransitionTime,
@@ -36,7 +36,7 @@ final class Report {
                 status.getConditions(),
                 new HorizontalPodAutoscalerConditionBuilder()
                         .withType(remark.type())
-                        .withStatus(remark.holds() ? ConditionKind.TRUE : ConditionKind.FALSE)
+                        .withStatus(remark.holds() ? ConditionAccessor.TRUE : ConditionAccessor.FALSE)
                         .withReason(remark.reason())
                         .withMessage(remark.message())
                         .withLastTransitionTime(Timestamps.time(now))

@@ -8,8 +8,8 @@ import java.util.List;
 import java.util.Map;
 import org.nakhoda.api.pod.PodResources;
 import org.nakhoda.api.quantity.ResourceList;
-import org.nakhoda.client.pod.Containers;
-import org.nakhoda.client.pod.PodNeeds;
+import org.nakhoda.client.pod.PodContainers;
+import org.nakhoda.client.pod.PodResourceRequirements;
 
 /** What pods ask for of a resource, of which their use is a share. */
 final class Requests {
@@ -23,7 +23,7 @@ final class Requests {
     static Map<String, Long> of(Collection<Pod> pods, String resource, String container) throws Unmeasurable {
         Map<String, Long> requests = new HashMap<>();
         for (Pod pod : pods) {
-            PodResources needs = PodNeeds.of(pod.getSpec());
+            PodResources needs = PodResourceRequirements.of(pod.getSpec());
             requests.put(
                     pod.getMetadata().getName(),
                     container.isEmpty() && needs.requestsAsWhole()
@@ -43,7 +43,7 @@ final class Requests {
     }
 
     private static long ofContainers(Pod pod, String resource, String only) throws Unmeasurable {
-        List<Container> containers = Containers.lasting(pod.getSpec())
+        List<Container> containers = PodContainers.lasting(pod.getSpec())
                 .filter(container -> only.isEmpty() || only.equals(container.getName()))
                 .toList();
         if (containers.isEmpty() && !only.isEmpty()) {
@@ -52,7 +52,7 @@ final class Requests {
         }
         long sum = 0;
         for (Container container : containers) {
-            ResourceList asked = PodNeeds.requirements(container).requests();
+            ResourceList asked = PodResourceRequirements.requirements(container).requests();
             if (!asked.has(resource)) {
                 throw new Unmeasurable("missing request for " + resource + " in container " + container.getName()
                         + " of Pod " + pod.getMetadata().getName());

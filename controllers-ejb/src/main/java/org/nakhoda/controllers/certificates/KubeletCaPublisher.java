@@ -15,7 +15,7 @@ import org.nakhoda.client.informer.Informer;
 import org.nakhoda.client.pki.KubeletCa;
 import org.nakhoda.client.queue.ObjectName;
 import org.nakhoda.client.reconcile.ControllerRunner;
-import org.nakhoda.client.reconcile.Feed;
+import org.nakhoda.client.reconcile.KeySource;
 import org.nakhoda.client.reconcile.Reconciler;
 import org.nakhoda.client.reconcile.Result;
 import org.nakhoda.controllers.ControllerContext;
@@ -42,10 +42,10 @@ final class KubeletCaPublisher implements Reconciler<ObjectName> {
 
     ControllerRunner<ObjectName> runner(ControllerContext context) {
         return context.runner("kubelet-ca", this)
-                .fedBy(Feed.of(
+                .fedBy(KeySource.of(
                         context.informers().of(Namespace.class),
                         namespace -> key(namespace.getMetadata().getName())))
-                .fedBy(Feed.of(configMaps, map -> key(map.getMetadata().getNamespace())))
+                .fedBy(KeySource.of(configMaps, map -> key(map.getMetadata().getNamespace())))
                 .build();
     }
 

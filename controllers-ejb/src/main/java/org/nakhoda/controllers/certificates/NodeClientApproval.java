@@ -19,7 +19,7 @@ import org.nakhoda.client.informer.Informer;
 import org.nakhoda.client.informer.Lister;
 import org.nakhoda.client.queue.ObjectName;
 import org.nakhoda.client.reconcile.ControllerRunner;
-import org.nakhoda.client.reconcile.Feed;
+import org.nakhoda.client.reconcile.KeySource;
 import org.nakhoda.client.reconcile.Reconciler;
 import org.nakhoda.client.reconcile.Result;
 import org.nakhoda.controllers.ControllerContext;
@@ -57,8 +57,8 @@ public final class NodeClientApproval implements Reconciler<ObjectName> {
         Informer<CertificateSigningRequest> requests = context.informers().of(CertificateSigningRequest.class);
         Informer<Node> nodes = context.informers().of(Node.class);
         return context.runner("certificate-approval", new NodeClientApproval(requests, nodes, context))
-                .fedBy(Feed.of(requests))
-                .fedBy(Feed.lookedUp(nodes))
+                .fedBy(KeySource.of(requests))
+                .fedBy(KeySource.lookedUp(nodes))
                 .build();
     }
 

@@ -14,7 +14,7 @@ import org.nakhoda.client.informer.Lister;
 import org.nakhoda.client.meta.Timestamps;
 import org.nakhoda.client.queue.ObjectName;
 import org.nakhoda.client.reconcile.ControllerRunner;
-import org.nakhoda.client.reconcile.Feed;
+import org.nakhoda.client.reconcile.KeySource;
 import org.nakhoda.client.reconcile.Reconciler;
 import org.nakhoda.client.reconcile.Result;
 import org.nakhoda.controllers.ControllerContext;
@@ -42,7 +42,7 @@ public final class RequestCleanup implements Reconciler<ObjectName> {
         return context.runner(
                         "certificate-cleanup",
                         new RequestCleanup(requests, context.clientFor(SigningController.ACCOUNT), context.clock()))
-                .fedBy(Feed.of(requests))
+                .fedBy(KeySource.of(requests))
                 .build();
     }
 

@@ -19,7 +19,7 @@ import org.nakhoda.client.informer.Informer;
 import org.nakhoda.client.informer.Lister;
 import org.nakhoda.client.queue.ObjectName;
 import org.nakhoda.client.reconcile.ControllerRunner;
-import org.nakhoda.client.reconcile.Feed;
+import org.nakhoda.client.reconcile.KeySource;
 import org.nakhoda.client.reconcile.Reconciler;
 import org.nakhoda.client.reconcile.Result;
 import org.nakhoda.controllers.ControllerContext;
@@ -60,8 +60,8 @@ public final class SigningController implements Reconciler<ObjectName> {
                                         authority,
                                         kubeletCa,
                                         context.clock()))
-                        .fedBy(Feed.of(requests))
-                        .fedBy(Feed.lookedUp(kubeletCa.configMaps()))
+                        .fedBy(KeySource.of(requests))
+                        .fedBy(KeySource.lookedUp(kubeletCa.configMaps()))
                         .build(),
                 kubeletCa.runner(context));
     }

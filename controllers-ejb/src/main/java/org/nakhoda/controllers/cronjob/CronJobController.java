@@ -20,17 +20,17 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.nakhoda.client.event.EventRecorder;
 import org.nakhoda.client.informer.Lister;
-import org.nakhoda.client.meta.Owners;
+import org.nakhoda.client.meta.OwnerReferences;
 import org.nakhoda.client.meta.Timestamps;
 import org.nakhoda.client.queue.ObjectName;
 import org.nakhoda.client.reconcile.ControllerRunner;
-import org.nakhoda.client.reconcile.Feed;
+import org.nakhoda.client.reconcile.KeySource;
 import org.nakhoda.client.reconcile.Reconciler;
 import org.nakhoda.client.reconcile.Result;
-import org.nakhoda.client.write.Deletion;
-import org.nakhoda.client.write.References;
-import org.nakhoda.client.write.Refusals;
-import org.nakhoda.client.write.Statuses;
+import org.nakhoda.client.write.ReferenceLookup;
+import org.nakhoda.client.write.StatusEquality;
+import org.nakhoda.client.write.UidPreconditionDelete;
+import org.nakhoda.client.write.WriteErrors;
 import org.nakhoda.controllers.ControllerContext;
 import org.nakhoda.controllers.job.JobFacts;
 import org.nakhoda.controllers.job.OwnStatuses;
@@ -71,8 +71,8 @@ public final class CronJobController implements Reconciler<ObjectName> {
         return context.runner(
                         "cronjob",
                         new CronJobController(cronJobs, jobs, client, context.events(client, ACCOUNT), context.clock()))
-                .fedBy(Feed.of(cronJobs))
-                .fedBy(Feed.of(jobs, job -> PodOwners.controllerName(job, "CronJob").stream()))
+                .fedBy(KeySource.of(cronJobs))
+                .fedBy(KeySource.of(jobs, job -> PodOwners.controllerName(job, "CronJob").stream()))
                 .build();
     }
 
@@ -104,7 +104,7 @@ public final class CronJobController implements Reconciler<ObjectName> {
         CronJobStatus status = observed(cronJob, runs);
         Result result = Result.done();
         KubernetesClientException refusal = null;
-        if (!Owners.isTerminating(cronJob)) {
+        if (!OwnerReferences.isTerminating(cronJob)) {
             try {
                 Due.zone(cronJob);
                 if (!Boolean.TRUE.equals(cronJob.getSpec().getSuspend())) {
@@ -125,7 +125,7 @@ public final class CronJobController implements Reconciler<ObjectName> {
                 refusal = e;
             }
         }
-        if (!Statuses.areEqual(client, status, cronJob.getStatus())) {
+        if (!StatusEquality.areEqual(client, status, cronJob.getStatus())) {
             statuses.wrote(client.resource(
                             new CronJobBuilder(cronJob).withStatus(status).build())
                     .updateStatus());
@@ -180,7 +180,7 @@ public final class CronJobController implements Reconciler<ObjectName> {
     }
 
     private Optional<Job> present(ObjectReference known) {
-        return References.get(client.resources(Job.class).inNamespace(known.getNamespace()), known.getName())
+        return ReferenceLookup.get(client.resources(Job.class).inNamespace(known.getNamespace()), known.getName())
                 .filter(job -> job.getMetadata().getUid().equals(known.getUid()));
     }
 
@@ -225,9 +225,9 @@ public final class CronJobController implements Reconciler<ObjectName> {
             if (e.getCode() == HttpURLConnection.HTTP_CONFLICT) {
                 // an earlier run made it and could not say so
                 return Optional.ofNullable(client.resource(wanted).get())
-                        .filter(job -> Owners.isControlledBy(job, cronJob));
+                        .filter(job -> OwnerReferences.isControlledBy(job, cronJob));
             }
-            if (!Refusals.isNamespaceTerminating(e)) {
+            if (!WriteErrors.isNamespaceTerminating(e)) {
                 events.warning(cronJob, "FailedCreate", "Error creating job: " + PodControl.reason(e));
             }
             throw e;
@@ -235,11 +235,12 @@ public final class CronJobController implements Reconciler<ObjectName> {
     }
 
     private void delete(CronJob cronJob, Job job) {
-        if (Owners.isTerminating(job)) {
+        if (OwnerReferences.isTerminating(job)) {
             return;
         }
         try {
-            if (Deletion.with(Deletion.Propagation.BACKGROUND).of(job, client)) {
+            if (UidPreconditionDelete.with(UidPreconditionDelete.Propagation.BACKGROUND)
+                    .of(job, client)) {
                 events.normal(
                         cronJob,
                         "SuccessfulDelete",

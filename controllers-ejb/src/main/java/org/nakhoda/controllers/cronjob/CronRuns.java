@@ -12,7 +12,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.function.Predicate;
-import org.nakhoda.client.meta.Owners;
+import org.nakhoda.client.meta.OwnerReferences;
 import org.nakhoda.controllers.job.JobFacts;
 
 /** The Jobs of a CronJob. */
@@ -37,7 +37,7 @@ final class CronRuns {
                                 ? null
                                 : template.getMetadata().getAnnotations())
                 .addToAnnotations(SCHEDULED, due.format(DateTimeFormatter.ISO_OFFSET_DATE_TIME))
-                .withOwnerReferences(Owners.controllerReference(owner))
+                .withOwnerReferences(OwnerReferences.controllerReference(owner))
                 .endMetadata()
                 .withSpec(template.getSpec())
                 .build();

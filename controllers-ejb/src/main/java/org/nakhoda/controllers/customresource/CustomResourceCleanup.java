@@ -15,10 +15,10 @@ import org.nakhoda.api.apiextensions.CustomResourceDefinitionKind;
 import org.nakhoda.api.json.Json;
 import org.nakhoda.client.informer.Informer;
 import org.nakhoda.client.informer.Lister;
-import org.nakhoda.client.meta.Owners;
+import org.nakhoda.client.meta.OwnerReferences;
 import org.nakhoda.client.queue.ObjectName;
 import org.nakhoda.client.reconcile.ControllerRunner;
-import org.nakhoda.client.reconcile.Feed;
+import org.nakhoda.client.reconcile.KeySource;
 import org.nakhoda.client.reconcile.Reconciler;
 import org.nakhoda.client.reconcile.Result;
 import org.nakhoda.client.write.ObjectPath;
@@ -51,7 +51,7 @@ public final class CustomResourceCleanup implements Reconciler<ObjectName> {
                         "customresource-cleanup",
                         new CustomResourceCleanup(
                                 definitions, context.clientFor("customresource-cleanup-controller"), context.clock()))
-                .fedBy(Feed.of(definitions))
+                .fedBy(KeySource.of(definitions))
                 .build();
     }
 
@@ -59,7 +59,7 @@ public final class CustomResourceCleanup implements Reconciler<ObjectName> {
     public Result reconcile(ObjectName key) {
         Optional<CustomResourceDefinition> found = definitions
                 .get(key)
-                .filter(Owners::isTerminating)
+                .filter(OwnerReferences::isTerminating)
                 .filter(definition ->
                         definition.getMetadata().getFinalizers().contains(CustomResourceDefinitionKind.CLEANUP));
         if (found.isEmpty()) {

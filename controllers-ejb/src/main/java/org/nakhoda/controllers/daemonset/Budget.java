@@ -4,8 +4,8 @@ import io.fabric8.kubernetes.api.model.apps.DaemonSet;
 import io.fabric8.kubernetes.api.model.apps.DaemonSetUpdateStrategy;
 import io.fabric8.kubernetes.api.model.apps.RollingUpdateDaemonSet;
 import java.time.Duration;
-import org.nakhoda.client.meta.Shares;
-import org.nakhoda.client.meta.Shares.Rounding;
+import org.nakhoda.client.meta.IntOrPercent;
+import org.nakhoda.client.meta.IntOrPercent.Rounding;
 
 /**
  * What an update of a DaemonSet may cost.
@@ -20,8 +20,8 @@ record Budget(int surge, int unavailable, Duration minReady) {
         DaemonSetUpdateStrategy strategy = set.getSpec().getUpdateStrategy();
         // the figures stay behind when somebody turns to OnDelete
         RollingUpdateDaemonSet rolling = strategy == null || !isRolling(set) ? null : strategy.getRollingUpdate();
-        int surge = rolling == null ? 0 : Shares.of(rolling.getMaxSurge(), nodes, Rounding.UP, 0);
-        int unavailable = rolling == null ? 1 : Shares.of(rolling.getMaxUnavailable(), nodes, Rounding.UP, 1);
+        int surge = rolling == null ? 0 : IntOrPercent.of(rolling.getMaxSurge(), nodes, Rounding.UP, 0);
+        int unavailable = rolling == null ? 1 : IntOrPercent.of(rolling.getMaxUnavailable(), nodes, Rounding.UP, 1);
         Integer seconds = set.getSpec().getMinReadySeconds();
         return new Budget(
                 surge,

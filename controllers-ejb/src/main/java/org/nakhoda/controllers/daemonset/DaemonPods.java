@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
-import org.nakhoda.client.pod.NodeChoice;
+import org.nakhoda.client.pod.RequiredNodeAffinity;
 import org.nakhoda.client.pod.Tolerations;
 import org.nakhoda.controllers.pod.PodFacts;
 
@@ -92,7 +92,7 @@ final class DaemonPods {
         if (PodFacts.isScheduled(pod)) {
             return Optional.of(pod.getSpec().getNodeName());
         }
-        return NodeChoice.required(pod.getSpec()).stream()
+        return RequiredNodeAffinity.required(pod.getSpec()).stream()
                 .flatMap(required -> required.getNodeSelectorTerms().stream())
                 .flatMap(term -> term.getMatchFields().stream())
                 .filter(field -> NODE_NAME.equals(field.getKey()))

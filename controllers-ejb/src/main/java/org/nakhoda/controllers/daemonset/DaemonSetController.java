@@ -22,14 +22,14 @@ import java.util.stream.Collectors;
 import org.nakhoda.api.selector.LabelSelector;
 import org.nakhoda.client.event.EventRecorder;
 import org.nakhoda.client.informer.Lister;
-import org.nakhoda.client.meta.Owners;
+import org.nakhoda.client.meta.OwnerReferences;
 import org.nakhoda.client.meta.Selectors;
 import org.nakhoda.client.queue.ObjectName;
 import org.nakhoda.client.reconcile.ControllerRunner;
-import org.nakhoda.client.reconcile.Feed;
+import org.nakhoda.client.reconcile.KeySource;
 import org.nakhoda.client.reconcile.Reconciler;
 import org.nakhoda.client.reconcile.Result;
-import org.nakhoda.client.write.Statuses;
+import org.nakhoda.client.write.StatusEquality;
 import org.nakhoda.controllers.ControllerContext;
 import org.nakhoda.controllers.pod.Claims;
 import org.nakhoda.controllers.pod.PodControl;
@@ -80,10 +80,10 @@ public final class DaemonSetController implements Reconciler<ObjectName> {
         return context.runner(
                         "daemonset",
                         new DaemonSetController(context, sets, pods, nodes, context.clientFor(ACCOUNT), writes))
-                .fedBy(Feed.of(sets))
-                .fedBy(Feed.lookedUp(context.informers().of(ControllerRevision.class)))
-                .fedBy(Feed.of(nodes, node -> sets.stream().map(ObjectName::of)))
-                .fedBy(Feed.of(pods, PodOwners.keys("DaemonSet", sets, set -> set.getSpec()
+                .fedBy(KeySource.of(sets))
+                .fedBy(KeySource.lookedUp(context.informers().of(ControllerRevision.class)))
+                .fedBy(KeySource.of(nodes, node -> sets.stream().map(ObjectName::of)))
+                .fedBy(KeySource.of(pods, PodOwners.keys("DaemonSet", sets, set -> set.getSpec()
                         .getSelector())))
                 .workers(2)
                 .build();
@@ -103,7 +103,7 @@ public final class DaemonSetController implements Reconciler<ObjectName> {
                     set, "SelectingAll", "This daemon set is selecting all pods. A non-empty selector is required.");
             return Result.done();
         }
-        if (Owners.isTerminating(set)) {
+        if (OwnerReferences.isTerminating(set)) {
             return Result.done();
         }
         List<ControllerRevision> known = history.of(set, selector, stillWanted(set));
@@ -163,7 +163,7 @@ public final class DaemonSetController implements Reconciler<ObjectName> {
         return byNode.entrySet().stream()
                 .filter(entry -> !names.contains(entry.getKey()))
                 .flatMap(entry -> entry.getValue().stream())
-                .filter(pod -> !Owners.isTerminating(pod))
+                .filter(pod -> !OwnerReferences.isTerminating(pod))
                 .toList();
     }
 
@@ -237,7 +237,7 @@ public final class DaemonSetController implements Reconciler<ObjectName> {
     }
 
     private void writeStatus(DaemonSet set, DaemonSetStatus status) {
-        if (!Statuses.areEqual(client, status, set.getStatus())) {
+        if (!StatusEquality.areEqual(client, status, set.getStatus())) {
             client.resource(new DaemonSetBuilder(set).withStatus(status).build())
                     .updateStatus();
         }

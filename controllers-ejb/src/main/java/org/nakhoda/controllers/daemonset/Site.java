@@ -9,8 +9,8 @@ import io.fabric8.kubernetes.api.model.apps.DaemonSet;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
-import org.nakhoda.client.meta.Owners;
-import org.nakhoda.client.pod.NodeChoice;
+import org.nakhoda.client.meta.OwnerReferences;
+import org.nakhoda.client.pod.RequiredNodeAffinity;
 import org.nakhoda.client.pod.Tolerations;
 import org.nakhoda.controllers.pod.PodFacts;
 
@@ -34,7 +34,7 @@ record Site(String node, boolean runs, boolean stays, List<Pod> pods) {
         boolean chosen = (spec.getNodeName() == null
                         || spec.getNodeName().isEmpty()
                         || spec.getNodeName().equals(name))
-                && NodeChoice.allows(spec, name, labels == null ? Map.of() : labels);
+                && RequiredNodeAffinity.allows(spec, name, labels == null ? Map.of() : labels);
         List<Toleration> tolerations = DaemonPods.tolerations(spec);
         List<String> repelling = node.getSpec() == null
                 ? List.of()
@@ -48,7 +48,7 @@ record Site(String node, boolean runs, boolean stays, List<Pod> pods) {
                 chosen && repelling.isEmpty(),
                 chosen && !repelling.contains(Tolerations.NO_EXECUTE),
                 pods.stream()
-                        .filter(pod -> !(PodFacts.isFinished(pod) && Owners.isTerminating(pod)))
+                        .filter(pod -> !(PodFacts.isFinished(pod) && OwnerReferences.isTerminating(pod)))
                         .sorted(OLDEST_FIRST)
                         .toList());
     }
@@ -59,6 +59,6 @@ record Site(String node, boolean runs, boolean stays, List<Pod> pods) {
     }
 
     List<Pod> present() {
-        return pods.stream().filter(pod -> !Owners.isTerminating(pod)).toList();
+        return pods.stream().filter(pod -> !OwnerReferences.isTerminating(pod)).toList();
     }
 }

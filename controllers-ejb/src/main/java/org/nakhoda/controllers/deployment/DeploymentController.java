@@ -18,14 +18,14 @@ import java.util.stream.Stream;
 import org.nakhoda.api.selector.LabelSelector;
 import org.nakhoda.client.event.EventRecorder;
 import org.nakhoda.client.informer.Lister;
-import org.nakhoda.client.meta.Owners;
+import org.nakhoda.client.meta.OwnerReferences;
 import org.nakhoda.client.meta.Selectors;
 import org.nakhoda.client.queue.ObjectName;
 import org.nakhoda.client.reconcile.ControllerRunner;
-import org.nakhoda.client.reconcile.Feed;
+import org.nakhoda.client.reconcile.KeySource;
 import org.nakhoda.client.reconcile.Reconciler;
 import org.nakhoda.client.reconcile.Result;
-import org.nakhoda.client.write.Statuses;
+import org.nakhoda.client.write.StatusEquality;
 import org.nakhoda.controllers.ControllerContext;
 import org.nakhoda.controllers.pod.Claims;
 import org.nakhoda.controllers.pod.PodFacts;
@@ -65,15 +65,15 @@ public final class DeploymentController implements Reconciler<ObjectName> {
         DeploymentController controller = new DeploymentController(
                 deployments, sets, pods, client, context.events(client, "deployment-controller"), context.clock());
         return context.runner("deployment", controller)
-                .fedBy(Feed.of(deployments))
-                .fedBy(Feed.of(sets, concerned(deployments)))
-                .fedBy(Feed.of(pods, pod -> waitingForLastPod(pod, sets, deployments)))
+                .fedBy(KeySource.of(deployments))
+                .fedBy(KeySource.of(sets, concerned(deployments)))
+                .fedBy(KeySource.of(pods, pod -> waitingForLastPod(pod, sets, deployments)))
                 .build();
     }
 
     private static Function<ReplicaSet, Stream<ObjectName>> concerned(Lister<Deployment> deployments) {
         return set -> {
-            if (Owners.controllerOf(set).isPresent()) {
+            if (OwnerReferences.controllerOf(set).isPresent()) {
                 return PodOwners.controllerName(set, "Deployment").stream();
             }
             var labels = set.getMetadata().getLabels();
@@ -115,7 +115,7 @@ public final class DeploymentController implements Reconciler<ObjectName> {
         }
         Generations generations = Generations.of(deployment, claim(deployment, selector));
         Instant now = clock.instant();
-        if (Owners.isTerminating(deployment)) {
+        if (OwnerReferences.isTerminating(deployment)) {
             return writeStatus(deployment, Progress.counted(deployment, generations, now));
         }
         Optional<DeploymentCondition> pausing = Progress.pausing(deployment, now);
@@ -230,7 +230,7 @@ public final class DeploymentController implements Reconciler<ObjectName> {
         // what the cache shows is what the server has: a condition set on the way here is not in it yet
         DeploymentStatus stored =
                 deployments.get(ObjectName.of(deployment)).map(Progress::former).orElseGet(DeploymentStatus::new);
-        if (!Statuses.areEqual(client, status, stored)) {
+        if (!StatusEquality.areEqual(client, status, stored)) {
             client.resource(new DeploymentBuilder(deployment).withStatus(status).build())
                     .updateStatus();
         }

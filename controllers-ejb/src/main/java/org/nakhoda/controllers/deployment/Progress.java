@@ -11,7 +11,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
-import org.nakhoda.client.meta.ConditionKind;
+import org.nakhoda.client.meta.ConditionAccessor;
 import org.nakhoda.client.meta.Timestamps;
 
 /** What a Deployment's status is to say, and the reasons that {@code kubectl rollout status} waits for. */
@@ -29,7 +29,7 @@ final class Progress {
     static final String PAUSED = "DeploymentPaused";
     static final String RESUMED = "DeploymentResumed";
 
-    static final ConditionKind<DeploymentCondition> CONDITIONS = new ConditionKind<>(
+    static final ConditionAccessor<DeploymentCondition> CONDITIONS = new ConditionAccessor<>(
             DeploymentCondition::getType,
             DeploymentCondition::getStatus,
             DeploymentCondition::getLastTransitionTime,
@@ -96,13 +96,13 @@ final class Progress {
                         enough
                                 ? condition(
                                         AVAILABLE,
-                                        ConditionKind.TRUE,
+                                        ConditionAccessor.TRUE,
                                         "MinimumReplicasAvailable",
                                         "Deployment has minimum availability.",
                                         now)
                                 : condition(
                                         AVAILABLE,
-                                        ConditionKind.FALSE,
+                                        ConditionAccessor.FALSE,
                                         "MinimumReplicasUnavailable",
                                         "Deployment does not have minimum availability.",
                                         now)))
@@ -146,7 +146,7 @@ final class Progress {
                     conditions,
                     condition(
                             PROGRESSING,
-                            ConditionKind.TRUE,
+                            ConditionAccessor.TRUE,
                             NEW_SET_AVAILABLE,
                             what + " has successfully progressed.",
                             now));
@@ -155,12 +155,17 @@ final class Progress {
             // every step forward restarts the deadline, so the update time moves though the status may not
             return renewed(
                     conditions,
-                    condition(PROGRESSING, ConditionKind.TRUE, SET_UPDATED, what + " is progressing.", now));
+                    condition(PROGRESSING, ConditionAccessor.TRUE, SET_UPDATED, what + " is progressing.", now));
         }
         if (hasTimedOut(deployment, conditions, now)) {
             return with(
                     conditions,
-                    condition(PROGRESSING, ConditionKind.FALSE, TIMED_OUT, what + " has timed out progressing.", now));
+                    condition(
+                            PROGRESSING,
+                            ConditionAccessor.FALSE,
+                            TIMED_OUT,
+                            what + " has timed out progressing.",
+                            now));
         }
         return conditions;
     }
@@ -263,8 +268,8 @@ final class Progress {
         }
         return Optional.of(
                 paused
-                        ? condition(PROGRESSING, ConditionKind.UNKNOWN, PAUSED, "Deployment is paused", now)
-                        : condition(PROGRESSING, ConditionKind.UNKNOWN, RESUMED, "Deployment is resumed", now));
+                        ? condition(PROGRESSING, ConditionAccessor.UNKNOWN, PAUSED, "Deployment is paused", now)
+                        : condition(PROGRESSING, ConditionAccessor.UNKNOWN, RESUMED, "Deployment is resumed", now));
     }
 
     static DeploymentStatus former(Deployment deployment) {

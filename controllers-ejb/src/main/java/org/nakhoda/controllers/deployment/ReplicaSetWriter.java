@@ -18,11 +18,11 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
 import org.nakhoda.client.event.EventRecorder;
-import org.nakhoda.client.meta.ConditionKind;
-import org.nakhoda.client.meta.Owners;
-import org.nakhoda.client.write.Deletion;
+import org.nakhoda.client.meta.ConditionAccessor;
+import org.nakhoda.client.meta.OwnerReferences;
 import org.nakhoda.client.write.MergePatch;
-import org.nakhoda.client.write.Refusals;
+import org.nakhoda.client.write.UidPreconditionDelete;
+import org.nakhoda.client.write.WriteErrors;
 import org.nakhoda.controllers.pod.PodControl;
 import org.nakhoda.controllers.pod.TemplateHash;
 import tools.jackson.databind.node.ObjectNode;
@@ -67,7 +67,7 @@ final class ReplicaSetWriter {
                         numbered,
                         Progress.condition(
                                 Progress.PROGRESSING,
-                                ConditionKind.TRUE,
+                                ConditionAccessor.TRUE,
                                 Progress.NEW_SET_CREATED,
                                 "Created new replica set \"" + name + "\"",
                                 clock.instant()));
@@ -76,7 +76,7 @@ final class ReplicaSetWriter {
                         numbered,
                         Progress.condition(
                                 Progress.PROGRESSING,
-                                ConditionKind.TRUE,
+                                ConditionAccessor.TRUE,
                                 Progress.NEW_SET_FOUND,
                                 "Found new replica set \"" + name + "\"",
                                 clock.instant()));
@@ -141,7 +141,7 @@ final class ReplicaSetWriter {
             if (e.getCode() == HttpURLConnection.HTTP_CONFLICT) {
                 return takenName(deployment, wanted, e);
             }
-            if (!Refusals.isNamespaceTerminating(e)) {
+            if (!WriteErrors.isNamespaceTerminating(e)) {
                 refused(deployment, wanted, e);
             }
             throw e;
@@ -164,7 +164,7 @@ final class ReplicaSetWriter {
                 .withName(name(deployment.getMetadata().getName(), hash))
                 .withLabels(labels)
                 .withAnnotations(Revisions.forCurrent(deployment, Map.of(), Revisions.next(generations.old())))
-                .withOwnerReferences(Owners.controllerReference(deployment))
+                .withOwnerReferences(OwnerReferences.controllerReference(deployment))
                 .endMetadata()
                 .withNewSpec()
                 .withReplicas(RollingUpdate.currentSize(deployment, generations.all(), 0))
@@ -189,7 +189,7 @@ final class ReplicaSetWriter {
     private ReplicaSet takenName(Deployment deployment, ReplicaSet wanted, KubernetesClientException conflict) {
         ReplicaSet present = client.resource(wanted).get();
         if (present != null
-                && Owners.isControlledBy(present, deployment)
+                && OwnerReferences.isControlledBy(present, deployment)
                 && Generations.of(deployment, List.of(present)).current().isPresent()) {
             return present;
         }
@@ -212,7 +212,7 @@ final class ReplicaSetWriter {
                     deployment,
                     Progress.condition(
                             Progress.PROGRESSING,
-                            ConditionKind.FALSE,
+                            ConditionAccessor.FALSE,
                             Progress.SET_CREATE_ERROR,
                             message,
                             clock.instant()));
@@ -259,6 +259,6 @@ final class ReplicaSetWriter {
 
     void forgetOldRevisions(Deployment deployment, Generations generations) {
         Revisions.forgotten(deployment, generations.old())
-                .forEach(set -> Deletion.plain().of(set, client));
+                .forEach(set -> UidPreconditionDelete.plain().of(set, client));
     }
 }

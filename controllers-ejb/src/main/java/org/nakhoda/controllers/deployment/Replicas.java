@@ -6,8 +6,8 @@ import io.fabric8.kubernetes.api.model.apps.RollingUpdateDeployment;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
-import org.nakhoda.client.meta.Shares;
-import org.nakhoda.client.meta.Shares.Rounding;
+import org.nakhoda.client.meta.IntOrPercent;
+import org.nakhoda.client.meta.IntOrPercent.Rounding;
 
 /** Numbers of a Deployment and its ReplicaSets. */
 final class Replicas {
@@ -83,7 +83,7 @@ final class Replicas {
         if (!isRolling(deployment)) {
             return 0;
         }
-        return Shares.of(rolling(deployment).getMaxSurge(), wanted(deployment), Rounding.UP, 1);
+        return IntOrPercent.of(rolling(deployment).getMaxSurge(), wanted(deployment), Rounding.UP, 1);
     }
 
     /** How many of the wanted pods may be unavailable during an update; never so few that nothing could move. */
@@ -92,7 +92,7 @@ final class Replicas {
         if (!isRolling(deployment) || wanted == 0) {
             return 0;
         }
-        int unavailable = Shares.of(rolling(deployment).getMaxUnavailable(), wanted, Rounding.DOWN, 1);
+        int unavailable = IntOrPercent.of(rolling(deployment).getMaxUnavailable(), wanted, Rounding.DOWN, 1);
         if (unavailable == 0 && maxSurge(deployment) == 0) {
             unavailable = 1;
         }

@@ -13,10 +13,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import org.nakhoda.client.meta.ConditionKind;
-import org.nakhoda.client.meta.Owners;
-import org.nakhoda.client.meta.Shares;
-import org.nakhoda.client.meta.Shares.Rounding;
+import org.nakhoda.client.meta.ConditionAccessor;
+import org.nakhoda.client.meta.IntOrPercent;
+import org.nakhoda.client.meta.IntOrPercent.Rounding;
+import org.nakhoda.client.meta.OwnerReferences;
 import org.nakhoda.client.meta.Timestamps;
 import org.nakhoda.controllers.pod.PodFacts;
 
@@ -26,7 +26,7 @@ final class Allowance {
     private static final Duration PATIENCE = Duration.ofMinutes(2);
 
     private static final String ALLOWED = "DisruptionAllowed";
-    private static final ConditionKind<Condition> CONDITIONS = new ConditionKind<>(
+    private static final ConditionAccessor<Condition> CONDITIONS = new ConditionAccessor<>(
             Condition::getType,
             Condition::getStatus,
             Condition::getLastTransitionTime,
@@ -48,11 +48,11 @@ final class Allowance {
     static PodDisruptionBudgetStatus of(PodDisruptionBudget budget, List<Pod> pods, int expected, Instant now) {
         IntOrString most = budget.getSpec().getMaxUnavailable();
         int desired = most == null
-                ? Shares.of(budget.getSpec().getMinAvailable(), expected, Rounding.UP, 1)
-                : Math.max(0, expected - Shares.of(most, expected, Rounding.UP, 0));
+                ? IntOrPercent.of(budget.getSpec().getMinAvailable(), expected, Rounding.UP, 1)
+                : Math.max(0, expected - IntOrPercent.of(most, expected, Rounding.UP, 0));
         Map<String, String> evicted = evicted(budget, pods, now);
         int healthy = (int) pods.stream()
-                .filter(pod -> !Owners.isTerminating(pod) && PodFacts.isReady(pod))
+                .filter(pod -> !OwnerReferences.isTerminating(pod) && PodFacts.isReady(pod))
                 .filter(pod -> !evicted.containsKey(pod.getMetadata().getName()))
                 .count();
         int allowed = expected <= 0 ? 0 : Math.max(0, healthy - desired);
@@ -92,7 +92,7 @@ final class Allowance {
     private static Condition condition(Long generation, boolean allowed, String reason, String message, Instant now) {
         return new ConditionBuilder()
                 .withType(ALLOWED)
-                .withStatus(allowed ? ConditionKind.TRUE : ConditionKind.FALSE)
+                .withStatus(allowed ? ConditionAccessor.TRUE : ConditionAccessor.FALSE)
                 .withReason(reason)
                 .withMessage(message)
                 .withObservedGeneration(generation)
@@ -108,7 +108,7 @@ final class Allowance {
         if (known != null) {
             for (Pod pod : pods) {
                 String since = known.get(pod.getMetadata().getName());
-                if (!Owners.isTerminating(pod)
+                if (!OwnerReferences.isTerminating(pod)
                         && Timestamps.parse(since)
                                 .filter(at -> at.plus(PATIENCE).isAfter(now))
                                 .isPresent()) {
@@ -127,7 +127,7 @@ final class Allowance {
         return pods.stream()
                 .filter(pod ->
                         known != null && known.containsKey(pod.getMetadata().getName()))
-                .filter(pod -> !Owners.isTerminating(pod)
+                .filter(pod -> !OwnerReferences.isTerminating(pod)
                         && !evicted.containsKey(pod.getMetadata().getName()))
                 .toList();
     }

@@ -19,14 +19,14 @@ import java.util.stream.Stream;
 import org.nakhoda.api.selector.LabelSelector;
 import org.nakhoda.client.event.EventRecorder;
 import org.nakhoda.client.informer.Lister;
-import org.nakhoda.client.meta.Owners;
+import org.nakhoda.client.meta.OwnerReferences;
 import org.nakhoda.client.meta.Selectors;
 import org.nakhoda.client.queue.ObjectName;
 import org.nakhoda.client.reconcile.ControllerRunner;
-import org.nakhoda.client.reconcile.Feed;
+import org.nakhoda.client.reconcile.KeySource;
 import org.nakhoda.client.reconcile.Reconciler;
 import org.nakhoda.client.reconcile.Result;
-import org.nakhoda.client.write.Statuses;
+import org.nakhoda.client.write.StatusEquality;
 import org.nakhoda.controllers.ControllerContext;
 import org.nakhoda.controllers.scale.GoText;
 import org.nakhoda.controllers.scale.Scales;
@@ -69,10 +69,10 @@ public final class DisruptionController implements Reconciler<ObjectName> {
         EventRecorder events = context.events(client, "controllermanager");
         return context.runner(
                         "disruption", new DisruptionController(budgets, pods, wanted, client, events, context.clock()))
-                .fedBy(Feed.of(budgets))
-                .fedBy(Feed.lookedUp(context.informers().of(Deployment.class)))
-                .fedBy(Feed.lookedUp(context.informers().of(ReplicaSet.class)))
-                .fedBy(Feed.of(
+                .fedBy(KeySource.of(budgets))
+                .fedBy(KeySource.lookedUp(context.informers().of(Deployment.class)))
+                .fedBy(KeySource.lookedUp(context.informers().of(ReplicaSet.class)))
+                .fedBy(KeySource.of(
                         pods,
                         pod -> budgetsOf(
                                 pod, budgets.inNamespace(pod.getMetadata().getNamespace()))))
@@ -120,7 +120,7 @@ public final class DisruptionController implements Reconciler<ObjectName> {
                     "Failed to calculate the number of expected pods: " + e.getMessage());
             status = Allowance.unknown(budget, e.getMessage(), now);
         }
-        if (!Statuses.areEqual(client, status, budget.getStatus())) {
+        if (!StatusEquality.areEqual(client, status, budget.getStatus())) {
             client.resource(new PodDisruptionBudgetBuilder(budget)
                             .withStatus(status)
                             .build())
@@ -160,7 +160,7 @@ public final class DisruptionController implements Reconciler<ObjectName> {
             return selected.size();
         }
         int sum = wanted.of(selected);
-        if (selected.stream().anyMatch(pod -> Owners.controllerOf(pod).isEmpty())) {
+        if (selected.stream().anyMatch(pod -> OwnerReferences.controllerOf(pod).isEmpty())) {
             events.warning(
                     budget,
                     "UnmanagedPods",

@@ -12,12 +12,12 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.nakhoda.api.json.Json;
 import org.nakhoda.client.informer.Lister;
-import org.nakhoda.client.meta.ConditionKind;
-import org.nakhoda.client.meta.Owners;
+import org.nakhoda.client.meta.ConditionAccessor;
+import org.nakhoda.client.meta.OwnerReferences;
 import org.nakhoda.client.meta.Timestamps;
 import org.nakhoda.client.queue.ObjectName;
 import org.nakhoda.client.reconcile.ControllerRunner;
-import org.nakhoda.client.reconcile.Feed;
+import org.nakhoda.client.reconcile.KeySource;
 import org.nakhoda.client.reconcile.Reconciler;
 import org.nakhoda.client.reconcile.Result;
 import org.nakhoda.controllers.ControllerContext;
@@ -49,7 +49,7 @@ public final class SparedPods implements Reconciler<ObjectName> {
         return context.runner(
                         "spared-pods",
                         new SparedPods(pods, context.clientFor("disruption-controller"), context.clock()))
-                .fedBy(Feed.of(pods, pod -> Stream.of(pod)
+                .fedBy(KeySource.of(pods, pod -> Stream.of(pod)
                         .filter(any -> since(any).isPresent())
                         .map(ObjectName::of)))
                 .build();
@@ -57,10 +57,10 @@ public final class SparedPods implements Reconciler<ObjectName> {
 
     /** Since when a pod is to be disrupted that nobody has deleted. A node that ends a pod takes as long as it needs. */
     private static Optional<Instant> since(Pod pod) {
-        return Owners.isTerminating(pod) || PodFacts.isFinished(pod)
+        return OwnerReferences.isTerminating(pod) || PodFacts.isFinished(pod)
                 ? Optional.empty()
                 : PodFacts.condition(pod, TARGET)
-                        .filter(condition -> ConditionKind.TRUE.equals(condition.getStatus()))
+                        .filter(condition -> ConditionAccessor.TRUE.equals(condition.getStatus()))
                         .filter(condition -> !"TerminationByKubelet".equals(condition.getReason()))
                         .map(PodCondition::getLastTransitionTime)
                         .map(time -> Timestamps.parse(time).orElse(Instant.EPOCH));
@@ -89,7 +89,7 @@ public final class SparedPods implements Reconciler<ObjectName> {
                 .putArray("conditions")
                 .addObject()
                 .put("type", TARGET)
-                .put("status", ConditionKind.FALSE)
+                .put("status", ConditionAccessor.FALSE)
                 .put("lastTransitionTime", Timestamps.time(now))
                 .putNull("reason")
                 .putNull("message");

@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.nakhoda.client.informer.Lister;
-import org.nakhoda.client.meta.Owners;
+import org.nakhoda.client.meta.OwnerReferences;
 import org.nakhoda.client.queue.ObjectName;
 import org.nakhoda.controllers.pod.PodControl;
 import org.nakhoda.controllers.scale.Scales;
@@ -41,7 +41,7 @@ final class WantedPods {
     int of(List<Pod> pods) throws Unknown {
         Map<String, Integer> byOwner = new HashMap<>();
         for (Pod pod : pods) {
-            Optional<OwnerReference> owner = Owners.controllerOf(pod);
+            Optional<OwnerReference> owner = OwnerReferences.controllerOf(pod);
             if (owner.isPresent() && !byOwner.containsKey(owner.get().getUid())) {
                 wanted(pod, owner.get(), byOwner);
             }
@@ -56,7 +56,7 @@ final class WantedPods {
                 ? replicaSets
                         .get(new ObjectName(namespace, owner.getName()))
                         .filter(set -> owner.getUid().equals(set.getMetadata().getUid()))
-                        .flatMap(Owners::controllerOf)
+                        .flatMap(OwnerReferences::controllerOf)
                         .filter(above -> "Deployment".equals(above.getKind()))
                         .flatMap(above -> deployments
                                 .get(new ObjectName(namespace, above.getName()))

@@ -21,11 +21,11 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import org.nakhoda.api.settings.Settings;
-import org.nakhoda.client.component.Component;
-import org.nakhoda.client.component.Deployment;
-import org.nakhoda.client.component.Part;
-import org.nakhoda.client.connect.Connection;
-import org.nakhoda.client.reconcile.LoopObserver;
+import org.nakhoda.client.component.ComponentHost;
+import org.nakhoda.client.component.ComponentLifecycle;
+import org.nakhoda.client.component.ControlPlaneComponent;
+import org.nakhoda.client.connect.ClientConfiguration;
+import org.nakhoda.client.reconcile.ReconcileObserver;
 import org.nakhoda.controllers.ClusterFacts;
 import org.nakhoda.controllers.ClusterFacts.Balancers;
 import org.nakhoda.controllers.ClusterFacts.NodeCidrs;
@@ -50,17 +50,20 @@ public class ControllerManagerBean {
     private static final int PROXY_HEALTH_PORT = 10256;
 
     @Inject
-    private Instance<Deployment> deployment;
+    private Instance<ComponentHost> deployment;
 
     @Resource
     private ManagedThreadFactory threads;
 
-    private Component component;
+    private ComponentLifecycle component;
 
     @PostConstruct
     void prepare() {
-        component =
-                new Component(Part.CONTROLLERS, deployment.stream().findFirst(), threads, ControllerManagerBean::work);
+        component = new ComponentLifecycle(
+                ControlPlaneComponent.CONTROLLERS,
+                deployment.stream().findFirst(),
+                threads,
+                ControllerManagerBean::work);
     }
 
     @Schedule(hour = "*", minute = "*", second = "*", persistent = false)
@@ -68,7 +71,7 @@ public class ControllerManagerBean {
         component.beat();
     }
 
-    Component component() {
+    ComponentLifecycle component() {
         return component;
     }
 
@@ -77,23 +80,23 @@ public class ControllerManagerBean {
         component.close();
     }
 
-    private static Component.Work work(Component.Place place) {
+    private static ComponentLifecycle.Work work(ComponentLifecycle.Place place) {
         Optional<Settings> settings = place.settings();
         Optional<Settings> ofMaster = settings.filter(it -> place.connection().isEmpty());
         ClusterFacts facts = new ClusterFacts(
                 settings.map(it -> new NodeCidrs(it.clusterCidrs(), it.nodeCidrMask(), it.nodeCidrMaskIpv6())),
                 ofMaster.map(it -> read(it.dataDir().resolve("pki").resolve("ca.crt")))
-                        .or(() -> place.connection().flatMap(Connection::certificateAuthority)),
+                        .or(() -> place.connection().flatMap(ClientConfiguration::certificateAuthority)),
                 ofMaster.flatMap(ControllerManagerBean::signer),
                 settings.flatMap(ControllerManagerBean::balancers));
         ControllerManager manager = new ControllerManager(
                 place.controlPlane(),
                 place.executor(),
                 InstantSource.system(),
-                LoopObserver.NONE,
+                ReconcileObserver.NONE,
                 facts,
                 place.leftToOthers());
-        return new Component.Work(manager::beat, manager::close);
+        return new ComponentLifecycle.Work(manager::beat, manager::close);
     }
 
     private static Optional<Balancers> balancers(Settings settings) {

@@ -24,10 +24,10 @@ import org.nakhoda.api.validation.AddressValidation;
 import org.nakhoda.client.event.EventRecorder;
 import org.nakhoda.client.informer.Informer;
 import org.nakhoda.client.informer.Lister;
-import org.nakhoda.client.meta.Owners;
+import org.nakhoda.client.meta.OwnerReferences;
 import org.nakhoda.client.queue.ObjectName;
 import org.nakhoda.client.reconcile.ControllerRunner;
-import org.nakhoda.client.reconcile.Feed;
+import org.nakhoda.client.reconcile.KeySource;
 import org.nakhoda.client.reconcile.Reconciler;
 import org.nakhoda.client.reconcile.Result;
 import org.nakhoda.controllers.ControllerContext;
@@ -71,9 +71,9 @@ public final class EndpointMirrorController implements Reconciler<ObjectName> {
                                 services,
                                 writer,
                                 context.events(client, "endpoint-slice-mirroring-controller")))
-                .fedBy(Feed.of(endpoints))
-                .fedBy(Feed.of(services))
-                .fedBy(Feed.of(slices, slice -> writer.service(slice).stream()))
+                .fedBy(KeySource.of(endpoints))
+                .fedBy(KeySource.of(services))
+                .fedBy(KeySource.of(slices, slice -> writer.service(slice).stream()))
                 .build();
     }
 
@@ -85,7 +85,7 @@ public final class EndpointMirrorController implements Reconciler<ObjectName> {
             return Result.done();
         }
         Endpoints source = found.get();
-        if (Owners.isTerminating(source) || !writer.settled(key)) {
+        if (OwnerReferences.isTerminating(source) || !writer.settled(key)) {
             return Result.done();
         }
         List<EndpointSlice> surplus =
@@ -164,7 +164,7 @@ public final class EndpointMirrorController implements Reconciler<ObjectName> {
                 .withNewMetadata()
                 .withNamespace(source.getMetadata().getNamespace())
                 .withGenerateName(source.getMetadata().getName() + "-")
-                .withOwnerReferences(Owners.controllerReference(source))
+                .withOwnerReferences(OwnerReferences.controllerReference(source))
                 .endMetadata()
                 .withAddressType(family)
                 .build();

@@ -20,10 +20,10 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.nakhoda.client.informer.Informer;
 import org.nakhoda.client.informer.Lister;
-import org.nakhoda.client.meta.Owners;
+import org.nakhoda.client.meta.OwnerReferences;
 import org.nakhoda.client.queue.ObjectName;
 import org.nakhoda.client.reconcile.ControllerRunner;
-import org.nakhoda.client.reconcile.Feed;
+import org.nakhoda.client.reconcile.KeySource;
 import org.nakhoda.client.reconcile.Reconciler;
 import org.nakhoda.client.reconcile.Result;
 import org.nakhoda.controllers.ControllerContext;
@@ -56,10 +56,10 @@ public final class EndpointSliceController implements Reconciler<ObjectName> {
                 new SliceWriter(slices, context.clientFor("endpointslice-controller"), MANAGER, context.clock());
         EndpointSliceController controller = new EndpointSliceController(services, pods, nodes, writer);
         return context.runner("endpointslice", controller)
-                .fedBy(Feed.of(services))
-                .fedBy(Feed.lookedUp(context.informers().of(Node.class)))
-                .fedBy(Feed.of(pods, pod -> ServicePods.selecting(pod, services)))
-                .fedBy(Feed.of(slices, slice -> writer.service(slice).stream()))
+                .fedBy(KeySource.of(services))
+                .fedBy(KeySource.lookedUp(context.informers().of(Node.class)))
+                .fedBy(KeySource.of(pods, pod -> ServicePods.selecting(pod, services)))
+                .fedBy(KeySource.of(slices, slice -> writer.service(slice).stream()))
                 .build();
     }
 
@@ -71,7 +71,7 @@ public final class EndpointSliceController implements Reconciler<ObjectName> {
             return Result.done();
         }
         Service service = found.get();
-        if (!ServicePods.isSelecting(service) || Owners.isTerminating(service) || !writer.settled(key)) {
+        if (!ServicePods.isSelecting(service) || OwnerReferences.isTerminating(service) || !writer.settled(key)) {
             return Result.done();
         }
         List<EndpointSlice> present = writer.of(key, service.getMetadata().getUid());
@@ -105,7 +105,7 @@ public final class EndpointSliceController implements Reconciler<ObjectName> {
                 .withNewMetadata()
                 .withNamespace(service.getMetadata().getNamespace())
                 .withGenerateName(service.getMetadata().getName() + "-")
-                .withOwnerReferences(Owners.controllerReference(service))
+                .withOwnerReferences(OwnerReferences.controllerReference(service))
                 .endMetadata()
                 .withAddressType(family)
                 .build();
@@ -151,7 +151,7 @@ public final class EndpointSliceController implements Reconciler<ObjectName> {
     }
 
     private Endpoint endpoint(Service service, Pod pod, String address) {
-        boolean terminating = Owners.isTerminating(pod);
+        boolean terminating = OwnerReferences.isTerminating(pod);
         boolean serving = ServicePods.publishesNotReady(service) || PodFacts.isReady(pod);
         boolean ready = ServicePods.publishesNotReady(service) || PodFacts.isReady(pod) && !terminating;
         return new EndpointBuilder()

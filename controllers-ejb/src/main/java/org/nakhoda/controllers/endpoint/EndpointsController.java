@@ -21,14 +21,14 @@ import java.util.Optional;
 import java.util.TreeMap;
 import org.nakhoda.client.informer.Informer;
 import org.nakhoda.client.informer.Lister;
-import org.nakhoda.client.meta.Owners;
+import org.nakhoda.client.meta.OwnerReferences;
 import org.nakhoda.client.queue.ObjectName;
 import org.nakhoda.client.reconcile.ControllerRunner;
-import org.nakhoda.client.reconcile.Feed;
+import org.nakhoda.client.reconcile.KeySource;
 import org.nakhoda.client.reconcile.Reconciler;
 import org.nakhoda.client.reconcile.Result;
-import org.nakhoda.client.write.Deletion;
-import org.nakhoda.client.write.Refusals;
+import org.nakhoda.client.write.UidPreconditionDelete;
+import org.nakhoda.client.write.WriteErrors;
 import org.nakhoda.controllers.ControllerContext;
 import org.nakhoda.controllers.pod.PodFacts;
 
@@ -61,9 +61,9 @@ public final class EndpointsController implements Reconciler<ObjectName> {
         return context.runner(
                         "endpoints",
                         new EndpointsController(services, pods, endpoints, context.clientFor("endpoint-controller")))
-                .fedBy(Feed.of(services))
-                .fedBy(Feed.of(pods, pod -> ServicePods.selecting(pod, services)))
-                .fedBy(Feed.of(endpoints))
+                .fedBy(KeySource.of(services))
+                .fedBy(KeySource.of(pods, pod -> ServicePods.selecting(pod, services)))
+                .fedBy(KeySource.of(endpoints))
                 .build();
     }
 
@@ -73,11 +73,11 @@ public final class EndpointsController implements Reconciler<ObjectName> {
         Optional<Endpoints> present = endpoints.get(key);
         if (found.isEmpty()) {
             present.filter(EndpointsController::isManaged)
-                    .ifPresent(object -> Deletion.plain().of(object, client));
+                    .ifPresent(object -> UidPreconditionDelete.plain().of(object, client));
             return Result.done();
         }
         Service service = found.get();
-        if (!ServicePods.isSelecting(service) || Owners.isTerminating(service)) {
+        if (!ServicePods.isSelecting(service) || OwnerReferences.isTerminating(service)) {
             return Result.done();
         }
         Map<String, String> labels = labels(service);
@@ -114,7 +114,7 @@ public final class EndpointsController implements Reconciler<ObjectName> {
                             .build())
                     .create();
         } catch (KubernetesClientException e) {
-            if (!Refusals.isNamespaceTerminating(e)) {
+            if (!WriteErrors.isNamespaceTerminating(e)) {
                 throw e;
             }
         }
@@ -138,7 +138,7 @@ public final class EndpointsController implements Reconciler<ObjectName> {
         Map<List<EndpointPort>, EndpointSubset> groups = new LinkedHashMap<>();
         int room = MOST_ADDRESSES;
         List<Pod> byReadiness = selected.stream()
-                .filter(pod -> !Owners.isTerminating(pod))
+                .filter(pod -> !OwnerReferences.isTerminating(pod))
                 .filter(pod -> ServicePods.address(pod, false).isPresent())
                 .sorted(Comparator.<Pod, Boolean>comparing(pod -> !PodFacts.isReady(pod))
                         .thenComparing(pod -> pod.getMetadata().getName()))

@@ -9,13 +9,13 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import org.nakhoda.client.informer.Change;
 import org.nakhoda.client.informer.Informer;
-import org.nakhoda.client.meta.Owners;
+import org.nakhoda.client.informer.InformerEvent;
+import org.nakhoda.client.meta.OwnerReferences;
 import org.nakhoda.client.queue.ObjectName;
 import org.nakhoda.client.reconcile.Expectations;
-import org.nakhoda.client.write.Deletion;
-import org.nakhoda.client.write.Refusals;
+import org.nakhoda.client.write.UidPreconditionDelete;
+import org.nakhoda.client.write.WriteErrors;
 
 /** The slices of one manager: finds them by their labels, and carries plans out, none before the last one is seen done. */
 final class SliceWriter {
@@ -37,7 +37,7 @@ final class SliceWriter {
         slices.onChange(this::observe);
     }
 
-    private void observe(Change<EndpointSlice> change) {
+    private void observe(InformerEvent<EndpointSlice> change) {
         if (change.isAddition()) {
             service(change.latest()).ifPresent(expectations::creationObserved);
         }
@@ -55,14 +55,14 @@ final class SliceWriter {
     List<EndpointSlice> of(ObjectName service, String ownerUid) {
         return slices.controlledBy(service.namespace(), ownerUid).stream()
                 .filter(slice -> service(slice).filter(service::equals).isPresent())
-                .filter(slice -> !Owners.isTerminating(slice))
+                .filter(slice -> !OwnerReferences.isTerminating(slice))
                 .toList();
     }
 
     /** This manager's slices of a Service that have another controller or none, as after a restore. Their addresses are stale. */
     List<EndpointSlice> strays(ObjectName service, HasMetadata owner) {
         return slices.indexed(manager, service.toString()).stream()
-                .filter(slice -> !Owners.isControlledBy(slice, owner) && !Owners.isTerminating(slice))
+                .filter(slice -> !OwnerReferences.isControlledBy(slice, owner) && !OwnerReferences.isTerminating(slice))
                 .toList();
     }
 
@@ -76,7 +76,7 @@ final class SliceWriter {
     }
 
     void delete(Collection<EndpointSlice> surplus) {
-        surplus.forEach(slice -> Deletion.plain().of(slice, client));
+        surplus.forEach(slice -> UidPreconditionDelete.plain().of(slice, client));
     }
 
     void carryOut(ObjectName service, SlicePlan plan) {
@@ -94,7 +94,7 @@ final class SliceWriter {
             }
         } catch (KubernetesClientException e) {
             expectations.creationsObserved(service, plan.create().size() - created);
-            if (!Refusals.isNamespaceTerminating(e)) {
+            if (!WriteErrors.isNamespaceTerminating(e)) {
                 throw e;
             }
         }

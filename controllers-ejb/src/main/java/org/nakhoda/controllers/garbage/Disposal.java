@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.function.Function;
 import org.nakhoda.client.informer.ObjectMetadata;
 import org.nakhoda.client.informer.ObjectMetadata.Owner;
-import org.nakhoda.client.write.Deletion.Propagation;
+import org.nakhoda.client.write.UidPreconditionDelete.Propagation;
 
 /** What is to become of an object with owners. Decided from the owners' states alone. */
 sealed interface Disposal {

@@ -17,11 +17,11 @@ import org.nakhoda.client.informer.ObjectMetadata;
 import org.nakhoda.client.informer.ObjectMetadata.Owner;
 import org.nakhoda.client.queue.ObjectName;
 import org.nakhoda.client.reconcile.ControllerRunner;
-import org.nakhoda.client.reconcile.Feed;
+import org.nakhoda.client.reconcile.KeySource;
 import org.nakhoda.client.reconcile.Reconciler;
 import org.nakhoda.client.reconcile.Result;
-import org.nakhoda.client.write.Deletion;
 import org.nakhoda.client.write.RawObjects;
+import org.nakhoda.client.write.UidPreconditionDelete;
 import org.nakhoda.controllers.ControllerContext;
 import org.nakhoda.controllers.discovery.ServedResource;
 import org.nakhoda.controllers.garbage.Disposal.OwnerState;
@@ -62,7 +62,7 @@ public final class GarbageCollector implements Reconciler<String>, AutoCloseable
         return runner;
     }
 
-    private final class GraphFeed implements Feed<String> {
+    private final class GraphFeed implements KeySource<String> {
         @Override
         public CompletionStage<Void> synced() {
             informers.start();
@@ -116,13 +116,13 @@ public final class GarbageCollector implements Reconciler<String>, AutoCloseable
         if (disposal instanceof Disposal.Forget forget) {
             changeOwners(node.path(), object, owner -> !forget.owners().contains(owner));
         } else if (disposal instanceof Disposal.Delete delete) {
-            if (delete.propagation() == Deletion.Propagation.FOREGROUND
+            if (delete.propagation() == UidPreconditionDelete.Propagation.FOREGROUND
                     && dependents.stream().anyMatch(Node::waitsForDependents)) {
                 // two that wait for each other would wait for ever
                 unblock(node.path(), object);
             }
             // what has changed since must be judged anew
-            Deletion.with(delete.propagation())
+            UidPreconditionDelete.with(delete.propagation())
                     .ifStill(object.resourceVersion())
                     .at(node.path(), node.uid(), client);
         }

@@ -10,7 +10,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.locks.ReentrantLock;
-import org.nakhoda.client.informer.Change;
+import org.nakhoda.client.informer.InformerEvent;
 import org.nakhoda.client.informer.ObjectMetadata;
 import org.nakhoda.client.informer.ObjectMetadata.Owner;
 import org.nakhoda.controllers.discovery.ServedResource;
@@ -66,7 +66,7 @@ final class OwnerGraph {
      *
      * @return the uids of the objects that it concerns
      */
-    Set<String> observe(ServedResource resource, Change<ObjectMetadata> change) {
+    Set<String> observe(ServedResource resource, InformerEvent<ObjectMetadata> change) {
         graphLock.lock();
         try {
             return change.isDeletion()

@@ -15,11 +15,11 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.BiConsumer;
-import org.nakhoda.client.informer.Change;
+import org.nakhoda.client.informer.InformerEvent;
 import org.nakhoda.client.informer.MetadataInformer;
 import org.nakhoda.client.informer.ObjectMetadata;
 import org.nakhoda.client.queue.Backoff;
-import org.nakhoda.client.queue.Delays;
+import org.nakhoda.client.queue.DelayScheduler;
 import org.nakhoda.controllers.discovery.Discovery;
 import org.nakhoda.controllers.discovery.ServedResource;
 import org.slf4j.Logger;
@@ -37,7 +37,7 @@ final class ResourceInformers implements AutoCloseable {
     private final ReentrantLock informersLock = new ReentrantLock();
     private final KubernetesClient client;
     private final Executor executor;
-    private final BiConsumer<ServedResource, Change<ObjectMetadata>> changes;
+    private final BiConsumer<ServedResource, InformerEvent<ObjectMetadata>> changes;
     private final CompletableFuture<Void> synced = new CompletableFuture<>();
 
     @GuardedBy("informersLock")
@@ -53,7 +53,9 @@ final class ResourceInformers implements AutoCloseable {
     private boolean closed;
 
     ResourceInformers(
-            KubernetesClient client, Executor executor, BiConsumer<ServedResource, Change<ObjectMetadata>> changes) {
+            KubernetesClient client,
+            Executor executor,
+            BiConsumer<ServedResource, InformerEvent<ObjectMetadata>> changes) {
         this.client = client;
         this.executor = executor;
         this.changes = changes;
@@ -102,9 +104,9 @@ final class ResourceInformers implements AutoCloseable {
             return;
         }
         if (synced.isDone()) {
-            Delays.after(REFRESH, executor, () -> refreshForever(0));
+            DelayScheduler.after(REFRESH, executor, () -> refreshForever(0));
         } else {
-            Delays.after(UNTIL_SYNCED.delay(attempts), executor, () -> refreshForever(attempts + 1));
+            DelayScheduler.after(UNTIL_SYNCED.delay(attempts), executor, () -> refreshForever(attempts + 1));
         }
     }
 

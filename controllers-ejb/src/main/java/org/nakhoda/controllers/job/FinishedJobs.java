@@ -7,13 +7,13 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.util.Optional;
 import org.nakhoda.client.informer.Lister;
-import org.nakhoda.client.meta.Owners;
+import org.nakhoda.client.meta.OwnerReferences;
 import org.nakhoda.client.queue.ObjectName;
 import org.nakhoda.client.reconcile.ControllerRunner;
-import org.nakhoda.client.reconcile.Feed;
+import org.nakhoda.client.reconcile.KeySource;
 import org.nakhoda.client.reconcile.Reconciler;
 import org.nakhoda.client.reconcile.Result;
-import org.nakhoda.client.write.Deletion;
+import org.nakhoda.client.write.UidPreconditionDelete;
 import org.nakhoda.controllers.ControllerContext;
 
 /** Deletes Jobs that have ended, with their pods, when they have been there for as long as they want. */
@@ -33,13 +33,13 @@ public final class FinishedJobs implements Reconciler<ObjectName> {
     public static ControllerRunner<ObjectName> runner(ControllerContext context) {
         var jobs = context.informers().of(Job.class);
         return context.runner("ttl-after-finished", new FinishedJobs(jobs, context.clientFor(ACCOUNT), context.clock()))
-                .fedBy(Feed.of(jobs))
+                .fedBy(KeySource.of(jobs))
                 .build();
     }
 
     private static Optional<Instant> end(Job job) {
         Integer seconds = job.getSpec().getTtlSecondsAfterFinished();
-        return seconds == null || Owners.isTerminating(job)
+        return seconds == null || OwnerReferences.isTerminating(job)
                 ? Optional.empty()
                 : JobFacts.finishedAt(job).map(finished -> finished.plusSeconds(seconds));
     }
@@ -57,7 +57,7 @@ public final class FinishedJobs implements Reconciler<ObjectName> {
         // the cache may be late, and somebody may have given the Job more time
         Job fresh = client.resource(jobs.get(key).orElseThrow()).get();
         if (fresh != null && end(fresh).filter(at -> !at.isAfter(now)).isPresent()) {
-            Deletion.with(Deletion.Propagation.FOREGROUND)
+            UidPreconditionDelete.with(UidPreconditionDelete.Propagation.FOREGROUND)
                     .ifStill(fresh.getMetadata().getResourceVersion())
                     .of(fresh, client);
         }

@@ -9,14 +9,14 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.nakhoda.client.informer.Lister;
-import org.nakhoda.client.meta.Owners;
+import org.nakhoda.client.meta.OwnerReferences;
 import org.nakhoda.client.meta.Selectors;
 import org.nakhoda.client.queue.ObjectName;
 import org.nakhoda.client.reconcile.ControllerRunner;
-import org.nakhoda.client.reconcile.Feed;
+import org.nakhoda.client.reconcile.KeySource;
 import org.nakhoda.client.reconcile.Reconciler;
 import org.nakhoda.client.reconcile.Result;
-import org.nakhoda.client.write.References;
+import org.nakhoda.client.write.ReferenceLookup;
 import org.nakhoda.controllers.ControllerContext;
 import org.nakhoda.controllers.pod.PodOwners;
 
@@ -38,9 +38,9 @@ public final class ForgottenPods implements Reconciler<ObjectName> {
         var pods = context.informers().of(Pod.class);
         var jobs = context.informers().of(Job.class);
         return context.runner("job-orphans", new ForgottenPods(pods, jobs, context.clientFor("job-controller")))
-                .fedBy(Feed.of(
+                .fedBy(KeySource.of(
                         pods, pod -> Stream.of(pod).filter(JobFacts::isTracked).map(ObjectName::of)))
-                .fedBy(Feed.of(jobs, job -> pods.controlledBy(job).stream()
+                .fedBy(KeySource.of(jobs, job -> pods.controlledBy(job).stream()
                         .filter(JobFacts::isTracked)
                         .map(ObjectName::of)))
                 .build();
@@ -54,26 +54,28 @@ public final class ForgottenPods implements Reconciler<ObjectName> {
     }
 
     private boolean belongs(Pod pod) {
-        Optional<OwnerReference> controller = Owners.controllerOf(pod);
+        Optional<OwnerReference> controller = OwnerReferences.controllerOf(pod);
         if (controller.isPresent()) {
             Optional<ObjectName> owner = PodOwners.controllerName(pod, "Job")
                     .filter(job -> JOBS.equals(controller.get().getApiVersion()));
             // others may count their pods in the same way, and the cache may not have the Job yet
             return owner.isEmpty()
                     || (jobs.get(owner.get())
-                                    .filter(job -> Owners.isControlledBy(pod, job))
+                                    .filter(job -> OwnerReferences.isControlledBy(pod, job))
                                     .isPresent()
-                            || References.get(
+                            || ReferenceLookup.get(
                                             client.resources(Job.class)
                                                     .inNamespace(owner.get().namespace()),
                                             owner.get().name())
-                                    .filter(job -> Owners.isControlledBy(pod, job))
+                                    .filter(job -> OwnerReferences.isControlledBy(pod, job))
                                     .isPresent());
         }
         Map<String, String> labels = pod.getMetadata().getLabels();
         return labels != null
                 && jobs.inNamespace(pod.getMetadata().getNamespace()).stream()
-                        .filter(job -> JobFacts.isOurs(job) && !JobFacts.isFinished(job) && !Owners.isTerminating(job))
+                        .filter(job -> JobFacts.isOurs(job)
+                                && !JobFacts.isFinished(job)
+                                && !OwnerReferences.isTerminating(job))
                         .anyMatch(
                                 job -> Selectors.of(job.getSpec().getSelector()).matches(labels));
     }

@@ -19,19 +19,19 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
 import org.nakhoda.client.event.EventRecorder;
-import org.nakhoda.client.informer.Change;
 import org.nakhoda.client.informer.Informer;
+import org.nakhoda.client.informer.InformerEvent;
 import org.nakhoda.client.informer.Lister;
-import org.nakhoda.client.meta.ConditionKind;
-import org.nakhoda.client.meta.Owners;
+import org.nakhoda.client.meta.ConditionAccessor;
+import org.nakhoda.client.meta.OwnerReferences;
 import org.nakhoda.client.meta.Selectors;
 import org.nakhoda.client.meta.Timestamps;
 import org.nakhoda.client.queue.ObjectName;
 import org.nakhoda.client.reconcile.ControllerRunner;
-import org.nakhoda.client.reconcile.Feed;
+import org.nakhoda.client.reconcile.KeySource;
 import org.nakhoda.client.reconcile.Reconciler;
 import org.nakhoda.client.reconcile.Result;
-import org.nakhoda.client.write.Statuses;
+import org.nakhoda.client.write.StatusEquality;
 import org.nakhoda.controllers.ControllerContext;
 import org.nakhoda.controllers.pod.Claims;
 import org.nakhoda.controllers.pod.PodControl;
@@ -90,13 +90,13 @@ public final class JobController implements Reconciler<ObjectName> {
         KubernetesClient client = context.clientFor(ACCOUNT);
         EventRecorder events = context.events(client, ACCOUNT);
         return context.runner("job", new JobController(jobs, pods, client, events, writes, released, context.clock()))
-                .fedBy(Feed.of(jobs))
-                .fedBy(Feed.of(
+                .fedBy(KeySource.of(jobs))
+                .fedBy(KeySource.of(
                         pods, PodOwners.keys("Job", jobs, job -> job.getSpec().getSelector())))
                 .build();
     }
 
-    private static void observe(Change<Pod> change, Set<String> released) {
+    private static void observe(InformerEvent<Pod> change, Set<String> released) {
         if (change.isDeletion() || !JobFacts.isTracked(change.latest())) {
             released.remove(change.latest().getMetadata().getUid());
         }
@@ -120,7 +120,7 @@ public final class JobController implements Reconciler<ObjectName> {
             release(pods.controlledBy(job));
             return Result.done();
         }
-        boolean settled = statuses.areSeenIn(job) && (writes.areSeen(key) || Owners.isTerminating(job));
+        boolean settled = statuses.areSeenIn(job) && (writes.areSeen(key) || OwnerReferences.isTerminating(job));
         return settled ? sync(key, started(job), claim(job)) : Result.done();
     }
 
@@ -156,13 +156,13 @@ public final class JobController implements Reconciler<ObjectName> {
     /** The Job with its suspension, or the end of it, told. The time that it was suspended for is not part of its deadline. */
     private Job suspended(Job job) {
         boolean suspended = JobFacts.isSuspended(job);
-        if (suspended == JobFacts.CONDITIONS.is(JobFacts.conditions(job), "Suspended", ConditionKind.TRUE)) {
+        if (suspended == JobFacts.CONDITIONS.is(JobFacts.conditions(job), "Suspended", ConditionAccessor.TRUE)) {
             return job;
         }
         Instant now = clock.instant();
         JobCondition news = suspended
-                ? condition("Suspended", ConditionKind.TRUE, "JobSuspended", "Job suspended", now)
-                : condition("Suspended", ConditionKind.FALSE, "JobResumed", "Job resumed", now);
+                ? condition("Suspended", ConditionAccessor.TRUE, "JobSuspended", "Job suspended", now)
+                : condition("Suspended", ConditionAccessor.FALSE, "JobResumed", "Job resumed", now);
         events.normal(job, suspended ? "Suspended" : "Resumed", news.getMessage());
         return new JobBuilder(job)
                 .withStatus(new JobStatusBuilder(JobFacts.status(job))
@@ -176,7 +176,7 @@ public final class JobController implements Reconciler<ObjectName> {
         Instant now = clock.instant();
         List<Pod> active = all.stream().filter(PodFacts::isActive).toList();
         int terminating = (int) all.stream()
-                .filter(pod -> Owners.isTerminating(pod) && !PodFacts.isFinished(pod))
+                .filter(pod -> OwnerReferences.isTerminating(pod) && !PodFacts.isFinished(pod))
                 .count();
         Tally tally = Tally.of(job, all, released, Tally.Unended.KEPT);
         Optional<JobEnd> end = JobEnd.of(job, all, tally, now);
@@ -187,7 +187,7 @@ public final class JobController implements Reconciler<ObjectName> {
             count(key, job, last, new Census(0, 0, terminating + active.size()), end);
             return Result.done();
         }
-        if (Owners.isTerminating(job)) {
+        if (OwnerReferences.isTerminating(job)) {
             Tally last = Tally.of(job, all, released, Tally.Unended.LET_GO);
             count(key, job, last, Census.of(active, terminating), end);
             return untilDeadline(job, now);
@@ -315,10 +315,10 @@ public final class JobController implements Reconciler<ObjectName> {
     }
 
     private static List<JobCondition> settle(List<JobCondition> conditions, String type, JobEnd end, Instant now) {
-        return JobFacts.CONDITIONS.is(conditions, type, ConditionKind.TRUE)
+        return JobFacts.CONDITIONS.is(conditions, type, ConditionAccessor.TRUE)
                 ? conditions
                 : JobFacts.CONDITIONS.with(
-                        conditions, condition(type, ConditionKind.TRUE, end.reason(), end.message(), now));
+                        conditions, condition(type, ConditionAccessor.TRUE, end.reason(), end.message(), now));
     }
 
     private static JobCondition condition(String type, String status, String reason, String message, Instant now) {
@@ -339,7 +339,7 @@ public final class JobController implements Reconciler<ObjectName> {
                         .equals(job.getMetadata().getResourceVersion()))
                 .map(JobFacts::status)
                 .orElse(null);
-        if (stored != null && Statuses.areEqual(client, status, stored)) {
+        if (stored != null && StatusEquality.areEqual(client, status, stored)) {
             return job;
         }
         Job result =

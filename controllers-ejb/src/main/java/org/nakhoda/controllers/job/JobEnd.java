@@ -7,7 +7,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
-import org.nakhoda.client.meta.ConditionKind;
+import org.nakhoda.client.meta.ConditionAccessor;
 import org.nakhoda.client.meta.Timestamps;
 import org.nakhoda.controllers.pod.PodFacts;
 
@@ -33,7 +33,7 @@ record JobEnd(boolean complete, String reason, String message) {
      */
     static Optional<JobEnd> of(Job job, List<Pod> pods, Tally tally, Instant now) {
         for (JobCondition condition : JobFacts.conditions(job)) {
-            if (ConditionKind.TRUE.equals(condition.getStatus())
+            if (ConditionAccessor.TRUE.equals(condition.getStatus())
                     && (condition.getType().equals("SuccessCriteriaMet")
                             || condition.getType().equals("FailureTarget"))) {
                 return Optional.of(new JobEnd(

@@ -10,8 +10,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
-import org.nakhoda.client.meta.ConditionKind;
-import org.nakhoda.client.meta.Owners;
+import org.nakhoda.client.meta.ConditionAccessor;
+import org.nakhoda.client.meta.OwnerReferences;
 import org.nakhoda.client.meta.Timestamps;
 import org.nakhoda.controllers.pod.PodFacts;
 
@@ -24,7 +24,7 @@ public final class JobFacts {
 
     static final String INDEX = "batch.kubernetes.io/job-completion-index";
 
-    static final ConditionKind<JobCondition> CONDITIONS = new ConditionKind<>(
+    static final ConditionAccessor<JobCondition> CONDITIONS = new ConditionAccessor<>(
             JobCondition::getType,
             JobCondition::getStatus,
             JobCondition::getLastTransitionTime,
@@ -46,17 +46,17 @@ public final class JobFacts {
     public static Optional<Instant> finishedAt(Job job) {
         return conditions(job).stream()
                 .filter(condition -> ("Complete".equals(condition.getType()) || "Failed".equals(condition.getType()))
-                        && ConditionKind.TRUE.equals(condition.getStatus()))
+                        && ConditionAccessor.TRUE.equals(condition.getStatus()))
                 .findFirst()
                 .flatMap(condition -> Timestamps.parse(condition.getLastTransitionTime()));
     }
 
     public static boolean isFinished(Job job) {
-        return isComplete(job) || CONDITIONS.is(conditions(job), "Failed", ConditionKind.TRUE);
+        return isComplete(job) || CONDITIONS.is(conditions(job), "Failed", ConditionAccessor.TRUE);
     }
 
     public static boolean isComplete(Job job) {
-        return CONDITIONS.is(conditions(job), "Complete", ConditionKind.TRUE);
+        return CONDITIONS.is(conditions(job), "Complete", ConditionAccessor.TRUE);
     }
 
     /** Whether its pods are made and counted by this controller, and not by somebody else's. */
@@ -101,8 +101,8 @@ public final class JobFacts {
     static boolean hasFailed(Job job, Pod pod) {
         return PodFacts.isFailed(pod)
                 || !replacesEndedOnly(job)
-                        && Owners.isTerminating(pod)
-                        && !Owners.isTerminating(job)
+                        && OwnerReferences.isTerminating(pod)
+                        && !OwnerReferences.isTerminating(job)
                         && !PodFacts.isSucceeded(pod);
     }
 

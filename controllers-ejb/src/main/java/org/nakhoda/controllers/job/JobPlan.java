@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
-import org.nakhoda.client.meta.Owners;
+import org.nakhoda.client.meta.OwnerReferences;
 import org.nakhoda.controllers.pod.PodFacts;
 
 /**
@@ -53,7 +53,7 @@ record JobPlan(int create, List<Integer> indexes, List<Pod> delete, Optional<Dur
         // pods that have yet to end before they are replaced
         List<Pod> ending = JobFacts.replacesEndedOnly(job)
                 ? pods.stream()
-                        .filter(pod -> Owners.isTerminating(pod) && !PodFacts.isFinished(pod))
+                        .filter(pod -> OwnerReferences.isTerminating(pod) && !PodFacts.isFinished(pod))
                         .toList()
                 : List.of();
         int missing = Math.min(wanted - active.size() - ending.size(), BURST);

@@ -10,7 +10,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.nakhoda.client.meta.ConditionKind;
+import org.nakhoda.client.meta.ConditionAccessor;
 import org.nakhoda.client.meta.Timestamps;
 import org.nakhoda.controllers.pod.PodFacts;
 
@@ -51,7 +51,7 @@ final class PodEnd {
 
     private static Optional<Instant> notReadySince(Pod pod) {
         return PodFacts.condition(pod, "Ready")
-                .filter(ready -> ConditionKind.FALSE.equals(ready.getStatus()))
+                .filter(ready -> ConditionAccessor.FALSE.equals(ready.getStatus()))
                 .flatMap(ready -> Timestamps.parse(ready.getLastTransitionTime()));
     }
 

@@ -9,7 +9,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
-import org.nakhoda.client.meta.Owners;
+import org.nakhoda.client.meta.OwnerReferences;
 import org.nakhoda.client.queue.Backoff;
 import org.nakhoda.client.queue.ObjectName;
 import org.nakhoda.controllers.pod.PodFacts;
@@ -39,7 +39,7 @@ final class Setbacks {
             Map<String, Instant> all = new HashMap<>(failures);
             pods.stream()
                     // what the Job itself has sent away has no finalizer any more, and is no failure
-                    .filter(pod -> JobFacts.isTracked(pod) || !Owners.isTerminating(pod))
+                    .filter(pod -> JobFacts.isTracked(pod) || !OwnerReferences.isTerminating(pod))
                     .filter(pod -> JobFacts.hasFailed(owner, pod))
                     .forEach(pod -> all.put(pod.getMetadata().getUid(), PodEnd.of(pod)));
             all.values().removeIf(end -> !end.isAfter(latest));

@@ -17,10 +17,10 @@ import java.util.stream.Stream;
 import org.nakhoda.client.event.EventRecorder;
 import org.nakhoda.client.informer.Informer;
 import org.nakhoda.client.informer.Lister;
-import org.nakhoda.client.meta.Owners;
+import org.nakhoda.client.meta.OwnerReferences;
 import org.nakhoda.client.queue.ObjectName;
 import org.nakhoda.client.reconcile.ControllerRunner;
-import org.nakhoda.client.reconcile.Feed;
+import org.nakhoda.client.reconcile.KeySource;
 import org.nakhoda.client.reconcile.Reconciler;
 import org.nakhoda.client.reconcile.Result;
 import org.nakhoda.client.write.MergePatch;
@@ -91,13 +91,13 @@ public final class LoadBalancerController implements Reconciler<ObjectName> {
                                 new AddressPlan(balancers),
                                 new PortsInUse(services, pods)))
                 .workers(1)
-                .fedBy(Feed.of(
+                .fedBy(KeySource.of(
                         services,
                         service -> Stream.concat(Stream.of(ObjectName.of(service)), waiting(service, services))))
-                .fedBy(Feed.of(services, service -> wanting(PortsInUse.nodePorts(service), services)))
-                .fedBy(Feed.of(pods, pod -> wanting(PortsInUse.hostPorts(pod), services)))
-                .fedBy(Feed.of(nodes, node -> balanced(services).map(ObjectName::of)))
-                .fedBy(Feed.of(slices, LoadBalancerController::service))
+                .fedBy(KeySource.of(services, service -> wanting(PortsInUse.nodePorts(service), services)))
+                .fedBy(KeySource.of(pods, pod -> wanting(PortsInUse.hostPorts(pod), services)))
+                .fedBy(KeySource.of(nodes, node -> balanced(services).map(ObjectName::of)))
+                .fedBy(KeySource.of(slices, LoadBalancerController::service))
                 .build();
     }
 
@@ -130,7 +130,7 @@ public final class LoadBalancerController implements Reconciler<ObjectName> {
     @Override
     public Result reconcile(ObjectName key) {
         Optional<Service> found = services.get(key).filter(AddressPlan::isOurs);
-        if (found.isEmpty() || Owners.isTerminating(found.get())) {
+        if (found.isEmpty() || OwnerReferences.isTerminating(found.get())) {
             given.remove(key);
             return Result.done();
         }

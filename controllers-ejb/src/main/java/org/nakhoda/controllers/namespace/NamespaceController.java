@@ -14,10 +14,10 @@ import java.util.List;
 import java.util.Optional;
 import org.nakhoda.client.informer.Informer;
 import org.nakhoda.client.informer.Lister;
-import org.nakhoda.client.meta.Owners;
+import org.nakhoda.client.meta.OwnerReferences;
 import org.nakhoda.client.queue.ObjectName;
 import org.nakhoda.client.reconcile.ControllerRunner;
-import org.nakhoda.client.reconcile.Feed;
+import org.nakhoda.client.reconcile.KeySource;
 import org.nakhoda.client.reconcile.Reconciler;
 import org.nakhoda.client.reconcile.Result;
 import org.nakhoda.client.write.ObjectPath;
@@ -55,13 +55,13 @@ public final class NamespaceController implements Reconciler<ObjectName> {
         return context.runner(
                         "namespace",
                         new NamespaceController(namespaces, context.clientFor("namespace-controller"), context.clock()))
-                .fedBy(Feed.of(namespaces))
+                .fedBy(KeySource.of(namespaces))
                 .build();
     }
 
     @Override
     public Result reconcile(ObjectName key) {
-        Optional<Namespace> found = namespaces.get(key).filter(Owners::isTerminating);
+        Optional<Namespace> found = namespaces.get(key).filter(OwnerReferences::isTerminating);
         if (found.isEmpty() || !finalizers(found.get()).contains(FINALIZER)) {
             return Result.done();
         }

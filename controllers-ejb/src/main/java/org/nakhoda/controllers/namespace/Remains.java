@@ -7,12 +7,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
-import org.nakhoda.client.meta.ConditionKind;
+import org.nakhoda.client.meta.ConditionAccessor;
 import org.nakhoda.client.meta.Timestamps;
 
 /** What one attempt to empty a namespace has left, and how its conditions tell so. */
 final class Remains {
-    static final ConditionKind<NamespaceCondition> CONDITIONS = new ConditionKind<>(
+    static final ConditionAccessor<NamespaceCondition> CONDITIONS = new ConditionAccessor<>(
             NamespaceCondition::getType,
             NamespaceCondition::getStatus,
             NamespaceCondition::getLastTransitionTime,
@@ -125,7 +125,7 @@ final class Remains {
             String type, boolean status, String reason, String message, Instant now) {
         return new NamespaceConditionBuilder()
                 .withType(type)
-                .withStatus(status ? ConditionKind.TRUE : ConditionKind.FALSE)
+                .withStatus(status ? ConditionAccessor.TRUE : ConditionAccessor.FALSE)
                 .withReason(reason)
                 .withMessage(message)
                 .withLastTransitionTime(Timestamps.time(now))

@@ -8,7 +8,7 @@ import org.nakhoda.client.informer.Informer;
 import org.nakhoda.client.informer.Lister;
 import org.nakhoda.client.queue.ObjectName;
 import org.nakhoda.client.reconcile.ControllerRunner;
-import org.nakhoda.client.reconcile.Feed;
+import org.nakhoda.client.reconcile.KeySource;
 import org.nakhoda.client.reconcile.Reconciler;
 import org.nakhoda.client.reconcile.Result;
 import org.nakhoda.client.write.MergePatch;
@@ -32,7 +32,7 @@ public final class CacheLifetimeController implements Reconciler<ObjectName> {
     public static ControllerRunner<ObjectName> runner(ControllerContext context) {
         Informer<Node> nodes = context.informers().of(Node.class);
         return context.runner("ttl", new CacheLifetimeController(nodes, context.clientFor("ttl-controller")))
-                .fedBy(Feed.of(nodes))
+                .fedBy(KeySource.of(nodes))
                 .build();
     }
 

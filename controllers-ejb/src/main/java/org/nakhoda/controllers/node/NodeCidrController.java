@@ -11,7 +11,7 @@ import org.nakhoda.client.informer.Informer;
 import org.nakhoda.client.informer.Lister;
 import org.nakhoda.client.queue.ObjectName;
 import org.nakhoda.client.reconcile.ControllerRunner;
-import org.nakhoda.client.reconcile.Feed;
+import org.nakhoda.client.reconcile.KeySource;
 import org.nakhoda.client.reconcile.Reconciler;
 import org.nakhoda.client.reconcile.Result;
 import org.nakhoda.client.write.MergePatch;
@@ -46,7 +46,7 @@ public final class NodeCidrController implements Reconciler<ObjectName> {
                         "node-ipam",
                         new NodeCidrController(nodes, client, context.events(client, "cidrAllocator"), allocations))
                 .workers(1)
-                .fedBy(Feed.of(nodes))
+                .fedBy(KeySource.of(nodes))
                 .build();
     }
 

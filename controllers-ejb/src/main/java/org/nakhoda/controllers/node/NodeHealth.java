@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import org.nakhoda.client.meta.ConditionKind;
+import org.nakhoda.client.meta.ConditionAccessor;
 import org.nakhoda.client.meta.Timestamps;
 
 /** What a node's conditions and taints are to be. Pure. */
@@ -23,7 +23,7 @@ final class NodeHealth {
     static final String NO_SCHEDULE = "NoSchedule";
     static final String NO_EXECUTE = "NoExecute";
 
-    static final ConditionKind<NodeCondition> CONDITIONS = new ConditionKind<>(
+    static final ConditionAccessor<NodeCondition> CONDITIONS = new ConditionAccessor<>(
             NodeCondition::getType,
             NodeCondition::getStatus,
             NodeCondition::getLastTransitionTime,
@@ -59,7 +59,7 @@ final class NodeHealth {
 
     /** True, False or Unknown; a node that has never said anything is Unknown. */
     static String ready(List<NodeCondition> conditions) {
-        return CONDITIONS.find(conditions, READY).map(NodeCondition::getStatus).orElse(ConditionKind.UNKNOWN);
+        return CONDITIONS.find(conditions, READY).map(NodeCondition::getStatus).orElse(ConditionAccessor.UNKNOWN);
     }
 
     /** The conditions of a node that has fallen silent. */
@@ -67,13 +67,13 @@ final class NodeHealth {
         List<NodeCondition> result = conditions;
         for (String type : REPORTED) {
             Optional<NodeCondition> present = CONDITIONS.find(conditions, type);
-            if (present.filter(condition -> ConditionKind.UNKNOWN.equals(condition.getStatus()))
+            if (present.filter(condition -> ConditionAccessor.UNKNOWN.equals(condition.getStatus()))
                     .isPresent()) {
                 continue;
             }
             NodeConditionBuilder changed = new NodeConditionBuilder()
                     .withType(type)
-                    .withStatus(ConditionKind.UNKNOWN)
+                    .withStatus(ConditionAccessor.UNKNOWN)
                     .withLastHeartbeatTime(
                             present.map(NodeCondition::getLastHeartbeatTime).orElse(null))
                     .withLastTransitionTime(Timestamps.time(now));
@@ -101,7 +101,7 @@ final class NodeHealth {
                 node.getSpec() == null ? List.of() : node.getSpec().getTaints();
         List<Taint> wanted = new ArrayList<>();
         PRESSURE.forEach((type, key) -> {
-            if (CONDITIONS.is(conditions, type, ConditionKind.TRUE)) {
+            if (CONDITIONS.is(conditions, type, ConditionAccessor.TRUE)) {
                 wanted.add(taint(key, NO_SCHEDULE, present, now));
             }
         });
@@ -110,8 +110,8 @@ final class NodeHealth {
         }
         String trouble =
                 switch (ready(conditions)) {
-                    case ConditionKind.TRUE -> null;
-                    case ConditionKind.FALSE -> NOT_READY;
+                    case ConditionAccessor.TRUE -> null;
+                    case ConditionAccessor.FALSE -> NOT_READY;
                     default -> UNREACHABLE;
                 };
         if (trouble != null) {

@@ -26,11 +26,11 @@ import org.nakhoda.client.event.EventRecorder;
 import org.nakhoda.client.informer.Informer;
 import org.nakhoda.client.informer.Informers;
 import org.nakhoda.client.informer.Lister;
-import org.nakhoda.client.meta.ConditionKind;
+import org.nakhoda.client.meta.ConditionAccessor;
 import org.nakhoda.client.meta.Timestamps;
 import org.nakhoda.client.queue.ObjectName;
 import org.nakhoda.client.reconcile.ControllerRunner;
-import org.nakhoda.client.reconcile.Feed;
+import org.nakhoda.client.reconcile.KeySource;
 import org.nakhoda.client.reconcile.Reconciler;
 import org.nakhoda.client.reconcile.Result;
 import org.nakhoda.controllers.ControllerContext;
@@ -86,9 +86,9 @@ public final class NodeLifecycleController implements Reconciler<ObjectName> {
                                 client,
                                 context.events(client, "node-controller"),
                                 context.clock()))
-                .fedBy(Feed.of(nodes))
-                .fedBy(Feed.lookedUp(context.informers().of(Pod.class)))
-                .fedBy(Feed.of(leases, lease -> Stream.of(lease)
+                .fedBy(KeySource.of(nodes))
+                .fedBy(KeySource.lookedUp(context.informers().of(Pod.class)))
+                .fedBy(KeySource.of(leases, lease -> Stream.of(lease)
                         .filter(it -> LEASES.equals(it.getMetadata().getNamespace()))
                         .map(it -> ObjectName.clusterScoped(it.getMetadata().getName()))))
                 .build();
@@ -117,7 +117,7 @@ public final class NodeLifecycleController implements Reconciler<ObjectName> {
             events.normal(node, "NodeNotReady", "Node " + key.name() + " status is now: NodeNotReady");
         }
         Duration recheck = taint(node, conditions, now);
-        if (!NodeHealth.ready(conditions).equals(ConditionKind.TRUE)) {
+        if (!NodeHealth.ready(conditions).equals(ConditionAccessor.TRUE)) {
             markPodsNotReady(key.name(), now);
         }
         return silent ? Result.after(recheck) : Result.after(Duration.between(now, silentAt));
@@ -141,7 +141,7 @@ public final class NodeLifecycleController implements Reconciler<ObjectName> {
     /** @return when to look again */
     private Duration taint(Node node, List<NodeCondition> conditions, Instant now) {
         List<Taint> before = node.getSpec() == null ? List.of() : node.getSpec().getTaints();
-        boolean ready = NodeHealth.ready(conditions).equals(ConditionKind.TRUE);
+        boolean ready = NodeHealth.ready(conditions).equals(ConditionAccessor.TRUE);
         boolean mayEvict = !ready && claimEviction(before, conditions, now);
         List<Taint> after = NodeHealth.taints(node, conditions, mayEvict, now);
         if (!after.equals(before)) {
@@ -156,7 +156,7 @@ public final class NodeLifecycleController implements Reconciler<ObjectName> {
     }
 
     private boolean claimEviction(List<Taint> taints, List<NodeCondition> conditions, Instant now) {
-        String trouble = NodeHealth.ready(conditions).equals(ConditionKind.FALSE)
+        String trouble = NodeHealth.ready(conditions).equals(ConditionAccessor.FALSE)
                 ? NodeHealth.NOT_READY
                 : NodeHealth.UNREACHABLE;
         if (NodeHealth.has(taints, trouble, NodeHealth.NO_EXECUTE)) {
@@ -164,7 +164,7 @@ public final class NodeLifecycleController implements Reconciler<ObjectName> {
         }
         List<Node> all = nodes.all();
         int notReady = (int) all.stream()
-                .filter(other -> !NodeHealth.ready(NodeHealth.conditions(other)).equals(ConditionKind.TRUE))
+                .filter(other -> !NodeHealth.ready(NodeHealth.conditions(other)).equals(ConditionAccessor.TRUE))
                 .count();
         Instant last = lastGivenUp.get();
         return EvictionPace.allows(all.size(), notReady, last, now) && lastGivenUp.compareAndSet(last, now);
@@ -176,15 +176,15 @@ public final class NodeLifecycleController implements Reconciler<ObjectName> {
             List<PodCondition> conditions =
                     pod.getStatus() == null ? List.of() : pod.getStatus().getConditions();
             boolean ready = conditions.stream()
-                    .anyMatch(condition ->
-                            "Ready".equals(condition.getType()) && ConditionKind.TRUE.equals(condition.getStatus()));
+                    .anyMatch(condition -> "Ready".equals(condition.getType())
+                            && ConditionAccessor.TRUE.equals(condition.getStatus()));
             if (!ready) {
                 continue;
             }
             List<PodCondition> changed = conditions.stream()
                     .map(condition -> "Ready".equals(condition.getType())
                             ? new PodConditionBuilder(condition)
-                                    .withStatus(ConditionKind.FALSE)
+                                    .withStatus(ConditionAccessor.FALSE)
                                     .withLastTransitionTime(Timestamps.time(now))
                                     .build()
                             : condition)

@@ -8,10 +8,10 @@ import java.util.Optional;
 import org.nakhoda.client.informer.Informer;
 import org.nakhoda.client.informer.Informers;
 import org.nakhoda.client.informer.Lister;
-import org.nakhoda.client.meta.Owners;
+import org.nakhoda.client.meta.OwnerReferences;
 import org.nakhoda.client.queue.ObjectName;
 import org.nakhoda.client.reconcile.ControllerRunner;
-import org.nakhoda.client.reconcile.Feed;
+import org.nakhoda.client.reconcile.KeySource;
 import org.nakhoda.client.reconcile.Reconciler;
 import org.nakhoda.client.reconcile.Result;
 import org.nakhoda.controllers.ControllerContext;
@@ -49,17 +49,18 @@ public final class TaintEvictionController implements Reconciler<ObjectName> {
                                         client,
                                         context.events(client, "taint-eviction-controller"),
                                         context.clock())))
-                .fedBy(Feed.of(pods))
-                .fedBy(Feed.of(nodes, node -> pods
-                        .indexed(Informers.BY_NODE, node.getMetadata().getName())
-                        .stream()
-                        .map(ObjectName::of)))
+                .fedBy(KeySource.of(pods))
+                .fedBy(KeySource.of(
+                        nodes, node -> pods
+                                .indexed(Informers.BY_NODE, node.getMetadata().getName())
+                                .stream()
+                                .map(ObjectName::of)))
                 .build();
     }
 
     @Override
     public Result reconcile(ObjectName key) {
-        Optional<Pod> found = pods.get(key).filter(pod -> !Owners.isTerminating(pod));
+        Optional<Pod> found = pods.get(key).filter(pod -> !OwnerReferences.isTerminating(pod));
         if (found.isEmpty()) {
             eviction.forget(key);
             return Result.done();

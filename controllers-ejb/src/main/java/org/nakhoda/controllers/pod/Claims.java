@@ -15,7 +15,7 @@ import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.nakhoda.api.json.Json;
 import org.nakhoda.api.selector.LabelSelector;
-import org.nakhoda.client.meta.Owners;
+import org.nakhoda.client.meta.OwnerReferences;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
@@ -42,14 +42,14 @@ public record Claims<T extends HasMetadata>(List<T> owned, List<T> adopt, List<T
         for (T object : controlled) {
             if (selector.matches(labels(object))) {
                 owned.add(object);
-            } else if (!Owners.isTerminating(owner)) {
+            } else if (!OwnerReferences.isTerminating(owner)) {
                 release.add(object);
             }
         }
-        List<T> adopt = Owners.isTerminating(owner)
+        List<T> adopt = OwnerReferences.isTerminating(owner)
                 ? List.of()
                 : orphans.stream()
-                        .filter(orphan -> !Owners.isTerminating(orphan))
+                        .filter(orphan -> !OwnerReferences.isTerminating(orphan))
                         .filter(orphan -> selector.matches(labels(orphan)))
                         .filter(adoptable)
                         .toList();
@@ -84,7 +84,7 @@ public record Claims<T extends HasMetadata>(List<T> owned, List<T> adopt, List<T
         KubernetesClientException refusal = null;
         for (T object : adopt) {
             try {
-                all.add(patchOwner(object, reference(Owners.controllerReference(owner)), client));
+                all.add(patchOwner(object, reference(OwnerReferences.controllerReference(owner)), client));
             } catch (KubernetesClientException e) {
                 if (e.getCode() != HttpURLConnection.HTTP_NOT_FOUND) {
                     refusal = e;
@@ -107,7 +107,7 @@ public record Claims<T extends HasMetadata>(List<T> owned, List<T> adopt, List<T
             HasMetadata fresh = now.get();
             return fresh != null
                     && fresh.getMetadata().getUid().equals(owner.getMetadata().getUid())
-                    && !Owners.isTerminating(fresh);
+                    && !OwnerReferences.isTerminating(fresh);
         };
     }
 

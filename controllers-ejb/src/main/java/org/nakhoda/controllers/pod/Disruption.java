@@ -11,7 +11,7 @@ import io.fabric8.kubernetes.client.dsl.base.PatchType;
 import java.net.HttpURLConnection;
 import java.time.Instant;
 import java.util.List;
-import org.nakhoda.client.meta.ConditionKind;
+import org.nakhoda.client.meta.ConditionAccessor;
 import org.nakhoda.client.meta.Timestamps;
 
 /**
@@ -27,7 +27,7 @@ public final class Disruption {
     public static PodCondition condition(String reason, String message, Instant now) {
         return new PodConditionBuilder()
                 .withType(TARGET)
-                .withStatus(ConditionKind.TRUE)
+                .withStatus(ConditionAccessor.TRUE)
                 .withReason(reason)
                 .withMessage(message)
                 .withLastTransitionTime(Timestamps.time(now))
@@ -37,7 +37,7 @@ public final class Disruption {
     /** Puts the condition on a pod that does not have it. */
     public static void mark(Pod pod, PodCondition condition, KubernetesClient client) {
         if (PodFacts.condition(pod, TARGET)
-                .filter(present -> ConditionKind.TRUE.equals(present.getStatus()))
+                .filter(present -> ConditionAccessor.TRUE.equals(present.getStatus()))
                 .isEmpty()) {
             write(pod, null, List.of(condition), client);
         }

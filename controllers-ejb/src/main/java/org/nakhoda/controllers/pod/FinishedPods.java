@@ -7,13 +7,13 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
 import org.nakhoda.client.informer.Lister;
-import org.nakhoda.client.meta.Owners;
+import org.nakhoda.client.meta.OwnerReferences;
 import org.nakhoda.client.queue.ObjectName;
 import org.nakhoda.client.reconcile.ControllerRunner;
-import org.nakhoda.client.reconcile.Feed;
+import org.nakhoda.client.reconcile.KeySource;
 import org.nakhoda.client.reconcile.Reconciler;
 import org.nakhoda.client.reconcile.Result;
-import org.nakhoda.client.write.Deletion;
+import org.nakhoda.client.write.UidPreconditionDelete;
 import org.nakhoda.controllers.ControllerContext;
 
 /** Removes pods that have ended when there are too many of them: the evicted first, then the oldest. One key for all. */
@@ -33,7 +33,7 @@ public final class FinishedPods implements Reconciler<String> {
     public static ControllerRunner<String> runner(ControllerContext context) {
         var pods = context.informers().of(Pod.class);
         return context.runner("finished-pods", new FinishedPods(pods, context.clientFor("pod-garbage-collector")))
-                .fedBy(Feed.of(
+                .fedBy(KeySource.of(
                         pods, pod -> Stream.of(pod).filter(PodFacts::isFinished).map(ended -> ALL)))
                 .workers(1)
                 .build();
@@ -43,7 +43,7 @@ public final class FinishedPods implements Reconciler<String> {
     public Result reconcile(String key) {
         surplus(pods.stream(), MOST).forEach(ended -> pods.get(ended.name())
                 .filter(pod -> pod.getMetadata().getUid().equals(ended.uid()))
-                .ifPresent(pod -> Deletion.immediate().of(pod, client)));
+                .ifPresent(pod -> UidPreconditionDelete.immediate().of(pod, client)));
         return Result.after(PAUSE);
     }
 
@@ -60,7 +60,7 @@ public final class FinishedPods implements Reconciler<String> {
 
     static List<Ended> surplus(Stream<Pod> pods, int most) {
         List<Ended> ended = pods.filter(PodFacts::isFinished)
-                .filter(pod -> !Owners.isTerminating(pod))
+                .filter(pod -> !OwnerReferences.isTerminating(pod))
                 .map(Ended::new)
                 .toList();
         return ended.size() <= most

@@ -10,9 +10,9 @@ import io.fabric8.kubernetes.client.KubernetesClientException;
 import java.util.function.IntPredicate;
 import java.util.function.UnaryOperator;
 import org.nakhoda.client.event.EventRecorder;
-import org.nakhoda.client.meta.Owners;
-import org.nakhoda.client.write.Deletion;
-import org.nakhoda.client.write.Refusals;
+import org.nakhoda.client.meta.OwnerReferences;
+import org.nakhoda.client.write.UidPreconditionDelete;
+import org.nakhoda.client.write.WriteErrors;
 
 /** Makes and removes pods for a controlling object, and tells so by events on it. */
 public final class PodControl {
@@ -34,7 +34,7 @@ public final class PodControl {
                 .withLabels(metadata.getLabels())
                 .withAnnotations(metadata.getAnnotations())
                 .withFinalizers(metadata.getFinalizers())
-                .withOwnerReferences(Owners.controllerReference(owner))
+                .withOwnerReferences(OwnerReferences.controllerReference(owner))
                 .endMetadata()
                 .withSpec(template.getSpec())
                 .build();
@@ -56,7 +56,7 @@ public final class PodControl {
                     "Created pod: " + created.getMetadata().getName());
             return created;
         } catch (KubernetesClientException e) {
-            if (!Refusals.isNamespaceTerminating(e)) {
+            if (!WriteErrors.isNamespaceTerminating(e)) {
                 events.warning(owner, "FailedCreate", "Error creating: " + reason(e));
             }
             throw e;
@@ -66,7 +66,7 @@ public final class PodControl {
     /** @return false if it was gone already */
     public boolean delete(HasMetadata owner, Pod pod) {
         try {
-            boolean deleted = Deletion.plain().of(pod, client);
+            boolean deleted = UidPreconditionDelete.plain().of(pod, client);
             if (deleted) {
                 events.normal(
                         owner,

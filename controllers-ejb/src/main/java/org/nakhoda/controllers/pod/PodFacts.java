@@ -6,7 +6,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Collection;
 import java.util.Optional;
-import org.nakhoda.client.meta.Owners;
+import org.nakhoda.client.meta.OwnerReferences;
 import org.nakhoda.client.meta.Timestamps;
 
 /** What a pod's status says. */
@@ -40,7 +40,7 @@ public final class PodFacts {
 
     /** Whether it counts as a replica: it runs or will run. */
     public static boolean isActive(Pod pod) {
-        return !isFinished(pod) && !Owners.isTerminating(pod);
+        return !isFinished(pod) && !OwnerReferences.isTerminating(pod);
     }
 
     public static Optional<PodCondition> condition(Pod pod, String type) {

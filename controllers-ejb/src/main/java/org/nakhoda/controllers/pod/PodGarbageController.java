@@ -14,14 +14,14 @@ import java.util.concurrent.ConcurrentHashMap;
 import org.nakhoda.client.informer.Informer;
 import org.nakhoda.client.informer.Informers;
 import org.nakhoda.client.informer.Lister;
-import org.nakhoda.client.meta.ConditionKind;
-import org.nakhoda.client.meta.Owners;
+import org.nakhoda.client.meta.ConditionAccessor;
+import org.nakhoda.client.meta.OwnerReferences;
 import org.nakhoda.client.queue.ObjectName;
 import org.nakhoda.client.reconcile.ControllerRunner;
-import org.nakhoda.client.reconcile.Feed;
+import org.nakhoda.client.reconcile.KeySource;
 import org.nakhoda.client.reconcile.Reconciler;
 import org.nakhoda.client.reconcile.Result;
-import org.nakhoda.client.write.Deletion;
+import org.nakhoda.client.write.UidPreconditionDelete;
 import org.nakhoda.controllers.ControllerContext;
 
 /**
@@ -56,11 +56,12 @@ public final class PodGarbageController implements Reconciler<ObjectName> {
                         new PodGarbageController(
                                 pods, nodes, context.clientFor("pod-garbage-collector"), context.clock()))
                 .workers(2)
-                .fedBy(Feed.of(pods))
-                .fedBy(Feed.of(nodes, node -> pods
-                        .indexed(Informers.BY_NODE, node.getMetadata().getName())
-                        .stream()
-                        .map(ObjectName::of)))
+                .fedBy(KeySource.of(pods))
+                .fedBy(KeySource.of(
+                        nodes, node -> pods
+                                .indexed(Informers.BY_NODE, node.getMetadata().getName())
+                                .stream()
+                                .map(ObjectName::of)))
                 .build();
     }
 
@@ -73,7 +74,7 @@ public final class PodGarbageController implements Reconciler<ObjectName> {
         }
         Pod pod = found.get();
         if (!PodFacts.isScheduled(pod)) {
-            if (Owners.isTerminating(pod)) {
+            if (OwnerReferences.isTerminating(pod)) {
                 remove(pod, List.of());
             }
             return Result.done();
@@ -82,7 +83,7 @@ public final class PodGarbageController implements Reconciler<ObjectName> {
         Optional<Node> node = nodes.get(ObjectName.clusterScoped(name));
         if (node.isPresent()) {
             nodelessSince.remove(key);
-            if (Owners.isTerminating(pod) && isOutOfService(node.get())) {
+            if (OwnerReferences.isTerminating(pod) && isOutOfService(node.get())) {
                 remove(pod, List.of());
             }
             return Result.done();
@@ -100,7 +101,7 @@ public final class PodGarbageController implements Reconciler<ObjectName> {
 
     private void remove(Pod pod, List<PodCondition> why) {
         Disruption.fail(pod, why, client);
-        Deletion.immediate().of(pod, client);
+        UidPreconditionDelete.immediate().of(pod, client);
     }
 
     /** The taint alone is not enough: a node that is ready ends its pods itself. */
@@ -108,7 +109,7 @@ public final class PodGarbageController implements Reconciler<ObjectName> {
         boolean ready = node.getStatus() != null
                 && node.getStatus().getConditions().stream()
                         .anyMatch(condition -> condition.getType().equals("Ready")
-                                && ConditionKind.TRUE.equals(condition.getStatus()));
+                                && ConditionAccessor.TRUE.equals(condition.getStatus()));
         return !ready
                 && node.getSpec() != null
                 && node.getSpec().getTaints().stream()

@@ -8,7 +8,7 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.nakhoda.client.informer.Lister;
-import org.nakhoda.client.meta.Owners;
+import org.nakhoda.client.meta.OwnerReferences;
 import org.nakhoda.client.meta.Selectors;
 import org.nakhoda.client.queue.ObjectName;
 
@@ -18,7 +18,7 @@ public final class PodOwners {
 
     /** The controlling object of a kind by name; nobody has checked its uid. */
     public static Optional<ObjectName> controllerName(HasMetadata object, String kind) {
-        return Owners.controllerOf(object)
+        return OwnerReferences.controllerOf(object)
                 .filter(owner -> kind.equals(owner.getKind()))
                 .map(owner -> new ObjectName(object.getMetadata().getNamespace(), owner.getName()));
     }
@@ -30,7 +30,7 @@ public final class PodOwners {
     public static <T extends HasMetadata> Function<Pod, Stream<ObjectName>> keys(
             String kind, Lister<T> candidates, Function<T, LabelSelector> selector) {
         return pod -> {
-            if (Owners.controllerOf(pod).isPresent()) {
+            if (OwnerReferences.controllerOf(pod).isPresent()) {
                 return controllerName(pod, kind).stream();
             }
             Map<String, String> labels = pod.getMetadata().getLabels();

@@ -8,12 +8,12 @@ import java.util.List;
 import java.util.function.IntConsumer;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
-import org.nakhoda.client.informer.Change;
 import org.nakhoda.client.informer.Informer;
-import org.nakhoda.client.meta.Owners;
+import org.nakhoda.client.informer.InformerEvent;
+import org.nakhoda.client.meta.OwnerReferences;
 import org.nakhoda.client.queue.ObjectName;
 import org.nakhoda.client.reconcile.Expectations;
-import org.nakhoda.client.write.Refusals;
+import org.nakhoda.client.write.WriteErrors;
 
 /**
  * Makes and removes the pods of one kind's objects, and knows what of that the cache does not show yet: until it does, its pods
@@ -28,12 +28,12 @@ public final class PodWrites {
         pods.onChange(change -> observe(change, kind));
     }
 
-    private void observe(Change<Pod> change, String kind) {
+    private void observe(InformerEvent<Pod> change, String kind) {
         PodOwners.controllerName(change.latest(), kind).ifPresent(owner -> {
             if (change.isAddition()) {
                 expectations.creationObserved(owner);
             }
-            if (change.isDeletion() || Owners.isTerminating(change.latest())) {
+            if (change.isDeletion() || OwnerReferences.isTerminating(change.latest())) {
                 expectations.deletionObserved(
                         owner, change.latest().getMetadata().getUid());
             }
@@ -83,7 +83,7 @@ public final class PodWrites {
                 return true;
             } catch (KubernetesClientException e) {
                 expectations.creationObserved(owner);
-                if (!Refusals.isNamespaceTerminating(e)) {
+                if (!WriteErrors.isNamespaceTerminating(e)) {
                     refusals.add(e);
                 }
                 return false;

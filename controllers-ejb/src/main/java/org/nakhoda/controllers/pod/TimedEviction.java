@@ -12,7 +12,7 @@ import java.util.function.UnaryOperator;
 import org.nakhoda.client.event.EventRecorder;
 import org.nakhoda.client.queue.ObjectName;
 import org.nakhoda.client.reconcile.Result;
-import org.nakhoda.client.write.Deletion;
+import org.nakhoda.client.write.UidPreconditionDelete;
 
 /**
  * Removes pods whose time is over, and tells them of it, or of a reprieve. That time begins when a pod is first seen where it
@@ -70,7 +70,7 @@ public final class TimedEviction {
         }
         events.normal(pod, words.event, "Marking for deletion Pod " + key);
         Disruption.mark(pod, Disruption.condition(words.disruption, words.message, now), client);
-        Deletion.plain().of(pod, client);
+        UidPreconditionDelete.plain().of(pod, client);
         return Result.done();
     }
 }

@@ -11,7 +11,7 @@ import java.util.stream.Stream;
 import org.nakhoda.client.informer.Informer;
 import org.nakhoda.client.queue.ObjectName;
 import org.nakhoda.client.reconcile.ControllerRunner;
-import org.nakhoda.client.reconcile.Feed;
+import org.nakhoda.client.reconcile.KeySource;
 import org.nakhoda.controllers.ControllerContext;
 
 /** A class of volumes' attributes stays while a claim has it, had it or wants it, or a volume has it. */
@@ -34,9 +34,9 @@ public final class AttributesClassProtection {
                                 classes,
                                 one -> used(one.getMetadata().getName(), claims, volumes),
                                 context.clientFor("volumeattributesclass-protection-controller")))
-                .fedBy(Feed.of(classes))
-                .fedBy(Feed.of(claims, claim -> names(classes(claim))))
-                .fedBy(Feed.of(volumes, volume -> names(classes(volume))))
+                .fedBy(KeySource.of(classes))
+                .fedBy(KeySource.of(claims, claim -> names(classes(claim))))
+                .fedBy(KeySource.of(volumes, volume -> names(classes(volume))))
                 .build();
     }
 

@@ -7,13 +7,13 @@ import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
 import org.nakhoda.api.json.Json;
-import org.nakhoda.client.connect.Serialization;
+import org.nakhoda.client.connect.ClientSerialization;
 import org.nakhoda.client.informer.Informer;
-import org.nakhoda.client.meta.Owners;
+import org.nakhoda.client.meta.OwnerReferences;
 import org.nakhoda.client.queue.ObjectName;
 import org.nakhoda.client.reconcile.ControllerRunner;
-import org.nakhoda.client.reconcile.Feed;
-import org.nakhoda.client.volume.PodClaims;
+import org.nakhoda.client.reconcile.KeySource;
+import org.nakhoda.client.volume.PodVolumeClaims;
 import org.nakhoda.client.write.ObjectPath;
 import org.nakhoda.client.write.RawObjects;
 import org.nakhoda.controllers.ControllerContext;
@@ -21,27 +21,27 @@ import org.nakhoda.controllers.ControllerContext;
 /** A claim stays while a pod that has a node names it. Pods without a node cannot come to use a claim that is to go. */
 public final class ClaimProtection {
     private static final String FINALIZER = "kubernetes.io/pvc-protection";
-    private static final Function<byte[], Pod> POD_READER = Serialization.reader(Pod.class);
+    private static final Function<byte[], Pod> POD_READER = ClientSerialization.reader(Pod.class);
 
     private ClaimProtection() {}
 
     public static ControllerRunner<ObjectName> runner(ControllerContext context) {
         Informer<PersistentVolumeClaim> claims = context.informers().of(PersistentVolumeClaim.class);
         Informer<Pod> pods = context.informers().of(Pod.class);
-        pods.index(PodClaims.INDEX, PodClaims::indexValues);
+        pods.index(PodVolumeClaims.INDEX, PodVolumeClaims::indexValues);
         KubernetesClient client = context.clientFor("pvc-protection-controller");
         return context.runner(
                         "pvc-protection",
                         new Protection<>(FINALIZER, claims, claim -> used(claim, pods, client), client))
-                .fedBy(Feed.of(claims))
-                .fedBy(Feed.of(pods, pod -> keys(pod).stream()))
+                .fedBy(KeySource.of(claims))
+                .fedBy(KeySource.of(pods, pod -> keys(pod).stream()))
                 .build();
     }
 
     /** The cache says yes soonest; a no has to be the API's own, for a pod may have come since. */
     private static boolean used(PersistentVolumeClaim claim, Informer<Pod> pods, KubernetesClient client) {
         ObjectName key = ObjectName.of(claim);
-        return pods.indexed(PodClaims.INDEX, key.toString()).stream().anyMatch(pod -> uses(pod, claim))
+        return pods.indexed(PodVolumeClaims.INDEX, key.toString()).stream().anyMatch(pod -> uses(pod, claim))
                 || usedByStoredPod(claim, client);
     }
 
@@ -60,14 +60,15 @@ public final class ClaimProtection {
     static boolean uses(Pod pod, PersistentVolumeClaim claim) {
         ObjectName key = ObjectName.of(claim);
         return hasNode(pod)
-                && PodClaims.of(pod).stream()
+                && PodVolumeClaims.of(pod).stream()
                         .filter(use -> use.claim().equals(key))
-                        .anyMatch(use -> !use.ephemeral() || !isShutDown(pod) && Owners.isControlledBy(claim, pod));
+                        .anyMatch(use ->
+                                !use.ephemeral() || !isShutDown(pod) && OwnerReferences.isControlledBy(claim, pod));
     }
 
     private static boolean isShutDown(Pod pod) {
         Long grace = pod.getMetadata().getDeletionGracePeriodSeconds();
-        return Owners.isTerminating(pod) && grace != null && grace == 0;
+        return OwnerReferences.isTerminating(pod) && grace != null && grace == 0;
     }
 
     private static boolean hasNode(Pod pod) {
@@ -76,6 +77,6 @@ public final class ClaimProtection {
     }
 
     private static List<ObjectName> keys(Pod pod) {
-        return PodClaims.of(pod).stream().map(PodClaims.Use::claim).toList();
+        return PodVolumeClaims.of(pod).stream().map(PodVolumeClaims.Use::claim).toList();
     }
 }

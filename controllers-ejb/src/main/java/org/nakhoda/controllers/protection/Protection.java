@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
 import org.nakhoda.client.informer.Lister;
-import org.nakhoda.client.meta.Owners;
+import org.nakhoda.client.meta.OwnerReferences;
 import org.nakhoda.client.queue.ObjectName;
 import org.nakhoda.client.reconcile.Reconciler;
 import org.nakhoda.client.reconcile.Result;
@@ -40,7 +40,7 @@ final class Protection<T extends HasMetadata> implements Reconciler<ObjectName> 
         T object = found.get();
         List<String> finalizers = new ArrayList<>(
                 Optional.ofNullable(object.getMetadata().getFinalizers()).orElse(List.of()));
-        boolean changed = Owners.isTerminating(object)
+        boolean changed = OwnerReferences.isTerminating(object)
                 ? finalizers.contains(finalizer) && !used.test(object) && finalizers.remove(finalizer)
                 : !finalizers.contains(finalizer) && finalizers.add(finalizer);
         if (changed) {

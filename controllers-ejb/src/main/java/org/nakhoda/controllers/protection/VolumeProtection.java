@@ -4,7 +4,7 @@ import io.fabric8.kubernetes.api.model.PersistentVolume;
 import org.nakhoda.client.informer.Informer;
 import org.nakhoda.client.queue.ObjectName;
 import org.nakhoda.client.reconcile.ControllerRunner;
-import org.nakhoda.client.reconcile.Feed;
+import org.nakhoda.client.reconcile.KeySource;
 import org.nakhoda.controllers.ControllerContext;
 
 /** A volume stays while it is bound to a claim. */
@@ -23,7 +23,7 @@ public final class VolumeProtection {
                                 volume -> volume.getStatus() != null
                                         && "Bound".equals(volume.getStatus().getPhase()),
                                 context.clientFor("pv-protection-controller")))
-                .fedBy(Feed.of(volumes))
+                .fedBy(KeySource.of(volumes))
                 .build();
     }
 }

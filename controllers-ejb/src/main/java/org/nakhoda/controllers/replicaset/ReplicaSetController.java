@@ -14,14 +14,14 @@ import java.util.Map;
 import java.util.Optional;
 import org.nakhoda.api.selector.LabelSelector;
 import org.nakhoda.client.informer.Lister;
-import org.nakhoda.client.meta.Owners;
+import org.nakhoda.client.meta.OwnerReferences;
 import org.nakhoda.client.meta.Selectors;
 import org.nakhoda.client.queue.ObjectName;
 import org.nakhoda.client.reconcile.ControllerRunner;
-import org.nakhoda.client.reconcile.Feed;
+import org.nakhoda.client.reconcile.KeySource;
 import org.nakhoda.client.reconcile.Reconciler;
 import org.nakhoda.client.reconcile.Result;
-import org.nakhoda.client.write.Statuses;
+import org.nakhoda.client.write.StatusEquality;
 import org.nakhoda.controllers.ControllerContext;
 import org.nakhoda.controllers.pod.Claims;
 import org.nakhoda.controllers.pod.PodControl;
@@ -75,8 +75,8 @@ public final class ReplicaSetController<T extends HasMetadata> implements Reconc
                 new PodWrites(pods, kind.name(), context.clock()),
                 context.clock());
         return context.runner(kind.queue(), controller)
-                .fedBy(Feed.of(sets))
-                .fedBy(Feed.of(pods, PodOwners.keys(kind.name(), sets, set -> kind.toSet()
+                .fedBy(KeySource.of(sets))
+                .fedBy(KeySource.of(pods, PodOwners.keys(kind.name(), sets, set -> kind.toSet()
                         .apply(set)
                         .getSpec()
                         .getSelector())))
@@ -96,12 +96,12 @@ public final class ReplicaSetController<T extends HasMetadata> implements Reconc
         List<Pod> controlled = pods.controlledBy(set);
         List<Pod> active = claim(set, selector, controlled);
         long terminating = controlled.stream()
-                .filter(pod -> Owners.isTerminating(pod) && !PodFacts.isFinished(pod))
+                .filter(pod -> OwnerReferences.isTerminating(pod) && !PodFacts.isFinished(pod))
                 .filter(pod -> selector.matches(labels(pod)))
                 .count();
         Optional<ReplicaFailure> failure = Optional.empty();
         KubernetesClientException refusal = null;
-        if (cacheIsCurrent && !Owners.isTerminating(set)) {
+        if (cacheIsCurrent && !OwnerReferences.isTerminating(set)) {
             try {
                 resize(key, set, active);
             } catch (KubernetesClientException e) {
@@ -160,7 +160,7 @@ public final class ReplicaSetController<T extends HasMetadata> implements Reconc
 
     /** Active pods of all sets of the same Deployment; a set of its own does not look at how crowded nodes are. */
     private List<Pod> siblings(ReplicaSet set) {
-        return Owners.controllerOf(set)
+        return OwnerReferences.controllerOf(set)
                 .map(owner -> sets.controlledBy(set.getMetadata().getNamespace(), owner.getUid()).stream()
                         .flatMap(sibling -> pods.controlledBy(sibling).stream())
                         .filter(PodFacts::isActive)
@@ -172,7 +172,7 @@ public final class ReplicaSetController<T extends HasMetadata> implements Reconc
     private void writeStatus(ReplicaSet set, ReplicaSetStatus status) {
         T next = kind.fromSet()
                 .apply(new ReplicaSetBuilder(set).withStatus(status).build());
-        if (!Statuses.areEqual(client, kind.toSet().apply(next).getStatus(), set.getStatus())) {
+        if (!StatusEquality.areEqual(client, kind.toSet().apply(next).getStatus(), set.getStatus())) {
             client.resource(next).updateStatus();
         }
     }

@@ -11,13 +11,13 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import org.nakhoda.client.meta.ConditionKind;
+import org.nakhoda.client.meta.ConditionAccessor;
 import org.nakhoda.client.meta.Timestamps;
 import org.nakhoda.controllers.pod.PodFacts;
 
 /** What a ReplicaSet's status is to say. */
 final class ReplicaStatus {
-    static final ConditionKind<ReplicaSetCondition> CONDITIONS = new ConditionKind<>(
+    static final ConditionAccessor<ReplicaSetCondition> CONDITIONS = new ConditionAccessor<>(
             ReplicaSetCondition::getType,
             ReplicaSetCondition::getStatus,
             ReplicaSetCondition::getLastTransitionTime,
@@ -66,14 +66,14 @@ final class ReplicaStatus {
      */
     private static List<ReplicaSetCondition> failed(
             List<ReplicaSetCondition> former, ReplicaFailure problem, Instant now) {
-        if (CONDITIONS.is(former, FAILURE, ConditionKind.TRUE)) {
+        if (CONDITIONS.is(former, FAILURE, ConditionAccessor.TRUE)) {
             return former;
         }
         return CONDITIONS.with(
                 former,
                 new ReplicaSetConditionBuilder()
                         .withType(FAILURE)
-                        .withStatus(ConditionKind.TRUE)
+                        .withStatus(ConditionAccessor.TRUE)
                         .withReason(problem.reason())
                         .withMessage(problem.message())
                         .withLastTransitionTime(Timestamps.time(now))

@@ -11,14 +11,14 @@ import java.util.Optional;
 import org.nakhoda.api.resource.ResourceClaimKind;
 import org.nakhoda.client.informer.Informer;
 import org.nakhoda.client.informer.Lister;
-import org.nakhoda.client.meta.Owners;
+import org.nakhoda.client.meta.OwnerReferences;
 import org.nakhoda.client.queue.ObjectName;
 import org.nakhoda.client.reconcile.ControllerRunner;
-import org.nakhoda.client.reconcile.Feed;
+import org.nakhoda.client.reconcile.KeySource;
 import org.nakhoda.client.reconcile.Reconciler;
 import org.nakhoda.client.reconcile.Result;
-import org.nakhoda.client.write.Deletion;
-import org.nakhoda.client.write.References;
+import org.nakhoda.client.write.ReferenceLookup;
+import org.nakhoda.client.write.UidPreconditionDelete;
 import org.nakhoda.controllers.ControllerContext;
 
 /**
@@ -42,8 +42,8 @@ public final class ClaimReleaseController implements Reconciler<ObjectName> {
         return context.runner(
                         "resource-claim-release",
                         new ClaimReleaseController(claims, pods, context.clientFor(ResourceClaimController.ACCOUNT)))
-                .fedBy(Feed.of(claims))
-                .fedBy(Feed.of(pods, PodDevices::claims))
+                .fedBy(KeySource.of(claims))
+                .fedBy(KeySource.of(pods, PodDevices::claims))
                 .build();
     }
 
@@ -63,7 +63,7 @@ public final class ClaimReleaseController implements Reconciler<ObjectName> {
             }
         }
         if (release.users().isEmpty() && isLeftBehind(claim)) {
-            Deletion.plain().of(claim, client);
+            UidPreconditionDelete.plain().of(claim, client);
         }
         return Result.done();
     }
@@ -78,7 +78,7 @@ public final class ClaimReleaseController implements Reconciler<ObjectName> {
         String namespace = claim.getMetadata().getNamespace();
         // the scheduler may have reserved the claim for a pod that the cache does not know yet
         return pods.get(new ObjectName(namespace, user.getName()))
-                .or(() -> References.get(client.pods().inNamespace(namespace), user.getName()))
+                .or(() -> ReferenceLookup.get(client.pods().inNamespace(namespace), user.getName()))
                 .filter(it -> it.getMetadata().getUid().equals(user.getUid()) && !PodDevices.isOver(it))
                 .isPresent();
     }
@@ -104,7 +104,7 @@ public final class ClaimReleaseController implements Reconciler<ObjectName> {
 
     /** Whether it was made for a pod that will not use it. If that pod is gone altogether, the claim goes as its dependent. */
     private boolean isLeftBehind(ResourceClaim claim) {
-        return Owners.controllerOf(claim)
+        return OwnerReferences.controllerOf(claim)
                 .filter(owner -> owner.getKind().equals("Pod"))
                 .filter(owner -> pods.get(new ObjectName(claim.getMetadata().getNamespace(), owner.getName()))
                         .filter(pod -> !pod.getMetadata().getUid().equals(owner.getUid()) || PodDevices.isOver(pod))

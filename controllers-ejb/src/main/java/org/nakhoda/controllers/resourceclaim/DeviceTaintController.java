@@ -12,10 +12,10 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.nakhoda.client.informer.Informer;
 import org.nakhoda.client.informer.Lister;
-import org.nakhoda.client.meta.Owners;
+import org.nakhoda.client.meta.OwnerReferences;
 import org.nakhoda.client.queue.ObjectName;
 import org.nakhoda.client.reconcile.ControllerRunner;
-import org.nakhoda.client.reconcile.Feed;
+import org.nakhoda.client.reconcile.KeySource;
 import org.nakhoda.client.reconcile.Reconciler;
 import org.nakhoda.client.reconcile.Result;
 import org.nakhoda.controllers.ControllerContext;
@@ -61,9 +61,10 @@ public final class DeviceTaintController implements Reconciler<ObjectName> {
                                 claims,
                                 slices,
                                 new TimedEviction(WORDS, client, context.events(client, ACCOUNT), context.clock())))
-                .fedBy(Feed.of(pods, pod -> PodDevices.claims(pod).findAny().map(claim -> ObjectName.of(pod)).stream()))
-                .fedBy(Feed.of(claims, DeviceTaintController::users))
-                .fedBy(Feed.of(slices, slice -> claims.indexed(BY_POOL, pool(slice)).stream()
+                .fedBy(KeySource.of(
+                        pods, pod -> PodDevices.claims(pod).findAny().map(claim -> ObjectName.of(pod)).stream()))
+                .fedBy(KeySource.of(claims, DeviceTaintController::users))
+                .fedBy(KeySource.of(slices, slice -> claims.indexed(BY_POOL, pool(slice)).stream()
                         .flatMap(DeviceTaintController::users)))
                 .build();
     }
@@ -94,7 +95,8 @@ public final class DeviceTaintController implements Reconciler<ObjectName> {
 
     @Override
     public Result reconcile(ObjectName key) {
-        Optional<Pod> found = pods.get(key).filter(pod -> !Owners.isTerminating(pod) && !PodFacts.isFinished(pod));
+        Optional<Pod> found =
+                pods.get(key).filter(pod -> !OwnerReferences.isTerminating(pod) && !PodFacts.isFinished(pod));
         if (found.isEmpty()) {
             eviction.forget(key);
             return Result.done();

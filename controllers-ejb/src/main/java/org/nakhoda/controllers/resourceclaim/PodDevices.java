@@ -14,7 +14,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
-import org.nakhoda.client.meta.Owners;
+import org.nakhoda.client.meta.OwnerReferences;
 import org.nakhoda.client.queue.ObjectName;
 import org.nakhoda.controllers.pod.PodFacts;
 
@@ -73,7 +73,7 @@ final class PodDevices {
 
     /** Whether none of its containers runs or ever will. */
     static boolean isOver(Pod pod) {
-        return PodFacts.isFinished(pod) || Owners.isTerminating(pod) && !PodFacts.isScheduled(pod);
+        return PodFacts.isFinished(pod) || OwnerReferences.isTerminating(pod) && !PodFacts.isScheduled(pod);
     }
 
     /** The claim that an entry's template describes. It belongs to the pod and goes with it. */
@@ -95,7 +95,7 @@ final class PodDevices {
     }
 
     private static OwnerReference owner(Pod pod) {
-        return new OwnerReferenceBuilder(Owners.controllerReference(pod))
+        return new OwnerReferenceBuilder(OwnerReferences.controllerReference(pod))
                 .withBlockOwnerDeletion(null)
                 .build();
     }

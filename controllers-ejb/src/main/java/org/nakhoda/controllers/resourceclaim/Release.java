@@ -5,7 +5,7 @@ import io.fabric8.kubernetes.api.model.resource.v1.ResourceClaimConsumerReferenc
 import java.util.List;
 import java.util.function.Predicate;
 import org.nakhoda.api.resource.ResourceClaimKind;
-import org.nakhoda.client.meta.Owners;
+import org.nakhoda.client.meta.OwnerReferences;
 
 /**
  * What becomes of a claim when some of its users are gone. Devices go back as the last user leaves, so that the next one may
@@ -26,7 +26,7 @@ record Release(List<ResourceClaimConsumerReference> users, boolean report, boole
                 before.stream().filter(needed).toList();
         boolean left = users.size() < before.size();
         boolean held = claim.getMetadata().getFinalizers().contains(ResourceClaimKind.FINALIZER);
-        boolean over = users.isEmpty() && held && (left || Owners.isTerminating(claim));
+        boolean over = users.isEmpty() && held && (left || OwnerReferences.isTerminating(claim));
         return new Release(users, left || over && allocated, over && allocated, over);
     }
 }

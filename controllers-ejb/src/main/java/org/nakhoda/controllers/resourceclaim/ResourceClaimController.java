@@ -22,11 +22,11 @@ import java.util.stream.Stream;
 import org.nakhoda.client.event.EventRecorder;
 import org.nakhoda.client.informer.Informer;
 import org.nakhoda.client.informer.Lister;
-import org.nakhoda.client.meta.Owners;
+import org.nakhoda.client.meta.OwnerReferences;
 import org.nakhoda.client.queue.ObjectName;
 import org.nakhoda.client.reconcile.ControllerRunner;
 import org.nakhoda.client.reconcile.Expectations;
-import org.nakhoda.client.reconcile.Feed;
+import org.nakhoda.client.reconcile.KeySource;
 import org.nakhoda.client.reconcile.Reconciler;
 import org.nakhoda.client.reconcile.Result;
 import org.nakhoda.controllers.ControllerContext;
@@ -84,18 +84,18 @@ public final class ResourceClaimController implements Reconciler<ObjectName> {
         Informer<ResourceClaim> claims = context.informers().of(ResourceClaim.class);
         Informer<ResourceClaimTemplate> templates = context.informers().of(ResourceClaimTemplate.class);
         return context.runner("resource-claim", new ResourceClaimController(pods, claims, templates, context))
-                .fedBy(Feed.of(
+                .fedBy(KeySource.of(
                         pods,
                         pod -> pod.getSpec().getResourceClaims().isEmpty()
                                 ? Stream.empty()
                                 : Stream.of(ObjectName.of(pod))))
-                .fedBy(Feed.of(
+                .fedBy(KeySource.of(
                         claims,
                         claim -> Stream.concat(
                                 PodOwners.controllerName(claim, "Pod").stream(),
                                 pods.indexed(BY_CLAIM, ObjectName.of(claim).toString()).stream()
                                         .map(ObjectName::of))))
-                .fedBy(Feed.of(
+                .fedBy(KeySource.of(
                         templates, template -> pods
                                 .indexed(BY_TEMPLATE, ObjectName.of(template).toString())
                                 .stream()
@@ -111,7 +111,7 @@ public final class ResourceClaimController implements Reconciler<ObjectName> {
             return Result.done();
         }
         Pod pod = found.get();
-        if (Owners.isTerminating(pod) || PodFacts.isFinished(pod) || !unseen.satisfied(key)) {
+        if (OwnerReferences.isTerminating(pod) || PodFacts.isFinished(pod) || !unseen.satisfied(key)) {
             return Result.done();
         }
         List<PodResourceClaim> missing = pod.getSpec().getResourceClaims().stream()
@@ -134,7 +134,7 @@ public final class ResourceClaimController implements Reconciler<ObjectName> {
                                 .inNamespace(pod.getMetadata().getNamespace())
                                 .withName(name)
                                 .get())))
-                .filter(claim -> Owners.isControlledBy(claim, pod))
+                .filter(claim -> OwnerReferences.isControlledBy(claim, pod))
                 .isPresent();
     }
 
@@ -165,7 +165,7 @@ public final class ResourceClaimController implements Reconciler<ObjectName> {
     /** What was made for the pod before, when the pod could not be told. */
     private Optional<ResourceClaim> untold(Pod pod, PodResourceClaim entry) {
         return claims.controlledBy(pod).stream()
-                .filter(claim -> !Owners.isTerminating(claim))
+                .filter(claim -> !OwnerReferences.isTerminating(claim))
                 .filter(claim -> entry.getName().equals(entry(claim)))
                 .findFirst();
     }

@@ -5,13 +5,13 @@ import io.fabric8.kubernetes.api.model.ResourceQuotaSpec;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
-import org.nakhoda.client.informer.Change;
 import org.nakhoda.client.informer.Informer;
+import org.nakhoda.client.informer.InformerEvent;
 import org.nakhoda.client.queue.ObjectName;
-import org.nakhoda.client.reconcile.Feed;
+import org.nakhoda.client.reconcile.KeySource;
 
 /** Quotas whose bounds are new. What is used changes with every object that is made, and is no reason to count again. */
-record QuotaChanges(Informer<ResourceQuota> quotas) implements Feed<ObjectName> {
+record QuotaChanges(Informer<ResourceQuota> quotas) implements KeySource<ObjectName> {
     @Override
     public CompletionStage<Void> synced() {
         return quotas.synced();
@@ -30,7 +30,7 @@ record QuotaChanges(Informer<ResourceQuota> quotas) implements Feed<ObjectName> 
                 .ifPresent(sink));
     }
 
-    private static boolean isNew(Change<ResourceQuota> change, ResourceQuota quota) {
+    private static boolean isNew(InformerEvent<ResourceQuota> change, ResourceQuota quota) {
         ResourceQuotaSpec spec = quota.getSpec();
         boolean same =
                 change.before().map(ResourceQuota::getSpec).filter(spec::equals).isPresent();

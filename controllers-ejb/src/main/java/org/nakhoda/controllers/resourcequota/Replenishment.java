@@ -22,20 +22,20 @@ import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.BiPredicate;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
-import org.nakhoda.client.informer.Change;
 import org.nakhoda.client.informer.Informer;
+import org.nakhoda.client.informer.InformerEvent;
 import org.nakhoda.client.informer.Informers;
 import org.nakhoda.client.informer.MetadataInformer;
 import org.nakhoda.client.informer.ObjectMetadata;
 import org.nakhoda.client.queue.ObjectName;
-import org.nakhoda.client.reconcile.Feed;
+import org.nakhoda.client.reconcile.KeySource;
 import org.nakhoda.controllers.discovery.ServedResource;
 
 /**
  * Quotas of namespaces in which something was given back: objects that are gone, pods that have ended, requests that shrank.
  * Objects of other kinds than pods, services and claims are followed only while some quota counts their kind.
  */
-final class Replenishment implements Feed<ObjectName>, AutoCloseable {
+final class Replenishment implements KeySource<ObjectName>, AutoCloseable {
     private static final Set<String> ALWAYS_FOLLOWED = Set.of("pods", "services", "persistentvolumeclaims");
 
     private final ReentrantLock followedLock = new ReentrantLock();
@@ -88,7 +88,7 @@ final class Replenishment implements Feed<ObjectName>, AutoCloseable {
                         || !Objects.equals(before.getStatus(), after.getStatus())));
     }
 
-    private <T extends HasMetadata> void given(Change<T> change, BiPredicate<T, T> back) {
+    private <T extends HasMetadata> void given(InformerEvent<T> change, BiPredicate<T, T> back) {
         String namespace = change.latest().getMetadata().getNamespace();
         if (quotas.inNamespace(namespace).isEmpty()) {
             return;
@@ -155,7 +155,7 @@ final class Replenishment implements Feed<ObjectName>, AutoCloseable {
         }
     }
 
-    private void changed(Change<ObjectMetadata> change) {
+    private void changed(InformerEvent<ObjectMetadata> change) {
         if (change.after().isEmpty()) {
             wake(change.latest().name().namespace());
         }

@@ -19,9 +19,9 @@ import java.util.TreeMap;
 import java.util.function.BooleanSupplier;
 import org.nakhoda.api.selector.LabelSelector;
 import org.nakhoda.client.informer.Lister;
-import org.nakhoda.client.meta.Owners;
-import org.nakhoda.client.write.Deletion;
+import org.nakhoda.client.meta.OwnerReferences;
 import org.nakhoda.client.write.MergePatch;
+import org.nakhoda.client.write.UidPreconditionDelete;
 import org.nakhoda.controllers.pod.Claims;
 import org.nakhoda.controllers.pod.TemplateHash;
 
@@ -112,7 +112,7 @@ public final class TemplateHistory {
         List<ControllerRevision> idle = known.stream()
                 .filter(revision -> !used.contains(revision.getMetadata().getName()))
                 .toList();
-        idle.stream().limit(Math.max(0, idle.size() - limit)).forEach(revision -> Deletion.plain()
+        idle.stream().limit(Math.max(0, idle.size() - limit)).forEach(revision -> UidPreconditionDelete.plain()
                 .of(revision, client));
     }
 
@@ -159,7 +159,7 @@ public final class TemplateHistory {
             }
             // either the cache is late and it is ours, or another template has this name
             ControllerRevision present = client.resource(wanted).get();
-            if (present != null && Owners.isControlledBy(present, owner) && data.equals(data(present))) {
+            if (present != null && OwnerReferences.isControlledBy(present, owner) && data.equals(data(present))) {
                 return present;
             }
         }
@@ -180,7 +180,7 @@ public final class TemplateHistory {
                 .withName(owner.getMetadata().getName() + "-" + hash)
                 .withLabels(labels)
                 .withAnnotations(owner.getMetadata().getAnnotations())
-                .withOwnerReferences(Owners.controllerReference(owner))
+                .withOwnerReferences(OwnerReferences.controllerReference(owner))
                 .endMetadata()
                 .withData(data)
                 .withRevision(number)

@@ -13,7 +13,7 @@ import org.nakhoda.client.informer.Lister;
 import org.nakhoda.client.meta.Selectors;
 import org.nakhoda.client.queue.ObjectName;
 import org.nakhoda.client.reconcile.ControllerRunner;
-import org.nakhoda.client.reconcile.Feed;
+import org.nakhoda.client.reconcile.KeySource;
 import org.nakhoda.client.reconcile.Reconciler;
 import org.nakhoda.client.reconcile.Result;
 import org.nakhoda.controllers.ControllerContext;
@@ -33,7 +33,7 @@ public final class AggregationController implements Reconciler<ObjectName> {
     public static ControllerRunner<ObjectName> runner(ControllerContext context) {
         var roles = context.informers().of(ClusterRole.class);
         return context.runner("clusterrole-aggregation", new AggregationController(roles, context.clientFor(ACCOUNT)))
-                .fedBy(Feed.of(roles, changed -> roles.all().stream()
+                .fedBy(KeySource.of(roles, changed -> roles.all().stream()
                         .filter(role -> role.getAggregationRule() != null)
                         .map(ObjectName::of)))
                 .build();

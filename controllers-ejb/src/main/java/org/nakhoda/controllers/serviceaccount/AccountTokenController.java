@@ -14,14 +14,14 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.nakhoda.client.informer.Informer;
 import org.nakhoda.client.informer.Lister;
-import org.nakhoda.client.meta.Owners;
+import org.nakhoda.client.meta.OwnerReferences;
 import org.nakhoda.client.queue.ObjectName;
 import org.nakhoda.client.reconcile.ControllerRunner;
-import org.nakhoda.client.reconcile.Feed;
+import org.nakhoda.client.reconcile.KeySource;
 import org.nakhoda.client.reconcile.Reconciler;
 import org.nakhoda.client.reconcile.Result;
-import org.nakhoda.client.write.Deletion;
-import org.nakhoda.client.write.References;
+import org.nakhoda.client.write.ReferenceLookup;
+import org.nakhoda.client.write.UidPreconditionDelete;
 import org.nakhoda.controllers.ControllerContext;
 
 /**
@@ -61,8 +61,8 @@ public final class AccountTokenController implements Reconciler<ObjectName> {
         AccountTokenController controller = new AccountTokenController(
                 secrets, accounts, client, context.facts().certificateAuthority());
         return context.runner("serviceaccount-token", controller)
-                .fedBy(Feed.of(secrets))
-                .fedBy(Feed.of(accounts, controller::secretsOf))
+                .fedBy(KeySource.of(secrets))
+                .fedBy(KeySource.of(accounts, controller::secretsOf))
                 .build();
     }
 
@@ -80,14 +80,14 @@ public final class AccountTokenController implements Reconciler<ObjectName> {
 
     @Override
     public Result reconcile(ObjectName key) {
-        Optional<Secret> found = secrets.get(key).filter(secret -> !Owners.isTerminating(secret));
+        Optional<Secret> found = secrets.get(key).filter(secret -> !OwnerReferences.isTerminating(secret));
         if (found.isPresent()) {
             Secret secret = found.get();
             Optional<ServiceAccount> account = account(secret);
             if (account.isPresent()) {
                 fill(secret, account.get());
             } else {
-                Deletion.plain().of(secret, client);
+                UidPreconditionDelete.plain().of(secret, client);
             }
         }
         return Result.done();
@@ -98,7 +98,7 @@ public final class AccountTokenController implements Reconciler<ObjectName> {
         String namespace = secret.getMetadata().getNamespace();
         String name = annotation(secret, ACCOUNT);
         return account(secret, accounts)
-                .or(() -> References.get(client.serviceAccounts().inNamespace(namespace), name)
+                .or(() -> ReferenceLookup.get(client.serviceAccounts().inNamespace(namespace), name)
                         .filter(account -> isMeant(secret, account)));
     }
 

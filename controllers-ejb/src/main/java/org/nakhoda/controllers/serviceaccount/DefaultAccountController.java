@@ -10,13 +10,13 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.nakhoda.client.informer.Informer;
 import org.nakhoda.client.informer.Lister;
-import org.nakhoda.client.meta.Owners;
+import org.nakhoda.client.meta.OwnerReferences;
 import org.nakhoda.client.queue.ObjectName;
 import org.nakhoda.client.reconcile.ControllerRunner;
-import org.nakhoda.client.reconcile.Feed;
+import org.nakhoda.client.reconcile.KeySource;
 import org.nakhoda.client.reconcile.Reconciler;
 import org.nakhoda.client.reconcile.Result;
-import org.nakhoda.client.write.Refusals;
+import org.nakhoda.client.write.WriteErrors;
 import org.nakhoda.controllers.ControllerContext;
 
 /** Sees to it that every namespace has a service account {@code default}. Keys are namespaces. */
@@ -41,8 +41,8 @@ public final class DefaultAccountController implements Reconciler<ObjectName> {
                         "serviceaccount",
                         new DefaultAccountController(
                                 namespaces, accounts, context.clientFor("service-account-controller")))
-                .fedBy(Feed.of(namespaces))
-                .fedBy(Feed.of(accounts, account -> Stream.of(account)
+                .fedBy(KeySource.of(namespaces))
+                .fedBy(KeySource.of(accounts, account -> Stream.of(account)
                         .filter(it -> it.getMetadata().getName().equals(NAME))
                         .map(it -> ObjectName.clusterScoped(it.getMetadata().getNamespace()))))
                 .build();
@@ -52,7 +52,7 @@ public final class DefaultAccountController implements Reconciler<ObjectName> {
     public Result reconcile(ObjectName key) {
         Optional<Namespace> namespace = namespaces.get(key);
         if (namespace.isEmpty()
-                || Owners.isTerminating(namespace.get())
+                || OwnerReferences.isTerminating(namespace.get())
                 || accounts.get(new ObjectName(key.name(), NAME)).isPresent()) {
             return Result.done();
         }
@@ -67,7 +67,7 @@ public final class DefaultAccountController implements Reconciler<ObjectName> {
         } catch (KubernetesClientException e) {
             if (e.getCode() != HttpURLConnection.HTTP_CONFLICT
                     && e.getCode() != HttpURLConnection.HTTP_NOT_FOUND
-                    && !Refusals.isNamespaceTerminating(e)) {
+                    && !WriteErrors.isNamespaceTerminating(e)) {
                 throw e;
             }
         }

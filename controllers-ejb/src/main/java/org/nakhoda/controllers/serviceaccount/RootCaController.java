@@ -11,13 +11,13 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.nakhoda.client.informer.Informer;
 import org.nakhoda.client.informer.Lister;
-import org.nakhoda.client.meta.Owners;
+import org.nakhoda.client.meta.OwnerReferences;
 import org.nakhoda.client.queue.ObjectName;
 import org.nakhoda.client.reconcile.ControllerRunner;
-import org.nakhoda.client.reconcile.Feed;
+import org.nakhoda.client.reconcile.KeySource;
 import org.nakhoda.client.reconcile.Reconciler;
 import org.nakhoda.client.reconcile.Result;
-import org.nakhoda.client.write.Refusals;
+import org.nakhoda.client.write.WriteErrors;
 import org.nakhoda.controllers.ControllerContext;
 
 /**
@@ -49,8 +49,8 @@ public final class RootCaController implements Reconciler<ObjectName> {
                         "root-ca",
                         new RootCaController(
                                 namespaces, configMaps, context.clientFor("root-ca-cert-publisher"), authority))
-                .fedBy(Feed.of(namespaces))
-                .fedBy(Feed.of(
+                .fedBy(KeySource.of(namespaces))
+                .fedBy(KeySource.of(
                         configMaps,
                         map -> Stream.of(
                                 ObjectName.clusterScoped(map.getMetadata().getNamespace()))))
@@ -60,7 +60,7 @@ public final class RootCaController implements Reconciler<ObjectName> {
     @Override
     public Result reconcile(ObjectName key) {
         Optional<Namespace> namespace = namespaces.get(key);
-        if (namespace.isEmpty() || Owners.isTerminating(namespace.get())) {
+        if (namespace.isEmpty() || OwnerReferences.isTerminating(namespace.get())) {
             return Result.done();
         }
         Map<String, String> wanted = Map.of(FILE, authority);
@@ -89,7 +89,7 @@ public final class RootCaController implements Reconciler<ObjectName> {
         } catch (KubernetesClientException e) {
             if (e.getCode() != HttpURLConnection.HTTP_CONFLICT
                     && e.getCode() != HttpURLConnection.HTTP_NOT_FOUND
-                    && !Refusals.isNamespaceTerminating(e)) {
+                    && !WriteErrors.isNamespaceTerminating(e)) {
                 throw e;
             }
         }

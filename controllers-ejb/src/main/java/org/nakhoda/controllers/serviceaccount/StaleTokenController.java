@@ -13,14 +13,14 @@ import java.util.Map;
 import java.util.Optional;
 import org.nakhoda.client.informer.Informer;
 import org.nakhoda.client.informer.Lister;
-import org.nakhoda.client.meta.Owners;
+import org.nakhoda.client.meta.OwnerReferences;
 import org.nakhoda.client.queue.ObjectName;
 import org.nakhoda.client.reconcile.ControllerRunner;
-import org.nakhoda.client.reconcile.Feed;
+import org.nakhoda.client.reconcile.KeySource;
 import org.nakhoda.client.reconcile.Reconciler;
 import org.nakhoda.client.reconcile.Result;
-import org.nakhoda.client.write.Deletion;
 import org.nakhoda.client.write.MergePatch;
+import org.nakhoda.client.write.UidPreconditionDelete;
 import org.nakhoda.controllers.ControllerContext;
 
 /**
@@ -62,16 +62,16 @@ public final class StaleTokenController implements Reconciler<ObjectName> {
                                 context.informers().of(Pod.class),
                                 context.clientFor("legacy-service-account-token-cleaner"),
                                 context.clock()))
-                .fedBy(Feed.of(secrets))
-                .fedBy(Feed.lookedUp(context.informers().of(ServiceAccount.class)))
-                .fedBy(Feed.lookedUp(context.informers().of(Pod.class)))
+                .fedBy(KeySource.of(secrets))
+                .fedBy(KeySource.lookedUp(context.informers().of(ServiceAccount.class)))
+                .fedBy(KeySource.lookedUp(context.informers().of(Pod.class)))
                 .workers(1)
                 .build();
     }
 
     @Override
     public Result reconcile(ObjectName key) {
-        Optional<Secret> found = secrets.get(key).filter(secret -> !Owners.isTerminating(secret));
+        Optional<Secret> found = secrets.get(key).filter(secret -> !OwnerReferences.isTerminating(secret));
         if (found.isEmpty()) {
             return Result.done();
         }
@@ -81,7 +81,7 @@ public final class StaleTokenController implements Reconciler<ObjectName> {
         if (step != StaleToken.KEEP && isGenerated(secret) && !isInUse(secret) && isTracked(now)) {
             if (step == StaleToken.DELETE) {
                 // not if it has been used at the last moment
-                Deletion.plain()
+                UidPreconditionDelete.plain()
                         .ifStill(secret.getMetadata().getResourceVersion())
                         .of(secret, client);
                 return Result.done();

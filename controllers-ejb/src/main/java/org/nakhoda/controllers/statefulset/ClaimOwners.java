@@ -8,7 +8,7 @@ import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import io.fabric8.kubernetes.api.model.apps.StatefulSetPersistentVolumeClaimRetentionPolicy;
 import java.util.ArrayList;
 import java.util.List;
-import org.nakhoda.client.meta.Owners;
+import org.nakhoda.client.meta.OwnerReferences;
 
 /**
  * With whom the claim of a set's pod goes: with the set, with the pod when the set shrinks, or with nobody. The garbage
@@ -33,10 +33,10 @@ final class ClaimOwners {
             return owners;
         }
         if (deletedWithSet(set) && !(surplus && deletedWhenScaled(set))) {
-            owners.add(Owners.controllerReference(set));
+            owners.add(OwnerReferences.controllerReference(set));
         }
         if (surplus && deletedWhenScaled(set)) {
-            owners.add(Owners.controllerReference(pod));
+            owners.add(OwnerReferences.controllerReference(pod));
         }
         return owners;
     }

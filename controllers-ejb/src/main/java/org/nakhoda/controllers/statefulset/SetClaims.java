@@ -12,9 +12,9 @@ import java.util.List;
 import java.util.Optional;
 import org.nakhoda.client.event.EventRecorder;
 import org.nakhoda.client.informer.Lister;
-import org.nakhoda.client.meta.Owners;
+import org.nakhoda.client.meta.OwnerReferences;
 import org.nakhoda.client.queue.ObjectName;
-import org.nakhoda.client.write.Refusals;
+import org.nakhoda.client.write.WriteErrors;
 import org.nakhoda.controllers.pod.PodControl;
 import org.nakhoda.controllers.pod.PodFacts;
 
@@ -50,7 +50,7 @@ final class SetClaims {
             Optional<PersistentVolumeClaim> present = claims.get(ObjectName.of(wanted));
             if (present.isEmpty()) {
                 fault = create(set, podName, wanted).orElse(fault);
-            } else if (Owners.isTerminating(present.get())) {
+            } else if (OwnerReferences.isTerminating(present.get())) {
                 fault = new KubernetesClientException(
                         "pvc " + wanted.getMetadata().getName() + " is being deleted",
                         HttpURLConnection.HTTP_CONFLICT,
@@ -77,7 +77,7 @@ final class SetClaims {
             String reason = PodControl.reason(e);
             events.warning(set, "FailedCreate", "Create Claim " + name + " for" + holder + " failed error: " + reason);
             return Optional.of(
-                    Refusals.isNamespaceTerminating(e)
+                    WriteErrors.isNamespaceTerminating(e)
                             ? e
                             : new KubernetesClientException(
                                     "failed to create PVC " + name + ": " + reason, e.getCode(), null));

@@ -11,7 +11,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.nakhoda.client.meta.Owners;
+import org.nakhoda.client.meta.OwnerReferences;
 import org.nakhoda.controllers.pod.PodFacts;
 
 /**
@@ -77,7 +77,7 @@ record SetPlan(List<Integer> create, List<Pod> delete, boolean shrinks) {
         }
 
         private boolean isAvailable(Pod pod) {
-            return !Owners.isTerminating(pod) && PodFacts.isAvailable(pod, minReady(set), now);
+            return !OwnerReferences.isTerminating(pod) && PodFacts.isAvailable(pod, minReady(set), now);
         }
 
         /** The first pod that is not as it should be decides: it is made, made room for, or waited for. */
@@ -87,7 +87,7 @@ record SetPlan(List<Integer> create, List<Pod> delete, boolean shrinks) {
                 if (pod == null) {
                     return Optional.of(new SetPlan(List.of(ordinal), List.of()));
                 }
-                if (PodFacts.isFinished(pod) && !Owners.isTerminating(pod)) {
+                if (PodFacts.isFinished(pod) && !OwnerReferences.isTerminating(pod)) {
                     return Optional.of(new SetPlan(List.of(), List.of(pod)));
                 }
                 if (!isAvailable(pod)) {
@@ -109,7 +109,7 @@ record SetPlan(List<Integer> create, List<Pod> delete, boolean shrinks) {
                     missing,
                     Stream.of(finished, surplus.descendingMap().values().stream(), outdated(ordinals, kept).stream())
                             .flatMap(pods -> pods)
-                            .filter(pod -> !Owners.isTerminating(pod))
+                            .filter(pod -> !OwnerReferences.isTerminating(pod))
                             .distinct()
                             .toList(),
                     true);
@@ -120,7 +120,7 @@ record SetPlan(List<Integer> create, List<Pod> delete, boolean shrinks) {
             Pod last = surplus.lastEntry().getValue();
             Optional<Pod> firstUnavailable =
                     surplus.values().stream().filter(pod -> !isAvailable(pod)).findFirst();
-            boolean wait = Owners.isTerminating(last)
+            boolean wait = OwnerReferences.isTerminating(last)
                     || !isAvailable(last)
                             && firstUnavailable.filter(last::equals).isEmpty();
             return new SetPlan(List.of(), wait ? List.of() : List.of(last), true);
@@ -130,7 +130,7 @@ record SetPlan(List<Integer> create, List<Pod> delete, boolean shrinks) {
         private Optional<Pod> outdated(Ordinals ordinals, NavigableMap<Integer, Pod> kept) {
             for (int ordinal = ordinals.end() - 1; isRolling(set) && ordinal >= partition(set); ordinal--) {
                 Pod pod = kept.get(ordinal);
-                if (pod != null && !revision.equals(SetPods.revision(pod)) && !Owners.isTerminating(pod)) {
+                if (pod != null && !revision.equals(SetPods.revision(pod)) && !OwnerReferences.isTerminating(pod)) {
                     return Optional.of(pod);
                 }
                 if (pod == null || !isAvailable(pod)) {

@@ -7,7 +7,7 @@ import io.fabric8.kubernetes.api.model.apps.StatefulSetStatusBuilder;
 import java.time.Instant;
 import java.util.List;
 import java.util.function.Predicate;
-import org.nakhoda.client.meta.Owners;
+import org.nakhoda.client.meta.OwnerReferences;
 import org.nakhoda.controllers.pod.PodFacts;
 
 /** What a StatefulSet's status is to say. */
@@ -37,7 +37,7 @@ final class SetStatus {
     }
 
     private static boolean has(Pod pod, String revision) {
-        return !Owners.isTerminating(pod) && revision.equals(SetPods.revision(pod));
+        return !OwnerReferences.isTerminating(pod) && revision.equals(SetPods.revision(pod));
     }
 
     private static int count(List<Pod> pods, Predicate<Pod> which) {

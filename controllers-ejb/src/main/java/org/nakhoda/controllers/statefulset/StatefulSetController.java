@@ -20,17 +20,17 @@ import java.util.function.BooleanSupplier;
 import org.nakhoda.api.selector.LabelSelector;
 import org.nakhoda.client.event.EventRecorder;
 import org.nakhoda.client.informer.Lister;
-import org.nakhoda.client.meta.Owners;
+import org.nakhoda.client.meta.OwnerReferences;
 import org.nakhoda.client.meta.Selectors;
 import org.nakhoda.client.queue.ObjectName;
 import org.nakhoda.client.reconcile.ControllerRunner;
-import org.nakhoda.client.reconcile.Feed;
+import org.nakhoda.client.reconcile.KeySource;
 import org.nakhoda.client.reconcile.Reconciler;
 import org.nakhoda.client.reconcile.Result;
-import org.nakhoda.client.write.Deletion;
 import org.nakhoda.client.write.MergePatch;
-import org.nakhoda.client.write.Refusals;
-import org.nakhoda.client.write.Statuses;
+import org.nakhoda.client.write.StatusEquality;
+import org.nakhoda.client.write.UidPreconditionDelete;
+import org.nakhoda.client.write.WriteErrors;
 import org.nakhoda.controllers.ControllerContext;
 import org.nakhoda.controllers.pod.Claims;
 import org.nakhoda.controllers.pod.PodControl;
@@ -83,10 +83,10 @@ public final class StatefulSetController implements Reconciler<ObjectName> {
         return context.runner(
                         "statefulset",
                         new StatefulSetController(context, sets, pods, context.clientFor(ACCOUNT), writes))
-                .fedBy(Feed.of(sets))
-                .fedBy(Feed.lookedUp(context.informers().of(ControllerRevision.class)))
-                .fedBy(Feed.lookedUp(context.informers().of(PersistentVolumeClaim.class)))
-                .fedBy(Feed.of(pods, PodOwners.keys("StatefulSet", sets, set -> set.getSpec()
+                .fedBy(KeySource.of(sets))
+                .fedBy(KeySource.lookedUp(context.informers().of(ControllerRevision.class)))
+                .fedBy(KeySource.lookedUp(context.informers().of(PersistentVolumeClaim.class)))
+                .fedBy(KeySource.of(pods, PodOwners.keys("StatefulSet", sets, set -> set.getSpec()
                         .getSelector())))
                 .build();
     }
@@ -112,7 +112,7 @@ public final class StatefulSetController implements Reconciler<ObjectName> {
         Instant now = clock.instant();
         Result result = Result.done();
         KubernetesClientException refusal = null;
-        if (!Owners.isTerminating(set) && writes.areSeen(key)) {
+        if (!OwnerReferences.isTerminating(set) && writes.areSeen(key)) {
             try {
                 result = act(key, set, own, revisions, now);
             } catch (KubernetesClientException e) {
@@ -149,7 +149,7 @@ public final class StatefulSetController implements Reconciler<ObjectName> {
 
     private Revisions revisions(StatefulSet set, LabelSelector selector) {
         List<ControllerRevision> known = history.of(set, selector, stillWanted(set));
-        ControllerRevision update = Owners.isTerminating(set) && !known.isEmpty()
+        ControllerRevision update = OwnerReferences.isTerminating(set) && !known.isEmpty()
                 ? known.get(known.size() - 1)
                 : history.ensure(set, set.getSpec().getTemplate(), known);
         String current = set.getStatus() == null ? null : set.getStatus().getCurrentRevision();
@@ -195,7 +195,7 @@ public final class StatefulSetController implements Reconciler<ObjectName> {
     private void tend(StatefulSet set, Pod pod, boolean shrinks) {
         Ordinals ordinals = Ordinals.of(set);
         int ordinal = ordinals.of(pod).orElseThrow();
-        boolean kept = ordinals.wants(ordinal) && !Owners.isTerminating(pod);
+        boolean kept = ordinals.wants(ordinal) && !OwnerReferences.isTerminating(pod);
         if (kept && PodFacts.isPending(pod)) {
             claims.ensure(set, ordinal);
         }
@@ -228,7 +228,7 @@ public final class StatefulSetController implements Reconciler<ObjectName> {
             client.resource(wanted).create();
             events.normal(set, "SuccessfulCreate", "Create " + subject + " successful");
         } catch (KubernetesClientException e) {
-            if (!Refusals.isNameTaken(e) && !Refusals.isNamespaceTerminating(e)) {
+            if (!WriteErrors.isNameTaken(e) && !WriteErrors.isNamespaceTerminating(e)) {
                 events.warning(set, "FailedCreate", "Create " + subject + " failed error: " + PodControl.reason(e));
             }
             throw e;
@@ -237,7 +237,7 @@ public final class StatefulSetController implements Reconciler<ObjectName> {
 
     private boolean delete(StatefulSet set, Pod pod) {
         try {
-            boolean deleted = Deletion.plain().of(pod, client);
+            boolean deleted = UidPreconditionDelete.plain().of(pod, client);
             if (deleted) {
                 events.normal(set, "SuccessfulDelete", "Delete " + subject(set, pod) + " successful");
             }
@@ -265,7 +265,7 @@ public final class StatefulSetController implements Reconciler<ObjectName> {
     private void writeStatus(StatefulSet set, List<Pod> own, Revisions revisions, Instant now) {
         StatefulSetStatus status =
                 SetStatus.of(set, own, Revisions.name(revisions.current()), Revisions.name(revisions.update()), now);
-        if (!Statuses.areEqual(client, status, set.getStatus())) {
+        if (!StatusEquality.areEqual(client, status, set.getStatus())) {
             client.resource(new StatefulSetBuilder(set).withStatus(status).build())
                     .updateStatus();
         }

@@ -8,10 +8,10 @@ import io.fabric8.kubernetes.api.model.PersistentVolumeClaimStatusBuilder;
 import io.fabric8.kubernetes.api.model.Quantity;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.util.Map;
-import org.nakhoda.client.volume.Reservation;
-import org.nakhoda.client.volume.VolumeMarks;
+import org.nakhoda.client.volume.VolumeAnnotations;
+import org.nakhoda.client.volume.VolumeReservation;
 import org.nakhoda.client.write.MergePatch;
-import org.nakhoda.client.write.Statuses;
+import org.nakhoda.client.write.StatusEquality;
 
 /**
  * Writes a binding: first into the volume, which can thus be promised once only, then into the claim. Each write is refused if
@@ -28,10 +28,10 @@ final class Binding {
     }
 
     void complete(PersistentVolumeClaim claim, PersistentVolume volume) {
-        Reservation.write(volume, claim, client);
+        VolumeReservation.write(volume, claim, client);
         PersistentVolumeClaim bound = name(claim, volume.getMetadata().getName());
         PersistentVolumeClaimStatus status = bound(bound.getStatus(), volume);
-        if (!Statuses.areEqual(client, status, bound.getStatus())) {
+        if (!StatusEquality.areEqual(client, status, bound.getStatus())) {
             client.resource(new PersistentVolumeClaimBuilder(bound)
                             .withStatus(status)
                             .build())
@@ -41,15 +41,15 @@ final class Binding {
 
     private PersistentVolumeClaim name(PersistentVolumeClaim claim, String volume) {
         boolean named = volume.equals(claim.getSpec().getVolumeName());
-        if (named && VolumeMarks.has(claim, VolumeMarks.BIND_COMPLETED)) {
+        if (named && VolumeAnnotations.has(claim, VolumeAnnotations.BIND_COMPLETED)) {
             return claim;
         }
         MergePatch<PersistentVolumeClaim> patch = MergePatch.of(claim)
                 .ifUnchanged()
                 .metadata(metadata -> {
-                    var annotations = metadata.putObject("annotations").put(VolumeMarks.BIND_COMPLETED, YES);
+                    var annotations = metadata.putObject("annotations").put(VolumeAnnotations.BIND_COMPLETED, YES);
                     if (!named) {
-                        annotations.put(VolumeMarks.BOUND_BY_CONTROLLER, YES);
+                        annotations.put(VolumeAnnotations.BOUND_BY_CONTROLLER, YES);
                     }
                 });
         if (!named) {
@@ -68,21 +68,22 @@ final class Binding {
     void unselect(PersistentVolumeClaim claim) {
         MergePatch.of(claim)
                 .ifUnchanged()
-                .metadata(metadata -> metadata.putObject("annotations").putNull(VolumeMarks.SELECTED_NODE))
+                .metadata(metadata -> metadata.putObject("annotations").putNull(VolumeAnnotations.SELECTED_NODE))
                 .send(client);
     }
 
     /** Leaves the claim to a provisioner, under both names of the annotation by which they find their work. */
     PersistentVolumeClaim ask(PersistentVolumeClaim claim, String provisioner) {
-        if (VolumeMarks.of(claim, VolumeMarks.PROVISIONER).equals(provisioner)
-                && VolumeMarks.of(claim, VolumeMarks.BETA_PROVISIONER).equals(provisioner)) {
+        if (VolumeAnnotations.of(claim, VolumeAnnotations.PROVISIONER).equals(provisioner)
+                && VolumeAnnotations.of(claim, VolumeAnnotations.BETA_PROVISIONER)
+                        .equals(provisioner)) {
             return claim;
         }
         return MergePatch.of(claim)
                 .ifUnchanged()
                 .metadata(metadata -> metadata.putObject("annotations")
-                        .put(VolumeMarks.PROVISIONER, provisioner)
-                        .put(VolumeMarks.BETA_PROVISIONER, provisioner))
+                        .put(VolumeAnnotations.PROVISIONER, provisioner)
+                        .put(VolumeAnnotations.BETA_PROVISIONER, provisioner))
                 .send(client);
     }
 

@@ -16,17 +16,17 @@ import java.util.stream.Stream;
 import org.nakhoda.client.event.EventRecorder;
 import org.nakhoda.client.informer.Informer;
 import org.nakhoda.client.informer.Lister;
-import org.nakhoda.client.meta.Owners;
+import org.nakhoda.client.meta.OwnerReferences;
 import org.nakhoda.client.queue.ObjectName;
 import org.nakhoda.client.reconcile.ControllerRunner;
-import org.nakhoda.client.reconcile.Feed;
+import org.nakhoda.client.reconcile.KeySource;
 import org.nakhoda.client.reconcile.Reconciler;
 import org.nakhoda.client.reconcile.Result;
-import org.nakhoda.client.volume.PodClaims;
+import org.nakhoda.client.volume.PodVolumeClaims;
 import org.nakhoda.client.volume.StorageClasses;
-import org.nakhoda.client.volume.VolumeMarks;
-import org.nakhoda.client.write.References;
-import org.nakhoda.client.write.Statuses;
+import org.nakhoda.client.volume.VolumeAnnotations;
+import org.nakhoda.client.write.ReferenceLookup;
+import org.nakhoda.client.write.StatusEquality;
 import org.nakhoda.controllers.ControllerContext;
 import org.nakhoda.controllers.pod.PodFacts;
 
@@ -65,23 +65,23 @@ public final class ClaimController implements Reconciler<ObjectName> {
                 .toList());
         claims.index(
                 UNBOUND_BY_CLASS,
-                claim -> VolumeMarks.has(claim, VolumeMarks.BIND_COMPLETED)
+                claim -> VolumeAnnotations.has(claim, VolumeAnnotations.BIND_COMPLETED)
                         ? List.of()
                         : List.of(StorageClasses.of(claim)));
         volumes.index(
                 BY_OWNER,
                 volume -> List.of(owner(volume).map(ObjectName::toString).orElse(FREE)));
-        context.informers().of(Pod.class).index(PodClaims.INDEX, PodClaims::indexValues);
+        context.informers().of(Pod.class).index(PodVolumeClaims.INDEX, PodVolumeClaims::indexValues);
         // one worker, so that two claims do not reach for the same volume
         return context.runner(
                         "persistentvolumeclaim-binder",
                         new ClaimController(context, context.clientFor(VolumeController.ACCOUNT)))
                 .workers(1)
-                .fedBy(Feed.of(claims))
-                .fedBy(Feed.lookedUp(context.informers().of(Node.class)))
-                .fedBy(Feed.lookedUp(context.informers().of(Pod.class)))
-                .fedBy(Feed.of(volumes, volume -> concerned(volume, claims)))
-                .fedBy(Feed.of(
+                .fedBy(KeySource.of(claims))
+                .fedBy(KeySource.lookedUp(context.informers().of(Node.class)))
+                .fedBy(KeySource.lookedUp(context.informers().of(Pod.class)))
+                .fedBy(KeySource.of(volumes, volume -> concerned(volume, claims)))
+                .fedBy(KeySource.of(
                         classes,
                         // a claim without a class waits for a default one
                         one -> Stream.of(one.getMetadata().getName(), "")
@@ -111,7 +111,7 @@ public final class ClaimController implements Reconciler<ObjectName> {
     @Override
     public Result reconcile(ObjectName key) {
         Optional<PersistentVolumeClaim> found = claims.get(key);
-        if (found.isEmpty() || Owners.isTerminating(found.get())) {
+        if (found.isEmpty() || OwnerReferences.isTerminating(found.get())) {
             return Result.done();
         }
         PersistentVolumeClaim claim = found.get();
@@ -161,18 +161,18 @@ public final class ClaimController implements Reconciler<ObjectName> {
         }
         return volumes
                 .get(ObjectName.clusterScoped(name))
-                .or(() -> References.get(client.persistentVolumes(), name))
+                .or(() -> ReferenceLookup.get(client.persistentVolumes(), name))
                 .stream()
                 .toList();
     }
 
     private Optional<Node> selected(PersistentVolumeClaim claim) {
-        String name = VolumeMarks.of(claim, VolumeMarks.SELECTED_NODE);
+        String name = VolumeAnnotations.of(claim, VolumeAnnotations.SELECTED_NODE);
         return name.isEmpty() ? Optional.empty() : nodes.get(ObjectName.clusterScoped(name));
     }
 
     private List<String> unplaced(ObjectName claim) {
-        return pods.indexed(PodClaims.INDEX, claim.toString()).stream()
+        return pods.indexed(PodVolumeClaims.INDEX, claim.toString()).stream()
                 .filter(pod -> !PodFacts.isFinished(pod))
                 .filter(pod -> pod.getSpec().getNodeName() == null
                         || pod.getSpec().getNodeName().isEmpty())
@@ -200,7 +200,7 @@ public final class ClaimController implements Reconciler<ObjectName> {
 
     private void writePhase(PersistentVolumeClaim claim, String phase) {
         PersistentVolumeClaimStatus status = Binding.unbound(claim.getStatus(), phase);
-        if (!Statuses.areEqual(client, status, claim.getStatus())) {
+        if (!StatusEquality.areEqual(client, status, claim.getStatus())) {
             client.resource(new PersistentVolumeClaimBuilder(claim)
                             .withStatus(status)
                             .build())

@@ -8,8 +8,8 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import org.nakhoda.client.volume.StorageClasses;
-import org.nakhoda.client.volume.VolumeMarks;
-import org.nakhoda.client.volume.VolumeMatch;
+import org.nakhoda.client.volume.VolumeAnnotations;
+import org.nakhoda.client.volume.VolumeMatcher;
 import org.nakhoda.controllers.volume.ClaimStep.Wait;
 
 /**
@@ -17,7 +17,7 @@ import org.nakhoda.controllers.volume.ClaimStep.Wait;
  *
  * @param volumes the one that the claim names; or else those that are free or reserved for it
  * @param classes all there are
- * @param selected the node of {@link VolumeMarks#SELECTED_NODE}, if it exists
+ * @param selected the node of {@link VolumeAnnotations#SELECTED_NODE}, if it exists
  * @param unplaced names of the pods that use the claim and have no node yet
  */
 record ClaimPlan(
@@ -34,7 +34,7 @@ record ClaimPlan(
     ClaimStep next(PersistentVolumeClaim claim) {
         String name = claim.getSpec().getVolumeName();
         boolean named = name != null && !name.isEmpty();
-        if (VolumeMarks.has(claim, VolumeMarks.BIND_COMPLETED)) {
+        if (VolumeAnnotations.has(claim, VolumeAnnotations.BIND_COMPLETED)) {
             return named
                     ? ofBound(claim, name)
                     : new ClaimStep.Lose(
@@ -54,7 +54,7 @@ record ClaimPlan(
         if (volume.isEmpty()) {
             return new ClaimStep.Lose(LOST, "Bound claim has lost its PersistentVolume. Data on the volume is lost!");
         }
-        return volume.get().getSpec().getClaimRef() == null || VolumeMatch.isReservedFor(volume.get(), claim)
+        return volume.get().getSpec().getClaimRef() == null || VolumeMatcher.isReservedFor(volume.get(), claim)
                 ? new ClaimStep.Bind(volume.get())
                 : new ClaimStep.Lose(
                         "ClaimMisbound", "Two claims are bound to the same volume, this one is bound incorrectly");
@@ -68,11 +68,11 @@ record ClaimPlan(
         }
         if (volume.get().getSpec().getClaimRef() != null) {
             // where both sides name each other, nothing else is asked
-            return VolumeMatch.isReservedFor(volume.get(), claim)
+            return VolumeMatcher.isReservedFor(volume.get(), claim)
                     ? new ClaimStep.Bind(volume.get())
                     : Wait.inVain(NOT_BOUND, "volume \"" + name + "\" already bound to a different claim.");
         }
-        Optional<String> fault = VolumeMatch.fault(volume.get(), claim);
+        Optional<String> fault = VolumeMatcher.fault(volume.get(), claim);
         return fault.isPresent()
                 ? Wait.inVain(UNFIT, "Cannot bind to requested volume \"" + name + "\": " + fault.get())
                 : new ClaimStep.Bind(volume.get());
@@ -85,8 +85,8 @@ record ClaimPlan(
                 .findFirst();
         boolean waits = storageClass.filter(StorageClasses::waitsForConsumer).isPresent();
         // of volumes that wait for a consumer the scheduler chooses, for it knows which of them the pod's node reaches
-        Optional<PersistentVolume> found = VolumeMatch.reserved(claim, volumes)
-                .or(() -> waits ? Optional.empty() : VolumeMatch.free(claim, volumes, volume -> true));
+        Optional<PersistentVolume> found = VolumeMatcher.reserved(claim, volumes)
+                .or(() -> waits ? Optional.empty() : VolumeMatcher.free(claim, volumes, volume -> true));
         if (found.isPresent()) {
             return new ClaimStep.Bind(found.get());
         }
@@ -102,7 +102,8 @@ record ClaimPlan(
         if (storageClass.isEmpty()) {
             return Wait.inVain(NOT_MADE, "storageclass.storage.k8s.io \"" + className + "\" not found");
         }
-        if (waits && VolumeMarks.of(claim, VolumeMarks.SELECTED_NODE).isEmpty()) {
+        if (waits
+                && VolumeAnnotations.of(claim, VolumeAnnotations.SELECTED_NODE).isEmpty()) {
             return unplaced.isEmpty()
                     ? Wait.calmly("WaitForFirstConsumer", "waiting for first consumer to be created before binding")
                     : Wait.calmly(

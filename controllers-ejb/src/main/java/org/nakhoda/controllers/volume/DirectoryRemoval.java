@@ -12,10 +12,10 @@ import java.util.Optional;
 import org.nakhoda.client.event.EventRecorder;
 import org.nakhoda.client.informer.Lister;
 import org.nakhoda.client.reconcile.Result;
-import org.nakhoda.client.volume.NodeDirectory;
-import org.nakhoda.client.volume.VolumeMatch;
-import org.nakhoda.client.write.Deletion;
+import org.nakhoda.client.volume.DirectoryVolume;
+import org.nakhoda.client.volume.VolumeMatcher;
 import org.nakhoda.client.write.MergePatch;
+import org.nakhoda.client.write.UidPreconditionDelete;
 
 /** Has a node remove a directory and then deletes the PersistentVolume. Each step can be done again. */
 final class DirectoryRemoval {
@@ -42,7 +42,7 @@ final class DirectoryRemoval {
     static Optional<Node> nodeOf(PersistentVolume volume, List<Node> nodes) {
         return NodeDirectories.made(volume)
                 ? nodes.stream()
-                        .filter(node -> VolumeMatch.isReachable(
+                        .filter(node -> VolumeMatcher.isReachable(
                                 volume,
                                 node.getMetadata().getName(),
                                 Optional.ofNullable(node.getMetadata().getLabels())
@@ -53,15 +53,15 @@ final class DirectoryRemoval {
 
     Result carryOut(Reclaim reclaim, PersistentVolume volume, Optional<Node> node) {
         switch (reclaim) {
-            case ASK_NODE -> annotate(node.orElseThrow(), uidOf(volume), NodeDirectory.REMOVE);
+            case ASK_NODE -> annotate(node.orElseThrow(), uidOf(volume), DirectoryVolume.REMOVE);
             case FINISH -> {
                 // the word first: once the volume's object is gone, nobody would take the word away
                 annotate(node.orElseThrow(), uidOf(volume), null);
                 letGo(volume);
-                Deletion.plain().of(volume, client);
+                UidPreconditionDelete.plain().of(volume, client);
             }
             case LET_GO -> letGo(volume);
-            case DELETE -> Deletion.plain().of(volume, client);
+            case DELETE -> UidPreconditionDelete.plain().of(volume, client);
             case MISS_NODE -> {
                 events.warning(
                         volume,
@@ -77,18 +77,18 @@ final class DirectoryRemoval {
 
     /** Takes away what a node still says of a volume that is gone. */
     void forget(String volume) {
-        NodeDirectory.claimUid(volume).ifPresent(uid -> nodes.all().stream()
-                .filter(node -> !NodeDirectory.word(node, uid).isEmpty())
+        DirectoryVolume.claimUid(volume).ifPresent(uid -> nodes.all().stream()
+                .filter(node -> !DirectoryVolume.word(node, uid).isEmpty())
                 .forEach(node -> annotate(node, uid, null)));
     }
 
     private static String uidOf(PersistentVolume volume) {
-        return NodeDirectory.uid(volume.getSpec().getLocal().getPath()).orElseThrow();
+        return DirectoryVolume.uid(volume.getSpec().getLocal().getPath()).orElseThrow();
     }
 
     private void annotate(Node node, String uid, String word) {
         MergePatch.of(node)
-                .metadata(metadata -> metadata.putObject("annotations").put(NodeDirectory.annotation(uid), word))
+                .metadata(metadata -> metadata.putObject("annotations").put(DirectoryVolume.annotation(uid), word))
                 .send(client);
     }
 

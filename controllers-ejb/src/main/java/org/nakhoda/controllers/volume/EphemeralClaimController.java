@@ -14,13 +14,13 @@ import java.util.stream.Stream;
 import org.nakhoda.client.event.EventRecorder;
 import org.nakhoda.client.informer.Informer;
 import org.nakhoda.client.informer.Lister;
-import org.nakhoda.client.meta.Owners;
+import org.nakhoda.client.meta.OwnerReferences;
 import org.nakhoda.client.queue.ObjectName;
 import org.nakhoda.client.reconcile.ControllerRunner;
-import org.nakhoda.client.reconcile.Feed;
+import org.nakhoda.client.reconcile.KeySource;
 import org.nakhoda.client.reconcile.Reconciler;
 import org.nakhoda.client.reconcile.Result;
-import org.nakhoda.client.volume.PodClaims;
+import org.nakhoda.client.volume.PodVolumeClaims;
 import org.nakhoda.controllers.ControllerContext;
 
 /** Makes the claims of pods' generic ephemeral volumes. They belong to the pod and go with it. */
@@ -41,21 +41,24 @@ public final class EphemeralClaimController implements Reconciler<ObjectName> {
     public static ControllerRunner<ObjectName> runner(ControllerContext context) {
         Informer<Pod> pods = context.informers().of(Pod.class);
         Informer<PersistentVolumeClaim> claims = context.informers().of(PersistentVolumeClaim.class);
-        pods.index(PodClaims.INDEX, PodClaims::indexValues);
+        pods.index(PodVolumeClaims.INDEX, PodVolumeClaims::indexValues);
         KubernetesClient client = context.clientFor("ephemeral-volume-controller");
         return context.runner(
                         "ephemeral-volume",
                         new EphemeralClaimController(pods, claims, client, context.events(client, "ephemeral_volume")))
-                .fedBy(Feed.of(pods, EphemeralClaimController::concerned))
-                .fedBy(Feed.of(claims, claim -> pods
-                        .indexed(PodClaims.INDEX, ObjectName.of(claim).toString())
-                        .stream()
-                        .flatMap(EphemeralClaimController::concerned)))
+                .fedBy(KeySource.of(pods, EphemeralClaimController::concerned))
+                .fedBy(KeySource.of(
+                        claims, claim -> pods
+                                .indexed(
+                                        PodVolumeClaims.INDEX,
+                                        ObjectName.of(claim).toString())
+                                .stream()
+                                .flatMap(EphemeralClaimController::concerned)))
                 .build();
     }
 
     private static Stream<ObjectName> concerned(Pod pod) {
-        return PodClaims.of(pod).stream().anyMatch(PodClaims.Use::ephemeral)
+        return PodVolumeClaims.of(pod).stream().anyMatch(PodVolumeClaims.Use::ephemeral)
                 ? Stream.of(ObjectName.of(pod))
                 : Stream.empty();
     }
@@ -63,7 +66,7 @@ public final class EphemeralClaimController implements Reconciler<ObjectName> {
     @Override
     public Result reconcile(ObjectName key) {
         Optional<Pod> found = pods.get(key);
-        if (found.isEmpty() || Owners.isTerminating(found.get())) {
+        if (found.isEmpty() || OwnerReferences.isTerminating(found.get())) {
             return Result.done();
         }
         for (Volume volume : found.get().getSpec().getVolumes()) {
@@ -78,7 +81,7 @@ public final class EphemeralClaimController implements Reconciler<ObjectName> {
         PersistentVolumeClaim wanted = claim(pod, volume);
         Optional<PersistentVolumeClaim> present = claims.get(ObjectName.of(wanted));
         if (present.isPresent()) {
-            if (!Owners.isControlledBy(present.get(), pod)) {
+            if (!OwnerReferences.isControlledBy(present.get(), pod)) {
                 events.warning(
                         pod,
                         "FailedBinding",
@@ -104,10 +107,10 @@ public final class EphemeralClaimController implements Reconciler<ObjectName> {
         return new PersistentVolumeClaimBuilder()
                 .withNewMetadata()
                 .withNamespace(pod.getMetadata().getNamespace())
-                .withName(PodClaims.ephemeralName(pod, volume))
+                .withName(PodVolumeClaims.ephemeralName(pod, volume))
                 .withLabels(metadata.getLabels())
                 .withAnnotations(metadata.getAnnotations())
-                .withOwnerReferences(Owners.controllerReference(pod))
+                .withOwnerReferences(OwnerReferences.controllerReference(pod))
                 .endMetadata()
                 .withSpec(template.getSpec())
                 .build();

@@ -15,7 +15,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.nakhoda.client.meta.Timestamps;
-import org.nakhoda.client.pod.Amounts;
+import org.nakhoda.client.pod.ResourceQuantities;
 
 /**
  * What is to be done for a claim that asks for more than it has.
@@ -47,9 +47,10 @@ sealed interface Expansion {
         PersistentVolumeClaimStatus status = claim.getStatus();
         return status != null
                 && "Bound".equals(status.getPhase())
-                && Amounts.of(claim.getSpec().getResources().getRequests())
+                && ResourceQuantities.of(claim.getSpec().getResources().getRequests())
                                 .get(STORAGE)
-                                .compareTo(Amounts.of(status.getCapacity()).get(STORAGE))
+                                .compareTo(ResourceQuantities.of(status.getCapacity())
+                                        .get(STORAGE))
                         > 0;
     }
 
@@ -101,7 +102,7 @@ sealed interface Expansion {
     }
 
     private static Quantity larger(Quantity one, Quantity other) {
-        return Amounts.of(one).compareTo(Amounts.of(other)) >= 0 ? one : other;
+        return ResourceQuantities.of(one).compareTo(ResourceQuantities.of(other)) >= 0 ? one : other;
     }
 
     private static Stream<PersistentVolumeClaimCondition> others(PersistentVolumeClaimStatus status) {

@@ -13,13 +13,13 @@ import org.nakhoda.client.informer.Informer;
 import org.nakhoda.client.informer.Lister;
 import org.nakhoda.client.queue.ObjectName;
 import org.nakhoda.client.reconcile.ControllerRunner;
-import org.nakhoda.client.reconcile.Feed;
+import org.nakhoda.client.reconcile.KeySource;
 import org.nakhoda.client.reconcile.Reconciler;
 import org.nakhoda.client.reconcile.Result;
-import org.nakhoda.client.volume.VolumeMarks;
+import org.nakhoda.client.volume.VolumeAnnotations;
 import org.nakhoda.client.write.MergePatch;
-import org.nakhoda.client.write.References;
-import org.nakhoda.client.write.Statuses;
+import org.nakhoda.client.write.ReferenceLookup;
+import org.nakhoda.client.write.StatusEquality;
 import org.nakhoda.controllers.ControllerContext;
 
 /**
@@ -49,7 +49,7 @@ public final class ExpansionController implements Reconciler<ObjectName> {
                         "volume_expand",
                         new ExpansionController(
                                 claims, client, context.events(client, "volume_expand"), context.clock()))
-                .fedBy(Feed.of(claims))
+                .fedBy(KeySource.of(claims))
                 .build();
     }
 
@@ -59,7 +59,7 @@ public final class ExpansionController implements Reconciler<ObjectName> {
         if (claim.isEmpty()) {
             return Result.done();
         }
-        PersistentVolume volume = References.get(
+        PersistentVolume volume = ReferenceLookup.get(
                         client.persistentVolumes(), claim.get().getSpec().getVolumeName())
                 .orElse(null);
         if (volume == null) {
@@ -91,11 +91,11 @@ public final class ExpansionController implements Reconciler<ObjectName> {
     }
 
     private PersistentVolumeClaim write(PersistentVolumeClaim claim, PersistentVolumeClaimStatus status) {
-        return Statuses.areEqual(client, status, claim.getStatus())
+        return StatusEquality.areEqual(client, status, claim.getStatus())
                 ? claim
                 : client.resource(new PersistentVolumeClaimBuilder(claim)
                                 .editMetadata()
-                                .addToAnnotations(VolumeMarks.RESIZER, NodeDirectories.PROVISIONER)
+                                .addToAnnotations(VolumeAnnotations.RESIZER, NodeDirectories.PROVISIONER)
                                 .endMetadata()
                                 .withStatus(status)
                                 .build())

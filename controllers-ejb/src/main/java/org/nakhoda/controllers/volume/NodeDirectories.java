@@ -9,10 +9,10 @@ import io.fabric8.kubernetes.api.model.storage.StorageClass;
 import java.util.Map;
 import java.util.Optional;
 import org.nakhoda.client.event.EventRecorder;
-import org.nakhoda.client.volume.NodeDirectory;
+import org.nakhoda.client.volume.DirectoryVolume;
 import org.nakhoda.client.volume.StorageClasses;
-import org.nakhoda.client.volume.VolumeMarks;
-import org.nakhoda.client.volume.VolumeMatch;
+import org.nakhoda.client.volume.VolumeAnnotations;
+import org.nakhoda.client.volume.VolumeMatcher;
 
 /**
  * The built-in provisioner: a volume is a directory on the node of its first consumer. All access modes are granted, for all
@@ -51,8 +51,8 @@ final class NodeDirectories {
         String policy = storageClass.getReclaimPolicy();
         return new PersistentVolumeBuilder()
                 .withNewMetadata()
-                .withName(NodeDirectory.volumeName(uid))
-                .addToAnnotations(VolumeMarks.PROVISIONED_BY, PROVISIONER)
+                .withName(DirectoryVolume.volumeName(uid))
+                .addToAnnotations(VolumeAnnotations.PROVISIONED_BY, PROVISIONER)
                 .withFinalizers(FINALIZER)
                 .endMetadata()
                 .withNewSpec()
@@ -64,7 +64,7 @@ final class NodeDirectories {
                 .withPersistentVolumeReclaimPolicy(policy == null ? "Delete" : policy)
                 .withClaimRef(EventRecorder.reference(claim))
                 .withNewLocal()
-                .withPath(NodeDirectory.path(uid))
+                .withPath(DirectoryVolume.path(uid))
                 .endLocal()
                 .withNewNodeAffinity()
                 .withNewRequired()
@@ -89,14 +89,14 @@ final class NodeDirectories {
     }
 
     static boolean made(PersistentVolume volume) {
-        return VolumeMarks.of(volume, VolumeMarks.PROVISIONED_BY).equals(PROVISIONER)
+        return VolumeAnnotations.of(volume, VolumeAnnotations.PROVISIONED_BY).equals(PROVISIONER)
                 && volume.getSpec().getLocal() != null
-                && NodeDirectory.uid(volume.getSpec().getLocal().getPath()).isPresent();
+                && DirectoryVolume.uid(volume.getSpec().getLocal().getPath()).isPresent();
     }
 
     /** Whether the volume's affinity has the node's name, which unlike its labels the node cannot choose. */
     static boolean namesNode(PersistentVolume volume, Node node) {
         String name = node.getMetadata().getName();
-        return VolumeMatch.isReachable(volume, name, Map.of(HOST, name));
+        return VolumeMatcher.isReachable(volume, name, Map.of(HOST, name));
     }
 }

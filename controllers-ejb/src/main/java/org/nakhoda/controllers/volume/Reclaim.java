@@ -3,9 +3,9 @@ package org.nakhoda.controllers.volume;
 import io.fabric8.kubernetes.api.model.Node;
 import io.fabric8.kubernetes.api.model.PersistentVolume;
 import java.util.Optional;
-import org.nakhoda.client.meta.Owners;
-import org.nakhoda.client.volume.NodeDirectory;
-import org.nakhoda.client.volume.VolumeMarks;
+import org.nakhoda.client.meta.OwnerReferences;
+import org.nakhoda.client.volume.DirectoryVolume;
+import org.nakhoda.client.volume.VolumeAnnotations;
 
 /** What is to be done with a volume whose claim is gone. */
 enum Reclaim {
@@ -31,7 +31,7 @@ enum Reclaim {
     /** @param node the one that has the volume's directory */
     static Reclaim of(PersistentVolume volume, Optional<Node> node) {
         boolean own = NodeDirectories.made(volume);
-        boolean deleted = Owners.isTerminating(volume);
+        boolean deleted = OwnerReferences.isTerminating(volume);
         String policy = volume.getSpec().getPersistentVolumeReclaimPolicy();
         if (policy == null || policy.equals("Retain")) {
             return own && deleted ? LET_GO : KEEP;
@@ -40,7 +40,7 @@ enum Reclaim {
             return FAIL;
         }
         if (!own) {
-            String provisioner = VolumeMarks.of(volume, VolumeMarks.PROVISIONED_BY);
+            String provisioner = VolumeAnnotations.of(volume, VolumeAnnotations.PROVISIONED_BY);
             return deleted
                             || volume.getSpec().getCsi() != null
                             || !provisioner.isEmpty() && !provisioner.startsWith("kubernetes.io/")
@@ -53,10 +53,10 @@ enum Reclaim {
         if (node.isEmpty()) {
             return deleted ? LET_GO : MISS_NODE;
         }
-        String uid = NodeDirectory.uid(volume.getSpec().getLocal().getPath()).orElseThrow();
-        return switch (NodeDirectory.word(node.get(), uid)) {
-            case NodeDirectory.REMOVED -> FINISH;
-            case NodeDirectory.REMOVE -> AWAIT_NODE;
+        String uid = DirectoryVolume.uid(volume.getSpec().getLocal().getPath()).orElseThrow();
+        return switch (DirectoryVolume.word(node.get(), uid)) {
+            case DirectoryVolume.REMOVED -> FINISH;
+            case DirectoryVolume.REMOVE -> AWAIT_NODE;
             default -> ASK_NODE;
         };
     }

@@ -17,15 +17,15 @@ import org.nakhoda.client.informer.Informer;
 import org.nakhoda.client.informer.Lister;
 import org.nakhoda.client.queue.ObjectName;
 import org.nakhoda.client.reconcile.ControllerRunner;
-import org.nakhoda.client.reconcile.Feed;
+import org.nakhoda.client.reconcile.KeySource;
 import org.nakhoda.client.reconcile.Reconciler;
 import org.nakhoda.client.reconcile.Result;
-import org.nakhoda.client.volume.NodeDirectory;
-import org.nakhoda.client.volume.PodClaims;
-import org.nakhoda.client.volume.VolumeMarks;
+import org.nakhoda.client.volume.DirectoryVolume;
+import org.nakhoda.client.volume.PodVolumeClaims;
+import org.nakhoda.client.volume.VolumeAnnotations;
 import org.nakhoda.client.write.MergePatch;
-import org.nakhoda.client.write.References;
-import org.nakhoda.client.write.Statuses;
+import org.nakhoda.client.write.ReferenceLookup;
+import org.nakhoda.client.write.StatusEquality;
 import org.nakhoda.controllers.ControllerContext;
 
 /** Keeps the phase of each PersistentVolume, and reclaims those whose claims are gone. */
@@ -53,27 +53,27 @@ public final class VolumeController implements Reconciler<ObjectName> {
         Informer<PersistentVolumeClaim> claims = context.informers().of(PersistentVolumeClaim.class);
         Informer<Node> nodes = context.informers().of(Node.class);
         Informer<Pod> pods = context.informers().of(Pod.class);
-        pods.index(PodClaims.INDEX, PodClaims::indexValues);
+        pods.index(PodVolumeClaims.INDEX, PodVolumeClaims::indexValues);
         String byClaim = "claimUid";
         volumes.index(
                 byClaim,
                 volume -> Optional.ofNullable(volume.getSpec().getClaimRef()).map(ObjectReference::getUid).stream()
                         .toList());
         return context.runner("persistentvolume-binder", new VolumeController(context, context.clientFor(ACCOUNT)))
-                .fedBy(Feed.of(volumes))
-                .fedBy(Feed.of(
+                .fedBy(KeySource.of(volumes))
+                .fedBy(KeySource.of(
                         claims,
                         claim -> volumes.indexed(byClaim, claim.getMetadata().getUid()).stream()
                                 .map(ObjectName::of)))
-                .fedBy(Feed.of(pods, pod -> mountedBy(pod, claims)))
-                .fedBy(Feed.of(nodes, VolumeController::answered))
+                .fedBy(KeySource.of(pods, pod -> mountedBy(pod, claims)))
+                .fedBy(KeySource.of(nodes, VolumeController::answered))
                 .build();
     }
 
     private static Stream<ObjectName> mountedBy(Pod pod, Lister<PersistentVolumeClaim> claims) {
         return !hasMounted(pod)
                 ? Stream.empty()
-                : PodClaims.of(pod).stream()
+                : PodVolumeClaims.of(pod).stream()
                         .flatMap(use -> claims.get(use.claim()).stream())
                         .flatMap(claim -> Stream.ofNullable(claim.getSpec().getVolumeName()))
                         .map(ObjectName::clusterScoped);
@@ -95,8 +95,8 @@ public final class VolumeController implements Reconciler<ObjectName> {
         return annotations == null
                 ? Stream.empty()
                 : annotations.keySet().stream()
-                        .flatMap(name -> NodeDirectory.annotated(name).stream())
-                        .map(uid -> ObjectName.clusterScoped(NodeDirectory.volumeName(uid)));
+                        .flatMap(name -> DirectoryVolume.annotated(name).stream())
+                        .map(uid -> ObjectName.clusterScoped(DirectoryVolume.volumeName(uid)));
     }
 
     @Override
@@ -120,18 +120,19 @@ public final class VolumeController implements Reconciler<ObjectName> {
     }
 
     private void markIfUsed(PersistentVolume volume) {
-        if (!NodeDirectories.made(volume) || VolumeMarks.has(volume, NodeDirectory.USED)) {
+        if (!NodeDirectories.made(volume) || VolumeAnnotations.has(volume, DirectoryVolume.USED)) {
             return;
         }
         ObjectReference claim = volume.getSpec().getClaimRef();
         // No pod can have had an earlier claim of this name: a claim is not deleted while a scheduled pod names it.
-        boolean used =
-                pods.indexed(PodClaims.INDEX, new ObjectName(claim.getNamespace(), claim.getName()).toString()).stream()
-                        .anyMatch(VolumeController::hasMounted);
+        boolean used = pods
+                .indexed(PodVolumeClaims.INDEX, new ObjectName(claim.getNamespace(), claim.getName()).toString())
+                .stream()
+                .anyMatch(VolumeController::hasMounted);
         if (used) {
             MergePatch.of(volume)
                     .ifUnchanged()
-                    .metadata(metadata -> metadata.putObject("annotations").put(NodeDirectory.USED, "yes"))
+                    .metadata(metadata -> metadata.putObject("annotations").put(DirectoryVolume.USED, "yes"))
                     .send(client);
         }
     }
@@ -144,7 +145,7 @@ public final class VolumeController implements Reconciler<ObjectName> {
         }
         return claims.get(new ObjectName(owner.getNamespace(), owner.getName()))
                 .filter(claim -> claim.getMetadata().getUid().equals(owner.getUid()))
-                .or(() -> References.get(
+                .or(() -> ReferenceLookup.get(
                                 client.persistentVolumeClaims().inNamespace(owner.getNamespace()), owner.getName())
                         .filter(claim -> claim.getMetadata().getUid().equals(owner.getUid())));
     }
@@ -152,8 +153,8 @@ public final class VolumeController implements Reconciler<ObjectName> {
     /** A reservation that a person made stays; only the tie to the one claim goes. */
     private void unbind(PersistentVolume volume) {
         MergePatch<PersistentVolume> patch = MergePatch.of(volume).ifUnchanged();
-        if (VolumeMarks.has(volume, VolumeMarks.BOUND_BY_CONTROLLER)) {
-            patch.metadata(metadata -> metadata.putObject("annotations").putNull(VolumeMarks.BOUND_BY_CONTROLLER))
+        if (VolumeAnnotations.has(volume, VolumeAnnotations.BOUND_BY_CONTROLLER)) {
+            patch.metadata(metadata -> metadata.putObject("annotations").putNull(VolumeAnnotations.BOUND_BY_CONTROLLER))
                     .set(body -> body.putObject("spec").putNull("claimRef"));
         } else {
             patch.set(body -> body.putObject("spec").putObject("claimRef").putNull("uid"));
@@ -192,7 +193,7 @@ public final class VolumeController implements Reconciler<ObjectName> {
                 .withPhase(phase)
                 .withMessage(message)
                 .build();
-        return Statuses.areEqual(client, status, before)
+        return StatusEquality.areEqual(client, status, before)
                 ? volume
                 : client.resource(new PersistentVolumeBuilder(volume)
                                 .withStatus(status)

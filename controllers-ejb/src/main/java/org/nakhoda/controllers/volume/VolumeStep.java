@@ -4,8 +4,8 @@ import io.fabric8.kubernetes.api.model.ObjectReference;
 import io.fabric8.kubernetes.api.model.PersistentVolume;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import java.util.Optional;
-import org.nakhoda.client.meta.Owners;
-import org.nakhoda.client.volume.VolumeMarks;
+import org.nakhoda.client.meta.OwnerReferences;
+import org.nakhoda.client.volume.VolumeAnnotations;
 
 /** What a PersistentVolume needs next. */
 enum VolumeStep {
@@ -26,7 +26,7 @@ enum VolumeStep {
                 owner != null && owner.getUid() != null && !owner.getUid().isEmpty();
         if (!tied) {
             // only a directory's object is held here; a provisioner would take "Released" for leave to delete data
-            return Owners.isTerminating(volume) && NodeDirectories.made(volume) ? RECLAIM : BE_AVAILABLE;
+            return OwnerReferences.isTerminating(volume) && NodeDirectories.made(volume) ? RECLAIM : BE_AVAILABLE;
         }
         if (claim.isEmpty()) {
             return RECLAIM;
@@ -38,7 +38,7 @@ enum VolumeStep {
         if (named.equals(volume.getMetadata().getName())) {
             return BE_BOUND;
         }
-        boolean madeForClaim = VolumeMarks.has(volume, VolumeMarks.PROVISIONED_BY)
+        boolean madeForClaim = VolumeAnnotations.has(volume, VolumeAnnotations.PROVISIONED_BY)
                 && "Delete".equals(volume.getSpec().getPersistentVolumeReclaimPolicy());
         return madeForClaim ? RECLAIM : UNBIND;
     }

@@ -4,7 +4,7 @@ import io.fabric8.kubernetes.api.model.HasMetadata;
 import java.util.List;
 import java.util.Optional;
 import org.nakhoda.client.informer.Lister;
-import org.nakhoda.client.meta.Owners;
+import org.nakhoda.client.meta.OwnerReferences;
 import org.nakhoda.client.queue.ObjectName;
 
 /** A cache that a story fills by hand. */
@@ -24,7 +24,7 @@ public record Listed<T extends HasMetadata>(List<T> all) implements Lister<T> {
     @Override
     public List<T> controlledBy(String namespace, String ownerUid) {
         return all.stream()
-                .filter(object -> Owners.controllerOf(object)
+                .filter(object -> OwnerReferences.controllerOf(object)
                         .filter(owner -> ownerUid.equals(owner.getUid()))
                         .isPresent())
                 .toList();
@@ -33,7 +33,7 @@ public record Listed<T extends HasMetadata>(List<T> all) implements Lister<T> {
     @Override
     public List<T> orphansIn(String namespace) {
         return inNamespace(namespace).stream()
-                .filter(object -> Owners.controllerOf(object).isEmpty())
+                .filter(object -> OwnerReferences.controllerOf(object).isEmpty())
                 .toList();
     }
 

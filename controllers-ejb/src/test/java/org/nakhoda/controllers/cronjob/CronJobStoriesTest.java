@@ -15,7 +15,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.nakhoda.client.event.EventRecorder;
-import org.nakhoda.client.meta.Owners;
+import org.nakhoda.client.meta.OwnerReferences;
 import org.nakhoda.client.queue.ObjectName;
 import org.nakhoda.controllers.autoscaling.Listed;
 import org.nakhoda.controllers.autoscaling.SmallApi;
@@ -76,7 +76,7 @@ class CronJobStoriesTest {
                 .withName(name)
                 .withUid("uid-" + name)
                 .withResourceVersion("8")
-                .withOwnerReferences(Owners.controllerReference(cronJobs.get(0)))
+                .withOwnerReferences(OwnerReferences.controllerReference(cronJobs.get(0)))
                 .endMetadata()
                 .withNewSpec()
                 .endSpec()

@@ -11,7 +11,7 @@ import io.fabric8.kubernetes.api.model.PodBuilder;
 import io.fabric8.kubernetes.api.model.apps.DaemonSet;
 import io.fabric8.kubernetes.api.model.apps.DaemonSetBuilder;
 import org.junit.jupiter.api.Test;
-import org.nakhoda.client.meta.Owners;
+import org.nakhoda.client.meta.OwnerReferences;
 import org.nakhoda.client.queue.ObjectName;
 import org.nakhoda.client.reconcile.ControllerRunner;
 import org.nakhoda.controllers.LaggingApi;
@@ -66,7 +66,7 @@ class DaemonControllerTest {
     private static Pod owned(Pod pod) {
         return new PodBuilder(pod)
                 .editMetadata()
-                .withOwnerReferences(Owners.controllerReference(set("log:1")))
+                .withOwnerReferences(OwnerReferences.controllerReference(set("log:1")))
                 .endMetadata()
                 .build();
     }

@@ -7,11 +7,11 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
-import org.nakhoda.client.informer.Change;
+import org.nakhoda.client.informer.InformerEvent;
 import org.nakhoda.client.informer.ObjectMetadata;
 import org.nakhoda.client.informer.ObjectMetadata.Owner;
 import org.nakhoda.client.queue.ObjectName;
-import org.nakhoda.client.write.Deletion.Propagation;
+import org.nakhoda.client.write.UidPreconditionDelete.Propagation;
 import org.nakhoda.controllers.discovery.ServedResource;
 import org.nakhoda.controllers.garbage.Disposal.OwnerState;
 
@@ -31,11 +31,11 @@ class OwnerGraphTest {
     }
 
     private Set<String> seen(ServedResource resource, ObjectMetadata object) {
-        return graph.observe(resource, new Change<>(Optional.empty(), Optional.of(object)));
+        return graph.observe(resource, new InformerEvent<>(Optional.empty(), Optional.of(object)));
     }
 
     private Set<String> gone(ServedResource resource, ObjectMetadata object) {
-        return graph.observe(resource, new Change<>(Optional.of(object), Optional.empty()));
+        return graph.observe(resource, new InformerEvent<>(Optional.of(object), Optional.empty()));
     }
 
     @Test

@@ -20,7 +20,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import org.junit.jupiter.api.Test;
 import org.nakhoda.client.event.EventRecorder;
 import org.nakhoda.client.informer.Informers;
-import org.nakhoda.client.meta.Owners;
+import org.nakhoda.client.meta.OwnerReferences;
 import org.nakhoda.client.queue.ObjectName;
 import org.nakhoda.client.reconcile.Result;
 import org.nakhoda.controllers.autoscaling.Listed;
@@ -78,7 +78,7 @@ class JobLifeTest {
     private static Pod running(String name, HasMetadata owner) {
         return new PodBuilder(Some.inPhase(Some.pod(name), "Running"))
                 .editMetadata()
-                .withOwnerReferences(Owners.controllerReference(owner))
+                .withOwnerReferences(OwnerReferences.controllerReference(owner))
                 .addToFinalizers(JobFacts.TRACKING)
                 .endMetadata()
                 .build();

@@ -7,7 +7,7 @@ import io.fabric8.kubernetes.api.model.PersistentVolumeClaimBuilder;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodBuilder;
 import org.junit.jupiter.api.Test;
-import org.nakhoda.client.meta.Owners;
+import org.nakhoda.client.meta.OwnerReferences;
 
 class ClaimStayStoriesTest {
     private final Pod pod = new PodBuilder()
@@ -32,7 +32,7 @@ class ClaimStayStoriesTest {
     private final PersistentVolumeClaim kept = claim("orders");
     private final PersistentVolumeClaim own = new PersistentVolumeClaimBuilder(claim("db-scratch"))
             .editMetadata()
-            .withOwnerReferences(Owners.controllerReference(pod))
+            .withOwnerReferences(OwnerReferences.controllerReference(pod))
             .endMetadata()
             .build();
 

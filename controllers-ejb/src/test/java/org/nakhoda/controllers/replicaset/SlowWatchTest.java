@@ -9,7 +9,7 @@ import io.fabric8.kubernetes.api.model.PodBuilder;
 import io.fabric8.kubernetes.api.model.apps.ReplicaSet;
 import io.fabric8.kubernetes.api.model.apps.ReplicaSetBuilder;
 import org.junit.jupiter.api.Test;
-import org.nakhoda.client.meta.Owners;
+import org.nakhoda.client.meta.OwnerReferences;
 import org.nakhoda.client.queue.ObjectName;
 import org.nakhoda.client.reconcile.ControllerRunner;
 import org.nakhoda.controllers.LaggingApi;
@@ -50,7 +50,7 @@ class SlowWatchTest {
     private static Pod owned(Pod pod) {
         return new PodBuilder(pod)
                 .editMetadata()
-                .withOwnerReferences(Owners.controllerReference(set(1)))
+                .withOwnerReferences(OwnerReferences.controllerReference(set(1)))
                 .endMetadata()
                 .build();
     }

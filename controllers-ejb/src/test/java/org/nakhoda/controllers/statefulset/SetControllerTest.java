@@ -15,10 +15,10 @@ import io.fabric8.kubernetes.api.model.apps.StatefulSetBuilder;
 import io.fabric8.kubernetes.api.model.apps.StatefulSetPersistentVolumeClaimRetentionPolicy;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
-import org.nakhoda.client.meta.Owners;
+import org.nakhoda.client.meta.OwnerReferences;
 import org.nakhoda.client.queue.ObjectName;
 import org.nakhoda.client.reconcile.ControllerRunner;
-import org.nakhoda.client.reconcile.LoopObserver.Outcome;
+import org.nakhoda.client.reconcile.ReconcileObserver.Outcome;
 import org.nakhoda.controllers.LaggingApi;
 
 class SetControllerTest {
@@ -68,7 +68,7 @@ class SetControllerTest {
     private Pod owned(Pod pod) {
         return new PodBuilder(pod)
                 .editMetadata()
-                .withOwnerReferences(Owners.controllerReference(set))
+                .withOwnerReferences(OwnerReferences.controllerReference(set))
                 .endMetadata()
                 .build();
     }
@@ -126,7 +126,7 @@ class SetControllerTest {
     @Test
     void aClaimOfSomebodyElsesIsLeftAloneAndPeopleAreToldOnce() {
         PersistentVolumeClaim foreign = claim(null);
-        foreign.getMetadata().getOwnerReferences().add(Owners.controllerReference(pod("backup")));
+        foreign.getMetadata().getOwnerReferences().add(OwnerReferences.controllerReference(pod("backup")));
         set.getSpec()
                 .setPersistentVolumeClaimRetentionPolicy(
                         new StatefulSetPersistentVolumeClaimRetentionPolicy("Delete", "Delete"));
@@ -201,7 +201,7 @@ class SetControllerTest {
                 .withNamespace("shop")
                 .withName("db-forged")
                 .addToLabels("app", "web")
-                .withOwnerReferences(Owners.controllerReference(set))
+                .withOwnerReferences(OwnerReferences.controllerReference(set))
                 .endMetadata()
                 .withRevision(1L)
                 .withData(Map.of(

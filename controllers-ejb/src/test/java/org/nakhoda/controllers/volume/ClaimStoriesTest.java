@@ -15,8 +15,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
-import org.nakhoda.client.volume.NodeDirectory;
-import org.nakhoda.client.volume.VolumeMarks;
+import org.nakhoda.client.volume.DirectoryVolume;
+import org.nakhoda.client.volume.VolumeAnnotations;
 
 class ClaimStoriesTest {
     private static final StorageClass STANDARD = storageClass("standard", NodeDirectories.PROVISIONER, true);
@@ -96,7 +96,7 @@ class ClaimStoriesTest {
     }
 
     private static ClaimStep next(PersistentVolumeClaim claim, PersistentVolume... volumes) {
-        String selected = VolumeMarks.of(claim, VolumeMarks.SELECTED_NODE);
+        String selected = VolumeAnnotations.of(claim, VolumeAnnotations.SELECTED_NODE);
         return new ClaimPlan(
                         List.of(volumes),
                         List.of(STANDARD, REMOTE),
@@ -144,19 +144,19 @@ class ClaimStoriesTest {
     void aClaimOfTheStandardClassGetsADirectoryOnTheNodeOfItsFirstPod() {
         assertThat(reason(next(claim("standard", Map.of())))).isEqualTo("WaitForFirstConsumer");
 
-        ClaimStep step = next(claim("standard", Map.of(VolumeMarks.SELECTED_NODE, "n1")));
+        ClaimStep step = next(claim("standard", Map.of(VolumeAnnotations.SELECTED_NODE, "n1")));
 
         PersistentVolume made = ((ClaimStep.Make) step).volume();
         assertThat(made.getMetadata().getName()).isEqualTo("pvc-c1");
-        assertThat(made.getSpec().getLocal().getPath()).isEqualTo(NodeDirectory.path("c1"));
+        assertThat(made.getSpec().getLocal().getPath()).isEqualTo(DirectoryVolume.path("c1"));
         assertThat(made.getSpec().getPersistentVolumeReclaimPolicy()).isEqualTo("Delete");
-        assertThat(next(claim("standard", Map.of(VolumeMarks.SELECTED_NODE, "n1")), made))
+        assertThat(next(claim("standard", Map.of(VolumeAnnotations.SELECTED_NODE, "n1")), made))
                 .isEqualTo(new ClaimStep.Bind(made));
     }
 
     @Test
     void aNodeThatIsGoneIsChosenAnew() {
-        PersistentVolumeClaim claim = claim("standard", Map.of(VolumeMarks.SELECTED_NODE, "gone"));
+        PersistentVolumeClaim claim = claim("standard", Map.of(VolumeAnnotations.SELECTED_NODE, "gone"));
 
         assertThat(new ClaimPlan(List.of(), List.of(STANDARD), Optional.empty(), List.of()).next(claim))
                 .isEqualTo(new ClaimStep.Unselect());
@@ -171,7 +171,7 @@ class ClaimStoriesTest {
     void aClaimThatWasBoundOnceIsNeverGivenAnotherVolume() {
         PersistentVolume own = volume("own", "1Gi", "ReadWriteOnce");
         PersistentVolumeClaim bound = new PersistentVolumeClaimBuilder(
-                        claim("", Map.of(VolumeMarks.BIND_COMPLETED, "yes")))
+                        claim("", Map.of(VolumeAnnotations.BIND_COMPLETED, "yes")))
                 .editSpec()
                 .withVolumeName("own")
                 .endSpec()
@@ -213,7 +213,7 @@ class ClaimStoriesTest {
     @Test
     void aDirectoryIsNoCopyOfAnotherClaim() {
         PersistentVolumeClaim copy = new PersistentVolumeClaimBuilder(
-                        claim("standard", Map.of(VolumeMarks.SELECTED_NODE, "n1")))
+                        claim("standard", Map.of(VolumeAnnotations.SELECTED_NODE, "n1")))
                 .editSpec()
                 .withNewDataSource(null, "PersistentVolumeClaim", "original")
                 .endSpec()

@@ -14,8 +14,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
-import org.nakhoda.client.volume.NodeDirectory;
-import org.nakhoda.client.volume.VolumeMarks;
+import org.nakhoda.client.volume.DirectoryVolume;
+import org.nakhoda.client.volume.VolumeAnnotations;
 import org.nakhoda.controllers.LaggingApi;
 
 class ReclaimStoriesTest {
@@ -30,7 +30,7 @@ class ReclaimStoriesTest {
             node(null));
 
     private static Node node(String word) {
-        return ClaimStoriesTest.node("n1", word == null ? Map.of() : Map.of(NodeDirectory.annotation("c1"), word));
+        return ClaimStoriesTest.node("n1", word == null ? Map.of() : Map.of(DirectoryVolume.annotation("c1"), word));
     }
 
     private Reclaim reclaim(PersistentVolume volume, String word) {
@@ -86,13 +86,13 @@ class ReclaimStoriesTest {
         api.put(pod);
         api.start(VolumeController.runner(api.context()));
         api.catchUp();
-        assertThat(api.all("/api/v1/persistentvolumes").toString()).doesNotContain(NodeDirectory.USED);
+        assertThat(api.all("/api/v1/persistentvolumes").toString()).doesNotContain(DirectoryVolume.USED);
 
         pod.getStatus().getContainerStatuses().get(0).setContainerID("containerd://1");
         api.put(pod);
         api.catchUp();
 
-        assertThat(api.all("/api/v1/persistentvolumes").toString()).contains(NodeDirectory.USED);
+        assertThat(api.all("/api/v1/persistentvolumes").toString()).contains(DirectoryVolume.USED);
     }
 
     @Test
@@ -110,8 +110,8 @@ class ReclaimStoriesTest {
     @Test
     void theObjectOfADirectoryGoesOnlyWhenTheNodeHasRemovedIt() {
         assertThat(reclaim(directory, null)).isEqualTo(Reclaim.ASK_NODE);
-        assertThat(reclaim(directory, NodeDirectory.REMOVE)).isEqualTo(Reclaim.AWAIT_NODE);
-        assertThat(reclaim(directory, NodeDirectory.REMOVED)).isEqualTo(Reclaim.FINISH);
+        assertThat(reclaim(directory, DirectoryVolume.REMOVE)).isEqualTo(Reclaim.AWAIT_NODE);
+        assertThat(reclaim(directory, DirectoryVolume.REMOVED)).isEqualTo(Reclaim.FINISH);
     }
 
     @Test
@@ -135,7 +135,7 @@ class ReclaimStoriesTest {
                 .build();
         PersistentVolume provisioned = new PersistentVolumeBuilder(plain)
                 .editMetadata()
-                .addToAnnotations(VolumeMarks.PROVISIONED_BY, "csi.example.com")
+                .addToAnnotations(VolumeAnnotations.PROVISIONED_BY, "csi.example.com")
                 .endMetadata()
                 .build();
 

@@ -14,7 +14,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.nakhoda.api.net.IpAddress;
 import org.nakhoda.api.net.IpPrefix;
-import org.nakhoda.client.host.Command;
+import org.nakhoda.client.host.HostCommand;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -56,12 +56,12 @@ final class LinkAddresses {
         for (IpAddress address : Set.copyOf(held.keySet())) {
             if (!wanted.contains(address)) {
                 held.remove(address); // even if it cannot be deleted, it ends within a minute
-                Command.run("ip", "address", "delete", whole(address), "dev", link.getName());
+                HostCommand.run("ip", "address", "delete", whole(address), "dev", link.getName());
                 LOG.info("{} is another node's now, or nobody's", address);
             }
         }
         for (IpAddress address : wanted) {
-            Command.run(
+            HostCommand.run(
                     "ip",
                     "address",
                     "replace",
@@ -109,9 +109,9 @@ final class LinkAddresses {
             return;
         }
         try {
-            Matcher gateway = GATEWAY.matcher(Command.run("ip", "-4", "route", "show", "default"));
+            Matcher gateway = GATEWAY.matcher(HostCommand.run("ip", "-4", "route", "show", "default"));
             if (gateway.find()) {
-                Command.run("ip", "neighbour", "flush", "to", gateway.group(1), "dev", gateway.group(2));
+                HostCommand.run("ip", "neighbour", "flush", "to", gateway.group(1), "dev", gateway.group(2));
                 try (DatagramSocket socket = new DatagramSocket(new InetSocketAddress(address.toInetAddress(), 0))) {
                     socket.send(
                             new DatagramPacket(new byte[0], 0, InetAddress.getByName(gateway.group(1)), DISCARD_PORT));

@@ -9,13 +9,13 @@ import java.security.cert.X509Certificate;
 import java.util.Optional;
 import org.nakhoda.api.json.Json;
 import org.nakhoda.api.x509.Pem;
-import org.nakhoda.client.certificate.CertificateOrder;
+import org.nakhoda.client.certificate.CertificateRequestWithKey;
 import org.nakhoda.client.pki.KubeletCa;
 import org.nakhoda.client.write.RawObjects;
 import tools.jackson.databind.JsonNode;
 
 /** Asks as the node itself. */
-public final class ApiRequests implements CertificateOrder.Requests {
+public final class ApiRequests implements CertificateRequestWithKey.Requests {
     private final KubernetesClient client;
     private final RawObjects objects;
 
@@ -27,7 +27,7 @@ public final class ApiRequests implements CertificateOrder.Requests {
     @Override
     public JsonNode create(JsonNode request) throws IOException {
         try {
-            return Json.parse(client.raw(CertificateOrder.PATH, "POST", request));
+            return Json.parse(client.raw(CertificateRequestWithKey.PATH, "POST", request));
         } catch (KubernetesClientException e) {
             throw new IOException(e.getMessage(), e);
         }
@@ -57,7 +57,7 @@ public final class ApiRequests implements CertificateOrder.Requests {
     @Override
     public Optional<JsonNode> get(String name) throws IOException {
         try {
-            return objects.get(CertificateOrder.PATH + "/" + name);
+            return objects.get(CertificateRequestWithKey.PATH + "/" + name);
         } catch (KubernetesClientException e) {
             throw new IOException(e.getMessage(), e);
         }

@@ -11,10 +11,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import org.nakhoda.client.certificate.CertificateDeniedException;
 import org.nakhoda.client.certificate.CertificateFiles;
-import org.nakhoda.client.certificate.CertificateOrder;
+import org.nakhoda.client.certificate.CertificateRequestWithKey;
 import org.nakhoda.client.certificate.NodeCertificate;
-import org.nakhoda.client.certificate.RefusedCertificateException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -33,7 +33,7 @@ public final class CertificateKeeper implements AutoCloseable {
 
     private final String node;
     private final List<Kept> all;
-    private final CertificateOrder.Requests requests;
+    private final CertificateRequestWithKey.Requests requests;
     private final InstantSource clock;
     private final Map<NodeCertificate, X509Certificate> inUse = new ConcurrentHashMap<>();
     private final Thread loop = new Thread(this::run, "certificates");
@@ -56,7 +56,8 @@ public final class CertificateKeeper implements AutoCloseable {
     /** @param names under which the node is reached; none for a client's certificate */
     public record Kept(NodeCertificate kind, CertificateFiles files, List<String> names, Issuer issuer, User user) {}
 
-    public CertificateKeeper(String node, List<Kept> all, CertificateOrder.Requests requests, InstantSource clock) {
+    public CertificateKeeper(
+            String node, List<Kept> all, CertificateRequestWithKey.Requests requests, InstantSource clock) {
         this.node = node;
         this.all = List.copyOf(all);
         this.requests = requests;
@@ -106,13 +107,13 @@ public final class CertificateKeeper implements AutoCloseable {
                 }
             }
             kept.files()
-                    .replace(
-                            CertificateOrder.of(kept.kind(), node, kept.names()).place(requests, PATIENCE));
+                    .replace(CertificateRequestWithKey.of(kept.kind(), node, kept.names())
+                            .place(requests, PATIENCE));
             kept.user().renewed();
             inUse.put(kept.kind(), kept.files().current().orElseThrow());
             LOG.info("The certificate {} is new", kept.files().certificate());
             return true;
-        } catch (IOException | GeneralSecurityException | RefusedCertificateException e) {
+        } catch (IOException | GeneralSecurityException | CertificateDeniedException e) {
             if (!closed) {
                 LOG.warn(
                         "The certificate {} is not renewed, trying on: {}",

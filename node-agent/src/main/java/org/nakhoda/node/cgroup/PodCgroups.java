@@ -17,7 +17,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.nakhoda.api.pod.PodResources;
 import org.nakhoda.api.pod.QosClass;
-import org.nakhoda.client.pod.PodNeeds;
+import org.nakhoda.client.pod.PodResourceRequirements;
 import org.nakhoda.node.spec.HugePages;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -134,7 +134,7 @@ public final class PodCgroups {
     /** @param ofMachine the bytes that are set aside in each size; a pod has none of those that it has not asked for */
     public void limitHugePages(Pod pod, Map<HugePages, Long> ofMachine) throws IOException {
         if (ofMachine.values().stream().anyMatch(bytes -> bytes > 0)) {
-            PodResources needs = PodNeeds.of(pod.getSpec());
+            PodResources needs = PodResourceRequirements.of(pod.getSpec());
             HugePageLimits.set(
                     root,
                     path(pod.getMetadata().getUid(), needs.qosClass()),

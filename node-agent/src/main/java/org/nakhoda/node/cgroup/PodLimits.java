@@ -4,7 +4,7 @@ import io.fabric8.kubernetes.api.model.Pod;
 import org.nakhoda.api.pod.PodResources;
 import org.nakhoda.api.pod.QosClass;
 import org.nakhoda.api.quantity.ResourceList;
-import org.nakhoda.client.pod.PodNeeds;
+import org.nakhoda.client.pod.PodResourceRequirements;
 
 /**
  * What a pod as a whole may use.
@@ -31,7 +31,7 @@ public record PodLimits(long cpuShares, long cpuQuota, long memoryBytes) {
 
     /** A limit holds for the pod only if it has one itself or each of its containers has. */
     public static PodLimits of(Pod pod) {
-        PodResources needs = PodNeeds.of(pod.getSpec());
+        PodResources needs = PodResourceRequirements.of(pod.getSpec());
         if (needs.qosClass() == QosClass.BEST_EFFORT) {
             return new PodLimits(CpuUnits.MIN_SHARES, 0, 0);
         }

@@ -7,8 +7,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
-import org.nakhoda.client.host.Command;
 import org.nakhoda.client.host.FileTree;
+import org.nakhoda.client.host.HostCommand;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -45,9 +45,9 @@ final class Slices {
         told.remove(slice);
         try {
             if (!there) {
-                Command.run("systemctl", "start", slice);
+                HostCommand.run("systemctl", "start", slice);
             }
-            Command.run(Stream.concat(
+            HostCommand.run(Stream.concat(
                             Stream.of("systemctl", "set-property", "--runtime", slice), properties(limits).stream())
                     .toArray(String[]::new));
             told.put(slice, limits);
@@ -70,7 +70,7 @@ final class Slices {
     /** Ends whatever still runs in it. */
     void stop(String slice) {
         try {
-            Command.run("systemctl", "stop", slice);
+            HostCommand.run("systemctl", "stop", slice);
         } catch (IOException e) {
             LOG.debug("systemd keeps {}: {}", slice, e.getMessage());
         }

@@ -6,7 +6,7 @@ import java.util.Map;
 import org.nakhoda.api.pod.Requirements;
 import org.nakhoda.api.quantity.Quantity;
 import org.nakhoda.api.quantity.ResourceList;
-import org.nakhoda.client.pod.PodNeeds;
+import org.nakhoda.client.pod.PodResourceRequirements;
 import org.nakhoda.node.cgroup.CpuUnits;
 import org.nakhoda.node.cri.v1.HugepageLimit;
 import org.nakhoda.node.cri.v1.LinuxContainerResources;
@@ -27,9 +27,10 @@ public final class LinuxResources {
 
     /** A container without a limit of its own may use all that its pod may. */
     public LinuxContainerResources of(Pod pod, Container container) {
-        Requirements own = PodNeeds.requirements(container);
-        ResourceList limits =
-                PodNeeds.requirements(pod.getSpec()).limits().with(own.limits().positive());
+        Requirements own = PodResourceRequirements.requirements(container);
+        ResourceList limits = PodResourceRequirements.requirements(pod.getSpec())
+                .limits()
+                .with(own.limits().positive());
         Quantity cpu = limits.get("cpu");
         LinuxContainerResources.Builder resources = LinuxContainerResources.newBuilder()
                 .setCpuShares(CpuUnits.shares(

@@ -5,8 +5,8 @@ import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodSpec;
 import org.nakhoda.api.pod.PodResources;
 import org.nakhoda.api.pod.QosClass;
-import org.nakhoda.client.pod.Containers;
-import org.nakhoda.client.pod.PodNeeds;
+import org.nakhoda.client.pod.PodContainers;
+import org.nakhoda.client.pod.PodResourceRequirements;
 
 /**
  * Who is killed first when the node's memory runs out: the higher the score, the sooner. Containers of burstable pods are
@@ -21,7 +21,7 @@ final class OomScore {
 
     static int of(Pod pod, Container container, long memoryCapacity) {
         PodSpec spec = pod.getSpec();
-        PodResources needs = PodNeeds.of(spec);
+        PodResources needs = PodResourceRequirements.of(spec);
         if (needs.qosClass() == QosClass.GUARANTEED || NODE_CRITICAL.equals(spec.getPriorityClassName())) {
             return PROTECTED;
         }
@@ -30,7 +30,7 @@ final class OomScore {
         }
         long request = request(container);
         if (spec.getInitContainers().stream().anyMatch(init -> init.getName().equals(container.getName()))
-                && Containers.isSidecar(container)) {
+                && PodContainers.isSidecar(container)) {
             // a sidecar outlives the main containers that need it
             request = Math.max(
                     request,
@@ -45,7 +45,10 @@ final class OomScore {
 
     /** Each container's share of what the pod requests itself and no container does. */
     private static long unassigned(PodSpec spec, PodResources needs) {
-        long ofPod = PodNeeds.requirements(spec).requests().get("memory").value();
+        long ofPod = PodResourceRequirements.requirements(spec)
+                .requests()
+                .get("memory")
+                .value();
         return ofPod == 0
                 ? 0
                 : (ofPod - needs.containerRequests().get("memory").value())
@@ -54,6 +57,9 @@ final class OomScore {
     }
 
     private static long request(Container container) {
-        return PodNeeds.requirements(container).requests().get("memory").value();
+        return PodResourceRequirements.requirements(container)
+                .requests()
+                .get("memory")
+                .value();
     }
 }

@@ -11,7 +11,7 @@ import java.util.function.LongSupplier;
 import java.util.stream.Stream;
 import org.nakhoda.api.pod.QosClass;
 import org.nakhoda.api.pod.Requirements;
-import org.nakhoda.client.pod.PodNeeds;
+import org.nakhoda.client.pod.PodResourceRequirements;
 import org.nakhoda.node.cri.v1.LinuxContainerResources;
 import org.nakhoda.node.equipment.Equipment;
 import org.nakhoda.node.spec.PodSpecs;
@@ -46,9 +46,9 @@ public record Swap(boolean accounted, boolean limited, LongSupplier capacity) im
     }
 
     private long share(Pod pod, Container container, long memory) {
-        Requirements own = PodNeeds.requirements(container);
+        Requirements own = PodResourceRequirements.requirements(container);
         long request = own.requests().get("memory").value();
-        boolean may = PodNeeds.of(pod.getSpec()).qosClass() == QosClass.BURSTABLE
+        boolean may = PodResourceRequirements.of(pod.getSpec()).qosClass() == QosClass.BURSTABLE
                 && !PodSpecs.isCritical(pod)
                 && request != own.limits().get("memory").value()
                 && request <= memory;

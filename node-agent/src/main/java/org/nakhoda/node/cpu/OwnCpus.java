@@ -12,7 +12,7 @@ import java.util.stream.Collectors;
 import org.nakhoda.api.quantity.Quantity;
 import org.nakhoda.api.settings.HardwareSettings;
 import org.nakhoda.api.settings.HardwareSettings.CpuOption;
-import org.nakhoda.client.pod.PodNeeds;
+import org.nakhoda.client.pod.PodResourceRequirements;
 import org.nakhoda.node.cri.v1.ContainerConfig;
 import org.nakhoda.node.cri.v1.LinuxContainerResources;
 import org.nakhoda.node.topology.Demand;
@@ -92,7 +92,8 @@ public final class OwnCpus extends RecordedSupply<OwnCpus.Held> {
 
     @Override
     public List<Demand> lacking(Pod pod, Container container) {
-        Quantity cpus = PodNeeds.requirements(container).requests().get(CPU);
+        Quantity cpus =
+                PodResourceRequirements.requirements(container).requests().get(CPU);
         return cpus.isWhole() ? lackingIfGuaranteed(pod, container, CPU, cpus.value()) : List.of();
     }
 

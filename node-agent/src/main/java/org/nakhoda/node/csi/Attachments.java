@@ -14,7 +14,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
-import org.nakhoda.client.meta.Owners;
+import org.nakhoda.client.meta.OwnerReferences;
 import org.nakhoda.client.volume.CsiVolumeId;
 import org.nakhoda.client.write.MergePatch;
 
@@ -73,7 +73,7 @@ final class Attachments {
                 .map(own -> client.resources(VolumeAttachment.class)
                         .withName(volume.attachmentName(own.getMetadata().getName()))
                         .get())
-                .filter(attachment -> !Owners.isTerminating(attachment))
+                .filter(attachment -> !OwnerReferences.isTerminating(attachment))
                 .map(VolumeAttachment::getStatus);
     }
 

@@ -17,7 +17,7 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.nakhoda.api.json.Json;
 import org.nakhoda.client.meta.Timestamps;
-import org.nakhoda.client.pod.Amounts;
+import org.nakhoda.client.pod.ResourceQuantities;
 import org.nakhoda.client.write.MergePatch;
 import org.nakhoda.node.csi.grpc.Ability;
 import org.nakhoda.node.event.PodEvents;
@@ -66,7 +66,7 @@ final class Growth {
             return Need.NONE;
         }
         long size = size(bound);
-        if (size > Amounts.of(status.getCapacity()).get(STORAGE).value()) {
+        if (size > ResourceQuantities.of(status.getCapacity()).get(STORAGE).value()) {
             String state = state(bound.claim());
             // resizers of before 1.32 set the condition alone
             boolean turn = state.isEmpty()
@@ -92,7 +92,7 @@ final class Growth {
         if (need == Need.NONE || (need == Need.FOR_NODE && !requests.abilities().contains(Ability.EXPAND_VOLUME))) {
             if (publication.bytes() == 0 && bound.get().claim().getStatus() != null) {
                 publications.put(publication.grownTo(
-                        Amounts.of(bound.get().claim().getStatus().getCapacity())
+                        ResourceQuantities.of(bound.get().claim().getStatus().getCapacity())
                                 .get(STORAGE)
                                 .value()));
             }
@@ -167,7 +167,9 @@ final class Growth {
     }
 
     private static long size(BoundClaim bound) {
-        return Amounts.of(bound.volume().getSpec().getCapacity()).get(STORAGE).value();
+        return ResourceQuantities.of(bound.volume().getSpec().getCapacity())
+                .get(STORAGE)
+                .value();
     }
 
     private static String state(PersistentVolumeClaim claim) {

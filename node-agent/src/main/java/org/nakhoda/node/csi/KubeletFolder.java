@@ -6,7 +6,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import org.nakhoda.client.host.Command;
+import org.nakhoda.client.host.HostCommand;
 import org.nakhoda.client.host.Mount;
 
 /** The folder in which drivers mount, laid out as the kubelet's is: they know its paths, and some read them. */
@@ -47,7 +47,7 @@ final class KubeletFolder {
     void share() throws IOException {
         synchronized (sharing) {
             String real = root.toRealPath().toString();
-            List<String> mounts = Command.run("findmnt", "--noheadings", "--output=PROPAGATION", "--target", real)
+            List<String> mounts = HostCommand.run("findmnt", "--noheadings", "--output=PROPAGATION", "--target", real)
                     .lines()
                     .toList();
             if (!mounts.isEmpty() && mounts.get(mounts.size() - 1).contains("shared")) {
@@ -56,9 +56,9 @@ final class KubeletFolder {
             if (!Mount.isAt(Path.of(real))) {
                 Files.createDirectories(ownMount.getParent());
                 Files.writeString(ownMount, real);
-                Command.run("mount", "--rbind", real, real);
+                HostCommand.run("mount", "--rbind", real, real);
             }
-            Command.run("mount", "--make-rshared", real);
+            HostCommand.run("mount", "--make-rshared", real);
         }
     }
 
@@ -67,7 +67,7 @@ final class KubeletFolder {
         if (Files.exists(ownMount)) {
             String mounted = Files.readString(ownMount);
             if (!mounted.isEmpty() && Mount.isAt(Path.of(mounted))) {
-                Command.run("umount", "--lazy", mounted);
+                HostCommand.run("umount", "--lazy", mounted);
             }
             Files.delete(ownMount);
         }

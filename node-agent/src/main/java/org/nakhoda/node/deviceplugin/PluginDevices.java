@@ -19,7 +19,7 @@ import java.util.TreeSet;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import org.nakhoda.api.quantity.ResourceList;
-import org.nakhoda.client.pod.PodNeeds;
+import org.nakhoda.client.pod.PodResourceRequirements;
 import org.nakhoda.node.cri.v1.ContainerConfig;
 import org.nakhoda.node.cri.v1.Mount;
 import org.nakhoda.node.deviceplugin.v1beta1.ContainerAllocateResponse;
@@ -69,7 +69,8 @@ public final class PluginDevices extends RecordedSupply<PluginDevices.Held> {
 
     @Override
     public List<Demand> lacking(Pod pod, Container container) {
-        ResourceList limits = PodNeeds.requirements(container).limits().positive();
+        ResourceList limits =
+                PodResourceRequirements.requirements(container).limits().positive();
         return limits.names().stream()
                 .filter(inventory::knows)
                 .filter(resource -> !ExtendedResources.servedByClaim(pod).contains(resource))

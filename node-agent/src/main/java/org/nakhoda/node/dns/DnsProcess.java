@@ -10,8 +10,8 @@ import java.util.Collections;
 import java.util.List;
 import org.nakhoda.api.settings.DnsSettings;
 import org.nakhoda.api.settings.Settings;
+import org.nakhoda.client.host.DataDirectoryLayout;
 import org.nakhoda.client.host.DnsFiles;
-import org.nakhoda.client.host.Layout;
 import org.nakhoda.client.host.PrivateFiles;
 import org.nakhoda.client.host.ProcessRef;
 import org.nakhoda.client.queue.Backoff;
@@ -57,7 +57,7 @@ public final class DnsProcess implements AutoCloseable {
         // opens every JAR, so that an upgrade that replaces them does not affect this process
         Collections.list(ClassLoader.getSystemResources("META-INF/MANIFEST.MF"));
         ProcessRef self = ProcessRef.of(ProcessHandle.current().pid()).orElseThrow();
-        DnsFiles files = DnsFiles.of(new Layout(settings.dataDir()));
+        DnsFiles files = DnsFiles.of(new DataDirectoryLayout(settings.dataDir()));
         try (DnsProcess process = new DnsProcess(files, settings.dns(), DnsSettings.PORT, self)) {
             process.serve();
         }

@@ -7,7 +7,7 @@ import io.fabric8.kubernetes.client.KubernetesClientException;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
-import org.nakhoda.client.write.References;
+import org.nakhoda.client.write.ReferenceLookup;
 
 /** What this package asks of the API. A call that fails throws {@link KubernetesClientException}. */
 public interface ClaimApi {
@@ -22,7 +22,7 @@ public interface ClaimApi {
         return new ClaimApi() {
             @Override
             public Optional<ResourceClaim> claim(String namespace, String name) {
-                return References.get(client.resources(ResourceClaim.class).inNamespace(namespace), name);
+                return ReferenceLookup.get(client.resources(ResourceClaim.class).inNamespace(namespace), name);
             }
 
             @Override

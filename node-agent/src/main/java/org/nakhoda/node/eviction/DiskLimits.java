@@ -5,8 +5,8 @@ import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.Volume;
 import java.util.Optional;
 import org.nakhoda.api.quantity.Quantity;
-import org.nakhoda.client.pod.Amounts;
-import org.nakhoda.client.pod.PodNeeds;
+import org.nakhoda.client.pod.PodResourceRequirements;
+import org.nakhoda.client.pod.ResourceQuantities;
 import org.nakhoda.node.spec.PodSpecs;
 import org.nakhoda.node.stats.PodUse;
 import org.nakhoda.node.volume.EmptyDirs;
@@ -27,7 +27,7 @@ final class DiskLimits {
     }
 
     private static Quantity ofPod(Pod pod) {
-        return PodNeeds.of(pod.getSpec()).limits().get(RESOURCE);
+        return PodResourceRequirements.of(pod.getSpec()).limits().get(RESOURCE);
     }
 
     /** In memory the size is that of a file system, which is full then. */
@@ -36,7 +36,7 @@ final class DiskLimits {
                         || volume.getEmptyDir().getSizeLimit() == null
                         || !EmptyDirs.isOnDisk(volume.getEmptyDir())
                 ? Quantity.ZERO
-                : Amounts.of(volume.getEmptyDir().getSizeLimit());
+                : ResourceQuantities.of(volume.getEmptyDir().getSizeLimit());
     }
 
     private static boolean exceeds(long used, Quantity limit) {
@@ -60,7 +60,8 @@ final class DiskLimits {
                             + ". "));
         }
         for (Container container : PodSpecs.allContainers(use.pod())) {
-            Quantity limit = PodNeeds.requirements(container).limits().get(RESOURCE);
+            Quantity limit =
+                    PodResourceRequirements.requirements(container).limits().get(RESOURCE);
             if (exceeds(use.containerDisk().getOrDefault(container.getName(), 0L), limit)) {
                 return Optional.of(new Breach(
                         "ephemeralcontainerfs.limit",

@@ -18,7 +18,7 @@ import org.nakhoda.api.pod.QosClass;
 import org.nakhoda.api.settings.NodeSettings;
 import org.nakhoda.client.host.PrivateFiles;
 import org.nakhoda.client.meta.Timestamps;
-import org.nakhoda.client.pod.PodNeeds;
+import org.nakhoda.client.pod.PodResourceRequirements;
 import org.nakhoda.client.pod.Tolerations;
 import org.nakhoda.node.registration.PressureKind;
 import org.nakhoda.node.spec.PodSpecs;
@@ -99,7 +99,7 @@ public final class Pressure {
         boolean taken = conditions.isEmpty()
                 || PodSpecs.isCritical(pod)
                 || (conditions.equals(Set.of(PressureKind.MEMORY))
-                        && (PodNeeds.of(pod.getSpec()).qosClass() != QosClass.BEST_EFFORT
+                        && (PodResourceRequirements.of(pod.getSpec()).qosClass() != QosClass.BEST_EFFORT
                                 || Tolerations.tolerate(
                                         pod.getSpec().getTolerations(),
                                         new TaintBuilder()

@@ -8,7 +8,7 @@ import java.util.Optional;
 import java.util.function.Function;
 import org.nakhoda.api.quantity.Quantity;
 import org.nakhoda.api.settings.NodeSettings.Signal;
-import org.nakhoda.client.pod.PodNeeds;
+import org.nakhoda.client.pod.PodResourceRequirements;
 import org.nakhoda.node.registration.PressureKind;
 import org.nakhoda.node.spec.PodSpecs;
 import org.nakhoda.node.stats.PodUse;
@@ -57,7 +57,10 @@ record Shortage(Signal signal, long threshold, long available, boolean soft) {
     /** Those above their request first, of them the lowest priority, of them who is furthest above. */
     Optional<PodUse> victim(List<PodUse> pods, boolean imagesApart) {
         Function<PodUse, Long> excess = use -> used(use, imagesApart)
-                - PodNeeds.of(use.pod().getSpec()).requests().get(resource()).value();
+                - PodResourceRequirements.of(use.pod().getSpec())
+                        .requests()
+                        .get(resource())
+                        .value();
         return pods.stream()
                 .filter(use -> !PodSpecs.isCritical(use.pod()))
                 .min(Comparator.<PodUse, Boolean>comparing(use -> excess.apply(use) <= 0)
@@ -75,7 +78,8 @@ record Shortage(Signal signal, long threshold, long available, boolean soft) {
                     default -> Map.of();
                 };
         for (Container container : PodSpecs.allContainers(victim.pod())) {
-            Quantity request = PodNeeds.requirements(container).requests().get(resource());
+            Quantity request =
+                    PodResourceRequirements.requirements(container).requests().get(resource());
             long usage = used.getOrDefault(container.getName(), 0L);
             if (usage > request.value()) {
                 text.append("Container " + container.getName() + " was using " + amount(usage) + ", request is "

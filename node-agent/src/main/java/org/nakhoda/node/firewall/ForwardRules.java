@@ -5,7 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.nakhoda.api.settings.IpRange;
-import org.nakhoda.client.host.Command;
+import org.nakhoda.client.host.HostCommand;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -75,7 +75,7 @@ public final class ForwardRules {
     /** Empty on a host where iptables is not installed or does not work. */
     private List<String> chain(IpRange network) {
         try {
-            return Command.find(program(network)).isEmpty()
+            return HostCommand.find(program(network)).isEmpty()
                     ? List.of()
                     : iptables(network, "-S FORWARD")
                             .lines()
@@ -91,7 +91,7 @@ public final class ForwardRules {
         List<String> command = new ArrayList<>(prefix);
         command.addAll(List.of(program(network), "--wait", "5"));
         command.addAll(List.of(arguments.split(" ")));
-        return Command.run(command.toArray(String[]::new));
+        return HostCommand.run(command.toArray(String[]::new));
     }
 
     private static String program(IpRange network) {

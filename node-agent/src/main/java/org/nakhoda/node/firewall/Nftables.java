@@ -4,7 +4,7 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import org.nakhoda.client.host.Command;
+import org.nakhoda.client.host.HostCommand;
 
 /** The {@code nft} command of one network namespace. */
 public final class Nftables {
@@ -23,7 +23,7 @@ public final class Nftables {
 
     /** Runs a script as one transaction. */
     public void load(String script) throws IOException {
-        Command.Result result = execute(script, "-f", "-");
+        HostCommand.Result result = execute(script, "-f", "-");
         if (!result.ok()) {
             throw failure(result);
         }
@@ -31,7 +31,7 @@ public final class Nftables {
 
     /** Returns what the command prints. */
     public String run(String... arguments) throws IOException {
-        Command.Result result = execute("", arguments);
+        HostCommand.Result result = execute("", arguments);
         if (!result.ok()) {
             throw failure(result);
         }
@@ -45,21 +45,21 @@ public final class Nftables {
                 .toList();
     }
 
-    private Command.Result execute(String input, String... arguments) throws IOException {
+    private HostCommand.Result execute(String input, String... arguments) throws IOException {
         List<String> command = new ArrayList<>(prefix);
         command.add("nft");
         command.addAll(List.of(arguments));
         ProcessBuilder program = new ProcessBuilder(command).redirectErrorStream(true);
         program.environment().put("LC_ALL", "C");
         try {
-            return Command.attempt(Duration.ofMinutes(2), input, program);
+            return HostCommand.attempt(Duration.ofMinutes(2), input, program);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new IOException("nft was interrupted", e);
         }
     }
 
-    private static IOException failure(Command.Result result) {
+    private static IOException failure(HostCommand.Result result) {
         String output = result.output().strip();
         return new IOException("nft: exit " + result.exitCode() + ": "
                 + output.substring(0, Math.min(output.length(), MAX_ERROR_LENGTH)));

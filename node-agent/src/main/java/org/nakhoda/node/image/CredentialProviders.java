@@ -16,7 +16,7 @@ import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.nakhoda.api.json.Json;
 import org.nakhoda.api.settings.ImageSettings;
-import org.nakhoda.client.host.Command;
+import org.nakhoda.client.host.HostCommand;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import tools.jackson.core.JacksonException;
@@ -151,9 +151,9 @@ public final class CredentialProviders {
     private static JsonNode run(ProviderConfig provider, JsonNode request) throws IOException, InterruptedException {
         ProcessBuilder program = new ProcessBuilder(provider.command()).redirectError(ProcessBuilder.Redirect.INHERIT);
         program.environment().putAll(provider.environment());
-        Command.Result result;
+        HostCommand.Result result;
         try {
-            result = Command.attempt(LONGEST, request + "\n", program);
+            result = HostCommand.attempt(LONGEST, request + "\n", program);
         } catch (IOException e) {
             throw new IOException("it cannot be started, or takes longer than a minute", e);
         }

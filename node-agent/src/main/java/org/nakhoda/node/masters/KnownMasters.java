@@ -19,12 +19,12 @@ import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import org.nakhoda.api.settings.Settings;
-import org.nakhoda.client.connect.ApiServers;
+import org.nakhoda.client.connect.ApiServerSelector;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Tells {@link ApiServers} which masters there are: at first those of the file, then those that the endpoints of the
+ * Tells {@link ApiServerSelector} which masters there are: at first those of the file, then those that the endpoints of the
  * {@code kubernetes} service name, which the file follows. An agent that starts while its own master is away finds the others so.
  */
 public final class KnownMasters implements AutoCloseable {
@@ -37,7 +37,7 @@ public final class KnownMasters implements AutoCloseable {
     private final String nodeName;
     private final URI configured;
     private final URI ownNode;
-    private final ApiServers servers;
+    private final ApiServerSelector servers;
     private List<URI> written;
     private volatile ScheduledFuture<?> looks;
 
@@ -50,7 +50,7 @@ public final class KnownMasters implements AutoCloseable {
         this.nodeName = nodeName;
         this.configured = configured;
         this.ownNode = server(nodeAddress, configured.getPort());
-        this.servers = new ApiServers(configured, clock);
+        this.servers = new ApiServerSelector(configured, clock);
         this.written = this.file.read();
         servers.know(written);
     }
@@ -64,7 +64,7 @@ public final class KnownMasters implements AutoCloseable {
                 clock);
     }
 
-    public ApiServers servers() {
+    public ApiServerSelector servers() {
         return servers;
     }
 

@@ -14,7 +14,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.nakhoda.client.pod.PodNeeds;
+import org.nakhoda.client.pod.PodResourceRequirements;
 import org.nakhoda.node.cri.v1.ContainerConfig;
 import org.nakhoda.node.topology.Demand;
 import org.nakhoda.node.topology.Hardware;
@@ -57,7 +57,10 @@ public final class PinnedMemory extends RecordedSupply<PinnedMemory.Held> {
 
     @Override
     public List<Demand> lacking(Pod pod, Container container) {
-        long bytes = PodNeeds.requirements(container).requests().get(MEMORY).value();
+        long bytes = PodResourceRequirements.requirements(container)
+                .requests()
+                .get(MEMORY)
+                .value();
         return lackingIfGuaranteed(pod, container, MEMORY, bytes);
     }
 

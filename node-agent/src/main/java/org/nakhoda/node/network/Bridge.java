@@ -15,7 +15,7 @@ import org.nakhoda.api.net.IpAddress;
 import org.nakhoda.api.net.IpPrefix;
 import org.nakhoda.api.settings.IpRange;
 import org.nakhoda.api.settings.IpRange.Family;
-import org.nakhoda.client.host.Command;
+import org.nakhoda.client.host.HostCommand;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -65,7 +65,7 @@ public final class Bridge {
         }
         Present present = present();
         for (String command : commands(podCidrs, present)) {
-            Command.run(("ip " + command).split(" "));
+            HostCommand.run(("ip " + command).split(" "));
         }
         Map<String, String> options = options(podCidrs, present);
         set(options);
@@ -101,7 +101,7 @@ public final class Bridge {
         return new Present(
                 true,
                 addresses,
-                !Command.run("ip", "link", "show", "master", NAME).isBlank());
+                !HostCommand.run("ip", "link", "show", "master", NAME).isBlank());
     }
 
     /** What {@code ip} is to be told. */
@@ -165,13 +165,13 @@ public final class Bridge {
     /** Takes the bridge and the routes away. */
     public static void remove(List<IpRange> clusterCidrs) throws IOException {
         if (NetworkInterface.getByName(NAME) != null) {
-            Command.run("ip", "link", "delete", NAME);
+            HostCommand.run("ip", "link", "delete", NAME);
         }
         for (IpRange cluster : clusterCidrs) {
             String family = cluster.family() == Family.IPV4 ? "-4" : "-6";
-            String routes = Command.run("ip", family, "route", "show", "type", "unreachable", cluster.toString());
+            String routes = HostCommand.run("ip", family, "route", "show", "type", "unreachable", cluster.toString());
             if (!routes.isBlank()) {
-                Command.run("ip", "route", "delete", "unreachable", cluster.toString(), "metric", "4096");
+                HostCommand.run("ip", "route", "delete", "unreachable", cluster.toString(), "metric", "4096");
             }
         }
     }

@@ -11,7 +11,7 @@ import java.util.Set;
 import org.nakhoda.api.net.IpAddress;
 import org.nakhoda.api.net.IpPrefix;
 import org.nakhoda.api.settings.IpRange;
-import org.nakhoda.client.host.Command;
+import org.nakhoda.client.host.HostCommand;
 import org.nakhoda.node.network.NetworkState.Route;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -98,7 +98,7 @@ final class NetworkRepair {
                     "link set " + link + " up",
                     Bridge.addition(gateway, link),
                     "route add " + IpPrefix.of(pod) + " dev " + link)) {
-                Command.run(("ip " + command).split(" "));
+                HostCommand.run(("ip " + command).split(" "));
             }
             podLinks.put(pod, link);
             LOG.warn("Another program removed the route to pod address {}, restored it", pod);

@@ -20,8 +20,8 @@ import org.nakhoda.api.settings.IpRange;
 import org.nakhoda.api.settings.IpRange.Family;
 import org.nakhoda.api.settings.Settings;
 import org.nakhoda.client.event.EventRecorder;
+import org.nakhoda.client.host.DataDirectoryLayout;
 import org.nakhoda.client.host.DnsFiles;
-import org.nakhoda.client.host.Layout;
 import org.nakhoda.client.informer.Informers;
 import org.nakhoda.client.queue.Backoff;
 import org.nakhoda.client.queue.ObjectName;
@@ -99,7 +99,7 @@ public final class NodeNetwork implements AutoCloseable {
         this.proxy = new ServiceProxy(settings, informers, events, executor);
         this.dns = new ZonePublisher(
                 ZoneSource.of(settings.clusterDomain(), informers),
-                DnsFiles.of(new Layout(settings.dataDir())).zone(),
+                DnsFiles.of(new DataDirectoryLayout(settings.dataDir())).zone(),
                 new ObjectWarnings(events, "InvalidDNSRecords")::setAll);
         this.announcer = new PoolAnnouncer(settings, informers);
         informers.of(Node.class).onChange(change -> nodesChanged());

@@ -9,7 +9,7 @@ import java.util.TreeMap;
 import org.nakhoda.api.net.IpPrefix;
 import org.nakhoda.api.settings.IpRange;
 import org.nakhoda.api.settings.IpRange.Family;
-import org.nakhoda.client.host.Command;
+import org.nakhoda.client.host.HostCommand;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -93,6 +93,6 @@ final class NodeRoutes {
     }
 
     private static String ip(String command) throws IOException {
-        return Command.run(("ip " + command).split(" "));
+        return HostCommand.run(("ip " + command).split(" "));
     }
 }

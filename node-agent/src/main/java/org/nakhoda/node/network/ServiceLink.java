@@ -12,7 +12,7 @@ import java.util.TreeMap;
 import org.nakhoda.api.net.IpAddress;
 import org.nakhoda.api.settings.IpRange;
 import org.nakhoda.api.settings.IpRange.Family;
-import org.nakhoda.client.host.Command;
+import org.nakhoda.client.host.HostCommand;
 
 /**
  * What services need of a node whose pods another network connects: the device of {@link Bridge} has the cluster DNS address
@@ -33,7 +33,7 @@ final class ServiceLink {
     Set<String> ensure(List<String> nodeAddresses) throws IOException {
         boolean exists = NetworkInterface.getByName(Bridge.NAME) != null;
         for (String command : commands(nodeAddresses, exists)) {
-            Command.run(("ip " + command).split(" "));
+            HostCommand.run(("ip " + command).split(" "));
         }
         Map<String, String> options = options(Files.exists(Path.of("/proc/sys/net", BRIDGED_TRAFFIC)));
         Bridge.set(options);

@@ -4,7 +4,7 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.concurrent.Executor;
 import org.nakhoda.client.queue.Backoff;
-import org.nakhoda.client.queue.Delays;
+import org.nakhoda.client.queue.DelayScheduler;
 import org.nakhoda.node.cri.CriException;
 import org.nakhoda.node.volume.PodFiles;
 import org.slf4j.Logger;
@@ -33,7 +33,7 @@ record FormerPods(Removal removal, Executor executor) {
             removal.remove(uid);
         } catch (IOException | CriException e) {
             LOG.warn("files of the former pod {} not removed yet: {}", uid, e.getMessage());
-            Delays.after(BACKOFF.delay(failures), executor, () -> remove(uid, failures + 1));
+            DelayScheduler.after(BACKOFF.delay(failures), executor, () -> remove(uid, failures + 1));
         }
     }
 }

@@ -12,10 +12,10 @@ import java.util.Optional;
 import java.util.Set;
 import org.nakhoda.api.quantity.Quantity;
 import org.nakhoda.api.quantity.ResourceList;
-import org.nakhoda.client.pod.Amounts;
 import org.nakhoda.client.pod.HostPort;
-import org.nakhoda.client.pod.NodeChoice;
-import org.nakhoda.client.pod.PodNeeds;
+import org.nakhoda.client.pod.PodResourceRequirements;
+import org.nakhoda.client.pod.RequiredNodeAffinity;
+import org.nakhoda.client.pod.ResourceQuantities;
 import org.nakhoda.client.pod.Tolerations;
 import org.nakhoda.node.equipment.ExtendedResources;
 import org.nakhoda.node.spec.PodSpecs;
@@ -41,7 +41,7 @@ public interface NodeAdmission {
         }
         ResourceList allocatable = node.get().getStatus() == null
                 ? ResourceList.EMPTY
-                : Amounts.of(node.get().getStatus().getAllocatable());
+                : ResourceQuantities.of(node.get().getStatus().getAllocatable());
         if (!allocatable.isEmpty()) {
             Optional<Failure> exceeded = exceeded(pod, allocatable, others);
             if (exceeded.isPresent()) {
@@ -49,7 +49,8 @@ public interface NodeAdmission {
             }
         }
         Map<String, String> labels = node.get().getMetadata().getLabels();
-        if (!NodeChoice.allows(pod.getSpec(), node.get().getMetadata().getName(), labels == null ? Map.of() : labels)) {
+        if (!RequiredNodeAffinity.allows(
+                pod.getSpec(), node.get().getMetadata().getName(), labels == null ? Map.of() : labels)) {
             return Optional.of(failed("NodeAffinity", "node(s) didn't match Pod's node affinity/selector"));
         }
         List<Taint> taints =
@@ -111,7 +112,7 @@ public interface NodeAdmission {
     /** An extended resource that a claim serves is none of those that the node counts. */
     private static ResourceList ofTheNode(Pod pod) {
         Set<String> claimed = ExtendedResources.servedByClaim(pod);
-        return PodNeeds.of(pod).requests().only(name -> !claimed.contains(name));
+        return PodResourceRequirements.of(pod).requests().only(name -> !claimed.contains(name));
     }
 
     /** The first that is short is the one that the pod's owner reads of. */

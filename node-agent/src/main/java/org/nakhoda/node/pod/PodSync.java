@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.nakhoda.client.meta.Timestamps;
-import org.nakhoda.client.pod.PodNeeds;
+import org.nakhoda.client.pod.PodResourceRequirements;
 import org.nakhoda.node.container.ContainerConfigs;
 import org.nakhoda.node.container.ContainerStarter;
 import org.nakhoda.node.container.StartException;
@@ -213,7 +213,9 @@ final class PodSync {
                 services.cri().stopPodSandbox(old.id());
             }
             String parent = services.cgroups()
-                    .parent(state.identity.uid(), PodNeeds.of(pod.getSpec()).qosClass());
+                    .parent(
+                            state.identity.uid(),
+                            PodResourceRequirements.of(pod.getSpec()).qosClass());
             services.cgroups().limitHugePages(pod, Machine.hugePages());
             services.sandboxes().run(pod, attempt, parent);
             state.sandboxRetries.reset();
@@ -310,8 +312,8 @@ final class PodSync {
         int attempt = latest.map(c -> c.attempt() + 1).orElseGet(() -> attemptsReported(pod, name));
         int round = new Round(pod, runtime).number();
         RuntimeSandbox sandbox = runtime.readySandbox().orElseThrow();
-        String parent =
-                services.cgroups().parent(uid, PodNeeds.of(pod.getSpec()).qosClass());
+        String parent = services.cgroups()
+                .parent(uid, PodResourceRequirements.of(pod.getSpec()).qosClass());
         ContainerStarter.Place place = new ContainerStarter.Place(
                 sandbox.id(), services.sandboxes().config(pod, sandbox.attempt(), parent), address);
         Optional<String> debugTarget =

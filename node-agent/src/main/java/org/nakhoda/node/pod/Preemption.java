@@ -7,14 +7,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
-import org.nakhoda.client.pod.PodNeeds;
+import org.nakhoda.client.pod.PodResourceRequirements;
 import org.nakhoda.node.spec.PodSpecs;
 import org.nakhoda.node.status.PodFacts;
 
 /** Which pods have to go so that a critical one, which no scheduler has made room for, finds some. Pure. */
 public final class Preemption {
     private static final Comparator<Pod> DEAREST_FIRST = Comparator.<Pod>comparingInt(
-                    pod -> switch (PodNeeds.of(pod.getSpec()).qosClass()) {
+                    pod -> switch (PodResourceRequirements.of(pod.getSpec()).qosClass()) {
                         case GUARANTEED -> 0;
                         case BURSTABLE -> 1;
                         case BEST_EFFORT -> 2;

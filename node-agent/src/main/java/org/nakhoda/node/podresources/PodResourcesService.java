@@ -14,7 +14,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.nakhoda.client.host.PrivateFiles;
-import org.nakhoda.client.pod.Containers;
+import org.nakhoda.client.pod.PodContainers;
 import org.nakhoda.node.cpu.OwnCpus;
 import org.nakhoda.node.deviceplugin.Inventory;
 import org.nakhoda.node.deviceplugin.Offered;
@@ -113,7 +113,7 @@ public final class PodResourcesService extends PodResourcesListerGrpc.PodResourc
         return ResourcesOfPod.newBuilder()
                 .setName(pod.getMetadata().getName())
                 .setNamespace(pod.getMetadata().getNamespace())
-                .addAllContainers(Containers.lasting(pod.getSpec())
+                .addAllContainers(PodContainers.lasting(pod.getSpec())
                         .map(container -> of(pod, container))
                         .toList())
                 .build();

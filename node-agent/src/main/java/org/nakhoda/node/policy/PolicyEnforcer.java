@@ -23,13 +23,13 @@ import org.nakhoda.api.networking.DnsPolicyMode;
 import org.nakhoda.api.settings.IpRange;
 import org.nakhoda.api.settings.Settings;
 import org.nakhoda.client.event.EventRecorder;
-import org.nakhoda.client.informer.Change;
 import org.nakhoda.client.informer.Informer;
+import org.nakhoda.client.informer.InformerEvent;
 import org.nakhoda.client.informer.Informers;
 import org.nakhoda.client.queue.Backoff;
 import org.nakhoda.client.queue.WorkQueue;
 import org.nakhoda.client.reconcile.ControllerRunner;
-import org.nakhoda.client.reconcile.Feed;
+import org.nakhoda.client.reconcile.KeySource;
 import org.nakhoda.client.reconcile.Result;
 import org.nakhoda.node.dns.DnsAddresses;
 import org.nakhoda.node.event.ObjectWarnings;
@@ -115,10 +115,11 @@ public final class PolicyEnforcer implements PodIsolation, AutoCloseable {
         allNamespaces.onChange(this::namespaceChanged);
         this.runner = ControllerRunner.named(
                         "network-policies", (String key) -> key.equals(VERIFY) ? verify() : update(), executor)
-                .fedBy(Feed.of(policies, policy -> Stream.of(RULES)))
-                .fedBy(Feed.lookedUp(allNamespaces))
-                .fedBy(Feed.lookedUp(own))
-                .fedBy(Feed.of(services, service -> DnsAddresses.dependOn(service) ? Stream.of(RULES) : Stream.empty()))
+                .fedBy(KeySource.of(policies, policy -> Stream.of(RULES)))
+                .fedBy(KeySource.lookedUp(allNamespaces))
+                .fedBy(KeySource.lookedUp(own))
+                .fedBy(KeySource.of(
+                        services, service -> DnsAddresses.dependOn(service) ? Stream.of(RULES) : Stream.empty()))
                 .queue(() -> new WorkQueue<>(BACKOFF))
                 .build();
     }
@@ -195,11 +196,11 @@ public final class PolicyEnforcer implements PodIsolation, AutoCloseable {
     }
 
     /** Most changes of pods are none of what policies see. */
-    private void podChanged(Change<Pod> change) {
+    private void podChanged(InformerEvent<Pod> change) {
         keep(ownPods, change.latest().getMetadata().getUid(), change.after().flatMap(NetworkPod::of));
     }
 
-    private void namespaceChanged(Change<Namespace> change) {
+    private void namespaceChanged(InformerEvent<Namespace> change) {
         if (change.latest().getMetadata().getName().equals(DnsPolicyMode.NAMESPACE)) {
             appliesToDns = DnsPolicyMode.of(change.latest().getMetadata().getAnnotations()) == DnsPolicyMode.ENFORCE;
             runner.add(RULES);

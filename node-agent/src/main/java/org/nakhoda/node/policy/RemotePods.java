@@ -11,7 +11,7 @@ import java.util.Optional;
 import java.util.concurrent.Executor;
 import java.util.function.Function;
 import org.nakhoda.api.networking.NetworkPodKind;
-import org.nakhoda.client.connect.Serialization;
+import org.nakhoda.client.connect.ClientSerialization;
 import org.nakhoda.client.informer.ExtractInformer;
 import org.nakhoda.client.write.ObjectPath;
 import org.nakhoda.client.write.RawObjects;
@@ -113,7 +113,7 @@ final class RemotePods implements AutoCloseable {
 
     /** Their fields stand where a Pod has them. */
     private Function<byte[], Optional<NetworkPod>> reader() {
-        Function<byte[], Pod> pods = Serialization.reader(Pod.class);
+        Function<byte[], Pod> pods = ClientSerialization.reader(Pod.class);
         SharedValues shared = new SharedValues();
         return json -> NetworkPod.of(pods.apply(json))
                 .filter(pod -> !pod.node().equals(node))

@@ -9,7 +9,7 @@ import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BiConsumer;
-import org.nakhoda.client.meta.ConditionKind;
+import org.nakhoda.client.meta.ConditionAccessor;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -81,7 +81,7 @@ public final class NodeProblems {
     private static NodeCondition condition(String type, boolean holds, String reason, String message) {
         return new NodeConditionBuilder()
                 .withType(type)
-                .withStatus(holds ? ConditionKind.TRUE : ConditionKind.FALSE)
+                .withStatus(holds ? ConditionAccessor.TRUE : ConditionAccessor.FALSE)
                 .withReason(reason)
                 .withMessage(message)
                 .build();

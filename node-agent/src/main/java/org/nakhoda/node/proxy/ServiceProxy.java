@@ -30,8 +30,8 @@ import org.nakhoda.api.settings.IpRange;
 import org.nakhoda.api.settings.IpRange.Family;
 import org.nakhoda.api.settings.Settings;
 import org.nakhoda.client.event.EventRecorder;
-import org.nakhoda.client.informer.Change;
 import org.nakhoda.client.informer.Informer;
+import org.nakhoda.client.informer.InformerEvent;
 import org.nakhoda.client.informer.Informers;
 import org.nakhoda.client.queue.Backoff;
 import org.nakhoda.client.queue.ObjectName;
@@ -173,7 +173,7 @@ public final class ServiceProxy implements AutoCloseable {
         });
     }
 
-    private static ObjectName name(Change<? extends HasMetadata> change) {
+    private static ObjectName name(InformerEvent<? extends HasMetadata> change) {
         return ObjectName.of(change.latest());
     }
 

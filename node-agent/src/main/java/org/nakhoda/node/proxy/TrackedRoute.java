@@ -14,7 +14,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.nakhoda.api.net.IpAddress;
 import org.nakhoda.api.settings.IpRange.Family;
-import org.nakhoda.client.host.Command;
+import org.nakhoda.client.host.HostCommand;
 import org.nakhoda.node.firewall.Protocol;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -73,7 +73,7 @@ record TrackedRoute(IpAddress address, int port, IpAddress answering, int answer
 
     void forget(Family family, Protocol protocol) {
         try {
-            Command.run(deletion(family, protocol).toArray(String[]::new));
+            HostCommand.run(deletion(family, protocol).toArray(String[]::new));
         } catch (IOException e) {
             LOG.debug("{} has ended by itself: {}", this, e.getMessage());
         }

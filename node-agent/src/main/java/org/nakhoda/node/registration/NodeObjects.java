@@ -22,7 +22,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.nakhoda.api.quantity.ResourceList;
 import org.nakhoda.api.settings.NodeSettings;
-import org.nakhoda.client.meta.ConditionKind;
+import org.nakhoda.client.meta.ConditionAccessor;
 import org.nakhoda.client.meta.Timestamps;
 import org.nakhoda.node.cri.v1.Image;
 import org.nakhoda.node.cri.v1.RuntimeCondition;
@@ -44,7 +44,7 @@ final class NodeObjects {
     private static final Set<String> OWN_CONDITIONS = Stream.concat(
                     Stream.of(PressureKind.values()).map(PressureKind::type), Stream.of("Ready"))
             .collect(Collectors.toUnmodifiableSet());
-    private static final ConditionKind<NodeCondition> CONDITIONS = new ConditionKind<>(
+    private static final ConditionAccessor<NodeCondition> CONDITIONS = new ConditionAccessor<>(
             NodeCondition::getType,
             NodeCondition::getStatus,
             NodeCondition::getLastTransitionTime,
@@ -174,7 +174,7 @@ final class NodeObjects {
                     result,
                     condition(
                             problem.getType(),
-                            problem.getStatus().equals(ConditionKind.TRUE),
+                            problem.getStatus().equals(ConditionAccessor.TRUE),
                             problem.getReason(),
                             problem.getMessage(),
                             measured.now));
@@ -222,7 +222,7 @@ final class NodeObjects {
     private static NodeCondition condition(String type, boolean holds, String reason, String message, Instant now) {
         return new NodeConditionBuilder()
                 .withType(type)
-                .withStatus(holds ? ConditionKind.TRUE : ConditionKind.FALSE)
+                .withStatus(holds ? ConditionAccessor.TRUE : ConditionAccessor.FALSE)
                 .withReason(reason)
                 .withMessage(message)
                 .withLastHeartbeatTime(Timestamps.time(now))
@@ -248,15 +248,15 @@ final class NodeObjects {
     }
 
     static boolean isReady(NodeStatus status) {
-        return CONDITIONS.is(status.getConditions(), "Ready", ConditionKind.TRUE);
+        return CONDITIONS.is(status.getConditions(), "Ready", ConditionAccessor.TRUE);
     }
 
     /** The reasons of the events that tell of a change of pressure or readiness. */
     static List<String> news(NodeStatus before, NodeStatus after) {
         List<String> reasons = new ArrayList<>();
         for (PressureKind kind : PressureKind.values()) {
-            boolean holds = CONDITIONS.is(after.getConditions(), kind.type(), ConditionKind.TRUE);
-            if (holds != CONDITIONS.is(before.getConditions(), kind.type(), ConditionKind.TRUE)) {
+            boolean holds = CONDITIONS.is(after.getConditions(), kind.type(), ConditionAccessor.TRUE);
+            if (holds != CONDITIONS.is(before.getConditions(), kind.type(), ConditionAccessor.TRUE)) {
                 reasons.add("NodeHas" + kind.words(holds).reason());
             }
         }

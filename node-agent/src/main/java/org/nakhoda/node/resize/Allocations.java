@@ -13,7 +13,7 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.nakhoda.api.pod.QosClass;
 import org.nakhoda.api.quantity.ResourceList;
-import org.nakhoda.client.pod.PodNeeds;
+import org.nakhoda.client.pod.PodResourceRequirements;
 import org.nakhoda.node.equipment.Equipment;
 import org.nakhoda.node.spec.PodSpecs;
 
@@ -100,7 +100,8 @@ public final class Allocations {
                 .filter(one -> !Sizes.wantedBy(one.granted).areThoseOf(one.wanted))
                 .sorted(Comparator.comparing(Allocations::grows)
                         .thenComparing(one -> PodSpecs.priority(one.wanted), Comparator.reverseOrder())
-                        .thenComparing(one -> PodNeeds.of(one.wanted.getSpec()).qosClass() != QosClass.GUARANTEED))
+                        .thenComparing(one ->
+                                PodResourceRequirements.of(one.wanted.getSpec()).qosClass() != QosClass.GUARANTEED))
                 .toList();
         List<String> changed = new ArrayList<>();
         for (Allocation one : waiting) {
@@ -119,7 +120,7 @@ public final class Allocations {
     }
 
     private static ResourceList requests(Pod pod) {
-        return PodNeeds.of(pod.getSpec()).requests();
+        return PodResourceRequirements.of(pod.getSpec()).requests();
     }
 
     private static boolean grows(Allocation one) {

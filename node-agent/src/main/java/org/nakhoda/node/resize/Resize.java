@@ -20,9 +20,9 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.nakhoda.api.pod.Requirements;
-import org.nakhoda.client.meta.ConditionKind;
+import org.nakhoda.client.meta.ConditionAccessor;
 import org.nakhoda.client.meta.Timestamps;
-import org.nakhoda.client.pod.PodNeeds;
+import org.nakhoda.client.pod.PodResourceRequirements;
 import org.nakhoda.node.cgroup.PodCgroups;
 import org.nakhoda.node.cgroup.PodLimits;
 import org.nakhoda.node.container.LinuxResources;
@@ -145,7 +145,7 @@ public final class Resize {
     private void limit(Pod pod, PodLimits limits) throws IOException {
         means.cgroups.ensure(
                 pod.getMetadata().getUid(),
-                PodNeeds.of(pod.getSpec()).qosClass(),
+                PodResourceRequirements.of(pod.getSpec()).qosClass(),
                 means.allocations.withOwnProcessors(pod).isEmpty() ? limits : limits.unthrottled());
     }
 
@@ -156,7 +156,7 @@ public final class Resize {
         List<Container> changed = Sizes.containers(pod)
                 .filter(container -> !inForce.limits(container).equals(wanted.limits(container))
                         || !Sizes.amounts(inForce.byContainer().get(container.getName()))
-                                .equals(PodNeeds.requirements(container)))
+                                .equals(PodResourceRequirements.requirements(container)))
                 .sorted(Comparator.comparing(growth))
                 .toList();
         try {
@@ -204,7 +204,8 @@ public final class Resize {
             return Optional.empty();
         }
         long used = means.cgroups.workingSet(
-                pod.getMetadata().getUid(), PodNeeds.of(pod.getSpec()).qosClass());
+                pod.getMetadata().getUid(),
+                PodResourceRequirements.of(pod.getSpec()).qosClass());
         return used > limit ? Optional.of(belowUse("pod", limit, used)) : Optional.empty();
     }
 
@@ -245,7 +246,7 @@ public final class Resize {
         conditions.removeIf(one -> OwnConditions.PASSING.contains(one.getType()));
         BiFunction<String, Optional<String>, PodConditionBuilder> holding = (type, message) -> new PodConditionBuilder()
                 .withType(type)
-                .withStatus(ConditionKind.TRUE)
+                .withStatus(ConditionAccessor.TRUE)
                 .withMessage(message.orElse(null))
                 .withObservedGeneration(pod.getMetadata().getGeneration())
                 .withLastTransitionTime(status.getConditions().stream()

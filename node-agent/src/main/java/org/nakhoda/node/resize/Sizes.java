@@ -12,7 +12,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.nakhoda.api.pod.Requirements;
 import org.nakhoda.api.quantity.ResourceList;
-import org.nakhoda.client.pod.Amounts;
+import org.nakhoda.client.pod.ResourceQuantities;
 
 /** Requests and limits of a pod's containers, by name, and those of the pod itself, which may be empty. */
 record Sizes(Map<String, ResourceRequirements> byContainer, ResourceRequirements ofPod) {
@@ -61,7 +61,7 @@ record Sizes(Map<String, ResourceRequirements> byContainer, ResourceRequirements
 
     /** In amounts: 1 and 1000m are the same. */
     static Requirements amounts(ResourceRequirements size) {
-        return new Requirements(Amounts.of(size.getRequests()), Amounts.of(size.getLimits()));
+        return new Requirements(ResourceQuantities.of(size.getRequests()), ResourceQuantities.of(size.getLimits()));
     }
 
     boolean areThoseOf(Pod pod) {

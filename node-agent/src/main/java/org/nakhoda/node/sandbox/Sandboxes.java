@@ -6,7 +6,7 @@ import io.fabric8.kubernetes.client.KubernetesClientException;
 import java.util.List;
 import java.util.Optional;
 import org.nakhoda.api.quantity.ResourceList;
-import org.nakhoda.client.pod.Amounts;
+import org.nakhoda.client.pod.ResourceQuantities;
 import org.nakhoda.node.cgroup.CpuUnits;
 import org.nakhoda.node.container.Confinement;
 import org.nakhoda.node.container.RuntimeNeeds;
@@ -119,7 +119,7 @@ public final class Sandboxes {
                         .putAllSysctls(Sysctls.of(pod)));
         if (!pod.getSpec().getOverhead().isEmpty()) {
             config.getLinuxBuilder()
-                    .setOverhead(overhead(Amounts.of(pod.getSpec().getOverhead())));
+                    .setOverhead(overhead(ResourceQuantities.of(pod.getSpec().getOverhead())));
         }
         if (!PodSpecs.hostNetwork(pod)) {
             config.setHostname(hostNames.hostname(pod));

@@ -6,7 +6,7 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.stream.Stream;
-import org.nakhoda.client.host.Command;
+import org.nakhoda.client.host.HostCommand;
 
 /**
  * The named pipes between containerd and a command that it runs in a container; it removes them when it is done with the
@@ -52,7 +52,7 @@ record ExecPipes(Path folder, String execId) {
 
     private static boolean succeeds(String... command) {
         try {
-            Command.run(command);
+            HostCommand.run(command);
             return true;
         } catch (IOException e) {
             return false;

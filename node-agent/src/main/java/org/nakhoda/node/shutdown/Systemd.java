@@ -1,7 +1,7 @@
 package org.nakhoda.node.shutdown;
 
 import java.io.IOException;
-import org.nakhoda.client.host.Command;
+import org.nakhoda.client.host.HostCommand;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -13,7 +13,7 @@ final class Systemd {
 
     static boolean isStopping() {
         try {
-            return Command.run("systemctl", "show", "--property=SystemState", "--value")
+            return HostCommand.run("systemctl", "show", "--property=SystemState", "--value")
                     .strip()
                     .equals("stopping");
         } catch (IOException e) {

@@ -3,8 +3,8 @@ package org.nakhoda.node.source;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodBuilder;
 import java.util.Optional;
-import org.nakhoda.client.informer.Change;
 import org.nakhoda.client.informer.Informer;
+import org.nakhoda.client.informer.InformerEvent;
 import org.nakhoda.client.queue.ObjectName;
 import org.nakhoda.node.pod.PodWorkers;
 import org.nakhoda.node.spec.PodSpecs;
@@ -24,7 +24,7 @@ public final class ApiPods {
         informer.onChange(this::changed);
     }
 
-    private void changed(Change<Pod> change) {
+    private void changed(InformerEvent<Pod> change) {
         // whoever changes or removes a mirror sees it put right by the pod that it shows
         Optional.ofNullable(PodSpecs.annotations(change.latest()).get(PodSpecs.CONFIG_MIRROR))
                 .ifPresent(workers::wake);

@@ -15,8 +15,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.nakhoda.api.pod.Requirements;
 import org.nakhoda.api.quantity.ResourceList;
-import org.nakhoda.client.pod.Amounts;
-import org.nakhoda.client.pod.PodNeeds;
+import org.nakhoda.client.pod.PodResourceRequirements;
+import org.nakhoda.client.pod.ResourceQuantities;
 
 /** The downward API: what a container may be told about its own pod, in variables and files. */
 public final class FieldValues {
@@ -88,12 +88,12 @@ public final class FieldValues {
             throw new IllegalArgumentException("unsupported container resource: " + selector.getResource());
         }
         boolean limit = path[0].equals("limits");
-        Requirements asked = PodNeeds.requirements(container);
+        Requirements asked = PodResourceRequirements.requirements(container);
         ResourceList stated = limit ? limits(pod, asked, allocatable) : asked.requests();
         BigDecimal amount = stated.get(path[1]).amount();
         BigDecimal divisor = selector.getDivisor() == null
                 ? BigDecimal.ZERO
-                : Amounts.of(selector.getDivisor()).amount();
+                : ResourceQuantities.of(selector.getDivisor()).amount();
         if (divisor.signum() == 0) {
             divisor = BigDecimal.ONE;
         }
@@ -101,8 +101,10 @@ public final class FieldValues {
     }
 
     private static ResourceList limits(Pod pod, Requirements asked, Map<String, Quantity> allocatable) {
-        return Amounts.of(allocatable)
-                .with(PodNeeds.requirements(pod.getSpec()).limits().positive())
+        return ResourceQuantities.of(allocatable)
+                .with(PodResourceRequirements.requirements(pod.getSpec())
+                        .limits()
+                        .positive())
                 .with(asked.limits().positive());
     }
 }

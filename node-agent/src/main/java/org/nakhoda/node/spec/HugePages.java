@@ -5,7 +5,7 @@ import java.util.Collection;
 import java.util.List;
 import org.nakhoda.api.quantity.Quantity;
 import org.nakhoda.api.quantity.ResourceList;
-import org.nakhoda.client.pod.PodNeeds;
+import org.nakhoda.client.pod.PodResourceRequirements;
 
 /** One size of huge pages, under its three names: the resource {@code hugepages-2Mi}, the medium {@code HugePages-2Mi}, the kernel's {@code 2MB}. */
 public record HugePages(long pageBytes) {
@@ -34,7 +34,8 @@ public record HugePages(long pageBytes) {
 
     /** Those of the machine's sizes that a pod has asked for. */
     public static List<HugePages> of(Pod pod, Collection<HugePages> sizes) {
-        ResourceList asked = PodNeeds.of(pod.getSpec()).requests().positive();
+        ResourceList asked =
+                PodResourceRequirements.of(pod.getSpec()).requests().positive();
         return sizes.stream().filter(size -> asked.has(size.resource())).toList();
     }
 }

@@ -19,8 +19,8 @@ import java.util.stream.Stream;
 import java.util.zip.CRC32;
 import org.nakhoda.api.pod.Requirements;
 import org.nakhoda.client.meta.Timestamps;
-import org.nakhoda.client.pod.Containers;
-import org.nakhoda.client.pod.PodNeeds;
+import org.nakhoda.client.pod.PodContainers;
+import org.nakhoda.client.pod.PodResourceRequirements;
 
 /** Questions to a pod's specification. */
 public final class PodSpecs {
@@ -81,7 +81,7 @@ public final class PodSpecs {
 
     /** An init container that goes on running beside the main containers. */
     public static boolean isSidecar(Container initContainer) {
-        return Containers.isSidecar(initContainer);
+        return PodContainers.isSidecar(initContainer);
     }
 
     public static List<Container> sidecars(Pod pod) {
@@ -161,7 +161,7 @@ public final class PodSpecs {
 
     /** The requests and limits whose change, by the container's own policy, makes it anew. */
     public static String fixedSize(Container container) {
-        Requirements size = PodNeeds.requirements(container);
+        Requirements size = PodResourceRequirements.requirements(container);
         return fixedResources(container)
                 .map(name -> name + "=" + size.requests().get(name).milliValue() + ".."
                         + size.limits().get(name).milliValue())
@@ -171,10 +171,12 @@ public final class PodSpecs {
     /** The same of the pod's own limits, which hold for a container that has none. */
     public static String fixedPodLimits(Pod pod, Container container) {
         return fixedResources(container)
-                .filter(name ->
-                        PodNeeds.requirements(container).limits().get(name).isZero())
+                .filter(name -> PodResourceRequirements.requirements(container)
+                        .limits()
+                        .get(name)
+                        .isZero())
                 .map(name -> name + "="
-                        + PodNeeds.requirements(pod.getSpec())
+                        + PodResourceRequirements.requirements(pod.getSpec())
                                 .limits()
                                 .get(name)
                                 .milliValue())

@@ -10,7 +10,7 @@ import java.time.InstantSource;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
-import org.nakhoda.client.host.Command;
+import org.nakhoda.client.host.HostCommand;
 
 /** How full the file systems are. Inodes take a process to count, so they are asked for once a minute at most. */
 final class Disks {
@@ -71,7 +71,7 @@ final class Disks {
     /** None where the file system does not count them. */
     private static Inodes count(Path place, Instant now) {
         try {
-            String[] counts = Command.run("stat", "--file-system", "--format=%c %d", place.toString())
+            String[] counts = HostCommand.run("stat", "--file-system", "--format=%c %d", place.toString())
                     .strip()
                     .split(" ");
             return new Inodes(Long.parseLong(counts[0]), Long.parseLong(counts[1]), now);

@@ -11,7 +11,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import org.nakhoda.api.settings.NodeSettings.Signal;
-import org.nakhoda.client.pod.PodNeeds;
+import org.nakhoda.client.pod.PodResourceRequirements;
 import org.nakhoda.node.cgroup.GroupReader;
 import org.nakhoda.node.cgroup.GroupUsage;
 import org.nakhoda.node.cgroup.PodCgroups;
@@ -133,8 +133,8 @@ public final class PressureMeter {
                 inodes += use.inodes();
             }
         }
-        Optional<GroupUsage> whole = groups.usage(
-                names.group(identity.uid(), PodNeeds.of(pod.getSpec()).qosClass()));
+        Optional<GroupUsage> whole = groups.usage(names.group(
+                identity.uid(), PodResourceRequirements.of(pod.getSpec()).qosClass()));
         return new PodUse(
                 pod,
                 whole.map(usage -> usage.memory().workingSet()).orElse(0L),

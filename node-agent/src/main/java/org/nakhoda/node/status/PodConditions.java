@@ -8,7 +8,7 @@ import io.fabric8.kubernetes.api.model.PodConditionBuilder;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import org.nakhoda.client.meta.ConditionKind;
+import org.nakhoda.client.meta.ConditionAccessor;
 import org.nakhoda.client.meta.Timestamps;
 import org.nakhoda.node.runtime.Round;
 import org.nakhoda.node.spec.PodSpecs;
@@ -16,7 +16,7 @@ import org.nakhoda.node.spec.RestartRules;
 
 /** The conditions of a pod that its node is responsible for. Others are left as they are. */
 final class PodConditions {
-    private static final ConditionKind<PodCondition> KIND = new ConditionKind<>(
+    private static final ConditionAccessor<PodCondition> KIND = new ConditionAccessor<>(
             PodCondition::getType,
             PodCondition::getStatus,
             PodCondition::getLastTransitionTime,
@@ -103,7 +103,7 @@ final class PodConditions {
         boolean mainHasRun = main.stream()
                 .anyMatch(s -> s.getState().getRunning() != null || s.getState().getTerminated() != null);
         boolean inAFormerRound = RestartRules.mayRestartAll(facts.pod())
-                && KIND.is(present, OwnConditions.INITIALIZED, ConditionKind.TRUE);
+                && KIND.is(present, OwnConditions.INITIALIZED, ConditionAccessor.TRUE);
         if (incomplete.isEmpty() || inAFormerRound || (mainHasRun && !facts.terminal())) {
             return condition(OwnConditions.INITIALIZED, true, null, null);
         }
@@ -146,7 +146,7 @@ final class PodConditions {
         List<String> missing = new ArrayList<>();
         if (facts.pod().getSpec().getReadinessGates() != null) {
             facts.pod().getSpec().getReadinessGates().forEach(gate -> {
-                if (!KIND.is(present, gate.getConditionType(), ConditionKind.TRUE)) {
+                if (!KIND.is(present, gate.getConditionType(), ConditionAccessor.TRUE)) {
                     missing.add(gate.getConditionType());
                 }
             });
@@ -163,7 +163,7 @@ final class PodConditions {
     private PodCondition condition(String type, boolean status, String reason, String message) {
         return new PodConditionBuilder()
                 .withType(type)
-                .withStatus(status ? ConditionKind.TRUE : ConditionKind.FALSE)
+                .withStatus(status ? ConditionAccessor.TRUE : ConditionAccessor.FALSE)
                 .withReason(reason)
                 .withMessage(message)
                 .withLastTransitionTime(Timestamps.time(facts.now()))

@@ -8,7 +8,7 @@ import io.fabric8.kubernetes.api.model.PodStatus;
 import io.fabric8.kubernetes.api.model.PodStatusBuilder;
 import java.util.List;
 import org.nakhoda.client.meta.Timestamps;
-import org.nakhoda.client.pod.PodNeeds;
+import org.nakhoda.client.pod.PodResourceRequirements;
 
 /** Computes a pod's status. Pure. */
 public final class PodStatuses {
@@ -63,7 +63,7 @@ public final class PodStatuses {
 
     private static String qosClass(Pod pod, PodStatus before) {
         return before.getQosClass() == null
-                ? PodNeeds.of(pod.getSpec()).qosClass().text()
+                ? PodResourceRequirements.of(pod.getSpec()).qosClass().text()
                 : before.getQosClass();
     }
 }

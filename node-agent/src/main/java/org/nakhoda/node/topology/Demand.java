@@ -6,8 +6,8 @@ import java.util.List;
 import java.util.function.Function;
 import org.nakhoda.api.pod.QosClass;
 import org.nakhoda.api.pod.Requirements;
-import org.nakhoda.client.pod.Containers;
-import org.nakhoda.client.pod.PodNeeds;
+import org.nakhoda.client.pod.PodContainers;
+import org.nakhoda.client.pod.PodResourceRequirements;
 import org.nakhoda.node.spec.PodSpecs;
 
 /**
@@ -30,14 +30,16 @@ public record Demand(String uid, String container, boolean passing, String resou
 
     /** Whether a pod's containers may get processors and memory of their own. Those that share their pod's resources do not. */
     public static boolean isGuaranteed(Pod pod) {
-        return PodNeeds.of(pod.getSpec()).qosClass() == QosClass.GUARANTEED
-                && PodNeeds.requirements(pod.getSpec()).equals(Requirements.NONE);
+        return PodResourceRequirements.of(pod.getSpec()).qosClass() == QosClass.GUARANTEED
+                && PodResourceRequirements.requirements(pod.getSpec()).equals(Requirements.NONE);
     }
 
     /** Whether a Guaranteed pod would have other amounts of a resource. */
     public static boolean changes(String resource, Pod granted, Pod wanted) {
-        Function<Pod, List<?>> requests = pod -> Containers.lasting(pod.getSpec())
-                .map(container -> PodNeeds.requirements(container).requests().get(resource))
+        Function<Pod, List<?>> requests = pod -> PodContainers.lasting(pod.getSpec())
+                .map(container -> PodResourceRequirements.requirements(container)
+                        .requests()
+                        .get(resource))
                 .toList();
         return isGuaranteed(granted) && !requests.apply(granted).equals(requests.apply(wanted));
     }

@@ -8,9 +8,9 @@ import io.fabric8.kubernetes.api.model.Volume;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
-import org.nakhoda.client.meta.Owners;
-import org.nakhoda.client.volume.PodClaims;
-import org.nakhoda.client.volume.VolumeMatch;
+import org.nakhoda.client.meta.OwnerReferences;
+import org.nakhoda.client.volume.PodVolumeClaims;
+import org.nakhoda.client.volume.VolumeMatcher;
 import org.nakhoda.node.objects.ClusterObjects;
 
 /** The claim that a pod's volume names, with the PersistentVolume behind it. */
@@ -18,7 +18,7 @@ public record BoundClaim(PersistentVolumeClaim claim, PersistentVolume volume) {
     /** Empty for a volume of another type. */
     public static Optional<String> nameIn(Pod pod, Volume volume) {
         return volume.getEphemeral() != null
-                ? Optional.of(PodClaims.ephemeralName(pod, volume))
+                ? Optional.of(PodVolumeClaims.ephemeralName(pod, volume))
                 : Optional.ofNullable(volume.getPersistentVolumeClaim()).map(source -> source.getClaimName());
     }
 
@@ -31,22 +31,22 @@ public record BoundClaim(PersistentVolumeClaim claim, PersistentVolume volume) {
         String name = nameIn(pod, volume).orElseThrow();
         PersistentVolumeClaim claim = objects.claim(pod.getMetadata().getNamespace(), name)
                 .orElseThrow(() -> new VolumeException("persistentvolumeclaim \"" + name + "\" not found"));
-        if (volume.getEphemeral() != null && !Owners.isControlledBy(claim, pod)) {
+        if (volume.getEphemeral() != null && !OwnerReferences.isControlledBy(claim, pod)) {
             throw new VolumeException("persistentvolumeclaim \"" + name + "\" was not made for this pod");
         }
-        if (!VolumeMatch.isBound(claim)) {
+        if (!VolumeMatcher.isBound(claim)) {
             throw new VolumeException("persistentvolumeclaim \"" + name + "\" is not bound");
         }
         String named = "persistentvolume \"" + claim.getSpec().getVolumeName() + "\"";
         PersistentVolume persistent = objects.volume(claim.getSpec().getVolumeName())
                 .orElseThrow(() -> new VolumeException(named + " not found"));
-        if (!VolumeMatch.isReservedFor(persistent, claim)) {
+        if (!VolumeMatcher.isReservedFor(persistent, claim)) {
             throw new VolumeException(named + " is bound to another claim");
         }
         if (persistent.getSpec().getNodeAffinity() != null) {
             Node here = node.get().orElseThrow(() -> new VolumeException("this node is not registered yet"));
             Map<String, String> labels = here.getMetadata().getLabels();
-            if (!VolumeMatch.isReachable(
+            if (!VolumeMatcher.isReachable(
                     persistent, here.getMetadata().getName(), labels == null ? Map.of() : labels)) {
                 throw new VolumeException(named + " is not on this node");
             }

@@ -9,13 +9,13 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.locks.ReentrantLock;
-import org.nakhoda.client.volume.NodeDirectory;
+import org.nakhoda.client.volume.DirectoryVolume;
 import org.nakhoda.client.write.MergePatch;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Removes the directories of volumes that were given up, as {@link NodeDirectory} says. What fails or is interrupted is done again
+ * Removes the directories of volumes that were given up, as {@link DirectoryVolume} says. What fails or is interrupted is done again
  * when the node is seen next, which is never long.
  */
 public final class DirectoryRemovals {
@@ -36,8 +36,8 @@ public final class DirectoryRemovals {
         return annotations == null
                 ? List.of()
                 : annotations.entrySet().stream()
-                        .filter(entry -> NodeDirectory.REMOVE.equals(entry.getValue()))
-                        .flatMap(entry -> NodeDirectory.annotated(entry.getKey()).stream())
+                        .filter(entry -> DirectoryVolume.REMOVE.equals(entry.getValue()))
+                        .flatMap(entry -> DirectoryVolume.annotated(entry.getKey()).stream())
                         .sorted()
                         .toList();
     }
@@ -57,9 +57,9 @@ public final class DirectoryRemovals {
                 latest = MergePatch.of(latest)
                         .ifUnchanged()
                         .metadata(metadata -> metadata.putObject("annotations")
-                                .put(NodeDirectory.annotation(uid), NodeDirectory.REMOVED))
+                                .put(DirectoryVolume.annotation(uid), DirectoryVolume.REMOVED))
                         .send(client);
-                LOG.info("the directory of volume {} is removed", NodeDirectory.volumeName(uid));
+                LOG.info("the directory of volume {} is removed", DirectoryVolume.volumeName(uid));
             }
         } catch (KubernetesClientException e) {
             LOG.debug("Could not tell that directories of volumes are removed, to be tried again: {}", e.toString());
@@ -73,14 +73,14 @@ public final class DirectoryRemovals {
         Path directory = files.persistent(claimUid);
         try {
             if (files.isClaimedByAPod(directory)) {
-                LOG.debug("Volume {} is still used by a pod on this node", NodeDirectory.volumeName(claimUid));
+                LOG.debug("Volume {} is still used by a pod on this node", DirectoryVolume.volumeName(claimUid));
                 return false;
             }
             Trees.delete(directory);
             Files.deleteIfExists(files.createdMarker(claimUid));
             return true;
         } catch (IOException e) {
-            LOG.warn("Failed to remove volume {}, retrying: {}", NodeDirectory.volumeName(claimUid), e.getMessage());
+            LOG.warn("Failed to remove volume {}, retrying: {}", DirectoryVolume.volumeName(claimUid), e.getMessage());
             return false;
         }
     }

@@ -8,7 +8,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import org.nakhoda.client.host.Mount;
-import org.nakhoda.client.pod.Amounts;
+import org.nakhoda.client.pod.ResourceQuantities;
 import org.nakhoda.node.cgroup.PodLimits;
 import org.nakhoda.node.machine.Machine;
 import org.nakhoda.node.spec.HugePages;
@@ -73,7 +73,7 @@ public final class EmptyDirs {
     private static long memory(Pod pod, EmptyDirVolumeSource source) {
         long own = source.getSizeLimit() == null
                 ? 0
-                : Amounts.of(source.getSizeLimit()).value();
+                : ResourceQuantities.of(source.getSizeLimit()).value();
         long ofPod = PodLimits.of(pod).memoryBytes();
         return own == 0 || ofPod == 0 ? Math.max(own, ofPod) : Math.min(own, ofPod);
     }

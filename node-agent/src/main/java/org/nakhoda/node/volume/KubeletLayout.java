@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Stream;
-import org.nakhoda.client.host.Command;
+import org.nakhoda.client.host.HostCommand;
 
 /**
  * Shows pods' volumes where the kubelet has them, at {@code pods/UID/volumes/kubernetes.io~PLUGIN/NAME}, because backup tools and
@@ -69,7 +69,7 @@ public final class KubeletLayout {
         Path target = volumes(uid).resolve(plugin.directory()).resolve(PodFiles.segment(name));
         if (!Files.isSameFile(Files.createDirectories(target), source)) {
             // As a slave, so that unmounting it never unmounts something in the source.
-            Command.run("mount", "--bind", "--make-slave", source.toString(), target.toString());
+            HostCommand.run("mount", "--bind", "--make-slave", source.toString(), target.toString());
         }
     }
 

@@ -4,7 +4,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import org.nakhoda.client.host.Command;
+import org.nakhoda.client.host.HostCommand;
 import org.nakhoda.client.host.Mount;
 import org.nakhoda.node.spec.HugePages;
 
@@ -25,14 +25,15 @@ public final class Mounts {
         synchronized (MOUNTING) {
             if (!Mount.isAt(target.toRealPath())) {
                 String options = "nodev,mode=0700" + (sizeBytes > 0 ? ",size=" + sizeBytes : "");
-                Command.run("mount", "-t", "tmpfs", "-o", options, "tmpfs", target.toString());
+                HostCommand.run("mount", "-t", "tmpfs", "-o", options, "tmpfs", target.toString());
             }
         }
     }
 
     /** Only for a folder that is one pod's. */
     static void hugePages(Path target, HugePages size) throws IOException {
-        Command.run("mount", "-t", "hugetlbfs", "-o", "nodev,pagesize=" + size.pageBytes(), "nodev", target.toString());
+        HostCommand.run(
+                "mount", "-t", "hugetlbfs", "-o", "nodev,pagesize=" + size.pageBytes(), "nodev", target.toString());
     }
 
     /** Unmounts the folder and whatever is mounted below it, the last mounted first. */
@@ -41,7 +42,7 @@ public final class Mounts {
         List<Path> mounts =
                 Mount.pointsUnder(!Mount.isAt(folder) && Files.exists(folder) ? folder.toRealPath() : folder);
         for (int i = mounts.size() - 1; i >= 0; i--) {
-            Command.run("umount", "--lazy", mounts.get(i).toString());
+            HostCommand.run("umount", "--lazy", mounts.get(i).toString());
         }
     }
 }

@@ -4,7 +4,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.BasicFileAttributes;
-import org.nakhoda.client.host.Command;
+import org.nakhoda.client.host.HostCommand;
 
 /** Parts of a volume that are mounted instead of the whole. */
 public final class SubPaths {
@@ -70,7 +70,7 @@ public final class SubPaths {
             Path pin =
                     Files.isDirectory(part) ? Files.createTempDirectory(pins, "") : Files.createTempFile(pins, "", "");
             // as a slave, so that unmounting it takes nothing from the volume
-            Command.run("mount", "--rbind", "--make-rslave", part.toString(), pin.toString());
+            HostCommand.run("mount", "--rbind", "--make-rslave", part.toString(), pin.toString());
             Object mounted =
                     Files.readAttributes(pin, BasicFileAttributes.class).fileKey();
             try (HeldFolder held = HeldFolder.of(root)) {

@@ -6,7 +6,7 @@ import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import org.nakhoda.client.host.Command;
+import org.nakhoda.client.host.HostCommand;
 import org.nakhoda.client.host.Mount;
 
 /** Folders with everything in them. */
@@ -36,7 +36,7 @@ public final class Trees {
         }
         // rm prints a line for each file that it cannot delete, so only the end is kept.
         String errors =
-                Command.run(TIMEOUT, "", "sh", "-c", "rm -rf -- \"$1\" 2>&1 | tail -c 500", "sh", root.toString());
+                HostCommand.run(TIMEOUT, "", "sh", "-c", "rm -rf -- \"$1\" 2>&1 | tail -c 500", "sh", root.toString());
         if (Files.exists(root, LinkOption.NOFOLLOW_LINKS)) {
             throw new IOException(root + " is not deleted: " + errors.strip());
         }

@@ -7,8 +7,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.List;
-import org.nakhoda.client.volume.PodClaims;
-import org.nakhoda.client.volume.VolumeMarks;
+import org.nakhoda.client.volume.PodVolumeClaims;
+import org.nakhoda.client.volume.VolumeAnnotations;
 import org.nakhoda.node.objects.ClusterObjects;
 
 /**
@@ -23,16 +23,16 @@ public final class VolumeGroups {
     /** Once for each pod, after its claims are bound. As in Kubernetes, a value that is no group ID is ignored. */
     static void save(Pod pod, PodFiles files, ClusterObjects objects) throws IOException {
         Path file = files.volumeGroups(pod.getMetadata().getUid());
-        if (PodClaims.of(pod).isEmpty() || Files.exists(file)) {
+        if (PodVolumeClaims.of(pod).isEmpty() || Files.exists(file)) {
             return;
         }
         List<String> groups;
         try {
-            groups = PodClaims.of(pod).stream()
+            groups = PodVolumeClaims.of(pod).stream()
                     .flatMap(use ->
                             objects.claim(use.claim().namespace(), use.claim().name()).stream())
                     .flatMap(claim -> objects.volume(claim.getSpec().getVolumeName()).stream())
-                    .map(volume -> VolumeMarks.of(volume, ANNOTATION))
+                    .map(volume -> VolumeAnnotations.of(volume, ANNOTATION))
                     .filter(text -> text.matches("[0-9]{1,10}") && Long.parseLong(text) <= Integer.MAX_VALUE)
                     .distinct()
                     .toList();

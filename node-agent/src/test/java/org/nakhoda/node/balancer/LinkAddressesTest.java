@@ -10,7 +10,7 @@ import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.nakhoda.client.host.Command;
+import org.nakhoda.client.host.HostCommand;
 
 /** Two nodes and a router on one link, all of them network namespaces of the test's own. */
 class LinkAddressesTest {
@@ -21,7 +21,7 @@ class LinkAddressesTest {
     void build() throws IOException {
         assumeTrue("root".equals(System.getProperty("user.name")), "network namespaces need root");
         for (String name : List.of("link", "router", "node1", "node2")) {
-            Command.run("ip", "netns", "add", prefix + name);
+            HostCommand.run("ip", "netns", "add", prefix + name);
             in(name, "ip", "link", "set", "lo", "up");
         }
         in("link", "ip", "link", "add", "bridge", "type", "bridge");
@@ -35,13 +35,13 @@ class LinkAddressesTest {
     void remove() throws IOException {
         if ("root".equals(System.getProperty("user.name"))) {
             for (String name : List.of("link", "router", "node1", "node2")) {
-                Command.run("ip", "netns", "delete", prefix + name);
+                HostCommand.run("ip", "netns", "delete", prefix + name);
             }
         }
     }
 
     private void join(String name, String address) throws IOException {
-        Command.run(
+        HostCommand.run(
                 "ip",
                 "link",
                 "add",
@@ -102,6 +102,6 @@ class LinkAddressesTest {
     private String in(String name, String... command) throws IOException {
         List<String> all = new ArrayList<>(List.of("ip", "netns", "exec", prefix + name));
         all.addAll(List.of(command));
-        return Command.run(all.toArray(String[]::new));
+        return HostCommand.run(all.toArray(String[]::new));
     }
 }

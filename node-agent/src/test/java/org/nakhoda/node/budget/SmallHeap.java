@@ -5,7 +5,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import org.nakhoda.client.host.Command;
+import org.nakhoda.client.host.HostCommand;
 
 /** Runs a test's {@code main} in a process with the agent's default heap. */
 public final class SmallHeap {
@@ -26,6 +26,6 @@ public final class SmallHeap {
                 "-cp",
                 System.getProperty("surefire.test.class.path", System.getProperty("java.class.path")),
                 main.getName()));
-        return Command.run(Duration.ofMinutes(10), "", command.toArray(String[]::new));
+        return HostCommand.run(Duration.ofMinutes(10), "", command.toArray(String[]::new));
     }
 }

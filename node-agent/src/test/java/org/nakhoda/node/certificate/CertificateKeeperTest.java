@@ -33,11 +33,11 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.nakhoda.client.certificate.CertificateFiles;
-import org.nakhoda.client.certificate.CertificateOrder;
+import org.nakhoda.client.certificate.CertificateRequestWithKey;
 import org.nakhoda.client.certificate.NodeCertificate;
-import org.nakhoda.client.connect.ApiServers;
-import org.nakhoda.client.connect.ClientIdentity;
-import org.nakhoda.client.connect.Connection;
+import org.nakhoda.client.connect.ApiServerSelector;
+import org.nakhoda.client.connect.ClientCertificateReloader;
+import org.nakhoda.client.connect.ClientConfiguration;
 import org.nakhoda.node.certificate.CertificateKeeper.Kept;
 
 /** A node that lives through the lives of its certificates. */
@@ -128,7 +128,8 @@ class CertificateKeeperTest {
 
         serving("10.0.0.7")
                 .files()
-                .replace(CertificateOrder.of(NodeCertificate.SERVING, "worker-1", List.of("worker-1", "10.0.0.7"))
+                .replace(CertificateRequestWithKey.of(
+                                NodeCertificate.SERVING, "worker-1", List.of("worker-1", "10.0.0.7"))
                         .place(authority, Duration.ofMinutes(1)));
         keeper.attend(serving("10.0.0.7"));
 
@@ -153,7 +154,7 @@ class CertificateKeeperTest {
     @Test
     void theApiServerKnowsTheNodeByTheNewCertificateWithoutARestart() throws Exception {
         HttpsServer server = serverThatTellsTheClientsSerial();
-        ClientIdentity identity = new ClientIdentity();
+        ClientCertificateReloader identity = new ClientCertificateReloader();
         CertificateFiles files = new CertificateFiles(folder, "kubelet-client");
         Kept client =
                 new Kept(NodeCertificate.CLIENT, files, List.of(), CertificateKeeper.Issuer.ANY, identity::changed);
@@ -163,8 +164,8 @@ class CertificateKeeperTest {
         keeper().attend(client);
         URI uri = URI.create("https://127.0.0.1:" + server.getAddress().getPort());
         Path trusted = Files.writeString(folder.resolve("ca.crt"), SmallAuthority.pem(authority.certificate));
-        try (KubernetesClient api = Connection.byCertificate(uri, trusted, files.certificate(), files.key())
-                .withServers(new ApiServers(uri, clock), identity)
+        try (KubernetesClient api = ClientConfiguration.byCertificate(uri, trusted, files.certificate(), files.key())
+                .withServers(new ApiServerSelector(uri, clock), identity)
                 .open()) {
             assertThat(shown(api)).isEqualTo(serial(files));
             String first = serial(files);

@@ -27,12 +27,12 @@ import org.bouncycastle.pkcs.PKCS10CertificationRequest;
 import org.bouncycastle.pkcs.jcajce.JcaPKCS10CertificationRequest;
 import org.bouncycastle.util.io.pem.PemObject;
 import org.bouncycastle.util.io.pem.PemWriter;
-import org.nakhoda.client.certificate.CertificateOrder;
+import org.nakhoda.client.certificate.CertificateRequestWithKey;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /** Signs every request at once, for a hundred days from now; or denies it. */
-final class SmallAuthority implements CertificateOrder.Requests {
+final class SmallAuthority implements CertificateRequestWithKey.Requests {
     static final Duration LIFE = Duration.ofDays(100);
 
     private final InstantSource clock;

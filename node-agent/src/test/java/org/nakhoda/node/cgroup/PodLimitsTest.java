@@ -10,7 +10,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.nakhoda.api.pod.QosClass;
-import org.nakhoda.client.pod.PodNeeds;
+import org.nakhoda.client.pod.PodResourceRequirements;
 import org.nakhoda.node.spec.PodFixtures;
 
 class PodLimitsTest {
@@ -31,7 +31,7 @@ class PodLimitsTest {
             String requests, String limits, QosClass qos, long shares, long quota, long memory) {
         Pod pod = PodFixtures.pod(PodFixtures.using("a", requests, limits));
 
-        assertThat(PodNeeds.of(pod).qosClass()).isEqualTo(qos);
+        assertThat(PodResourceRequirements.of(pod).qosClass()).isEqualTo(qos);
         assertThat(PodLimits.of(pod)).isEqualTo(new PodLimits(shares, quota, memory));
     }
 

@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.nakhoda.api.json.Yaml;
-import org.nakhoda.client.connect.Serialization;
+import org.nakhoda.client.connect.ClientSerialization;
 import org.nakhoda.node.cri.v1.StatusResponse;
 import org.nakhoda.node.cri.v1.VersionResponse;
 import org.nakhoda.node.runtime.Abilities;
@@ -22,7 +22,7 @@ class ConfinementTest {
                 annotation == null ? "" : "container.apparmor.security.beta.kubernetes.io/c: " + annotation;
         String yaml = "{metadata: {annotations: {%s}}, spec: {containers: [{name: c, %s}], %s}}"
                 .formatted(annotations, Objects.toString(container, ""), Objects.toString(spec, ""));
-        return Serialization.lean().unmarshal(Yaml.parse(yaml).toString(), Pod.class);
+        return ClientSerialization.lean().unmarshal(Yaml.parse(yaml).toString(), Pod.class);
     }
 
     private static Abilities silent(String runtime, String release) {

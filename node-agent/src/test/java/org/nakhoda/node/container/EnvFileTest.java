@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.nakhoda.client.host.Command;
+import org.nakhoda.client.host.HostCommand;
 
 class EnvFileTest {
     private static final Pod POD = new PodBuilder()
@@ -95,7 +95,7 @@ class EnvFileTest {
     void links_are_followed_inside_the_volume() throws Exception {
         in("A='own'");
         Files.createSymbolicLink(Files.createDirectory(volume.resolve("deep")).resolve("link"), Path.of("../env"));
-        Command.run("ln", "-s", "./deep/", volume.resolve("short").toString());
+        HostCommand.run("ln", "-s", "./deep/", volume.resolve("short").toString());
 
         assertThat(from("/short/link", false)).contains("own");
     }
@@ -104,7 +104,7 @@ class EnvFileTest {
     void no_link_leads_out_of_it_whether_something_is_there_or_not() throws IOException {
         Files.createSymbolicLink(volume.resolve("absolute"), volume.resolveSibling("env"));
         Files.createSymbolicLink(volume.resolve("up"), Path.of(".."));
-        Command.run("ln", "-s", "up//", volume.resolve("slashed").toString());
+        HostCommand.run("ln", "-s", "up//", volume.resolve("slashed").toString());
 
         for (String path : List.of("absolute", "up/env", "up/missing", "../env", "slashed/env")) {
             assertThatThrownBy(() -> from(path, true)).as(path).hasMessageContaining("leads out of the volume");
@@ -113,7 +113,7 @@ class EnvFileTest {
 
     @Test
     void neither_a_pipe_nor_a_circle_nor_a_huge_file_holds_the_agent_up() throws IOException {
-        Command.run("mkfifo", volume.resolve("pipe").toString());
+        HostCommand.run("mkfifo", volume.resolve("pipe").toString());
         Files.createSymbolicLink(volume.resolve("circle"), Path.of("circle"));
         Files.write(volume.resolve("huge"), new byte[2 << 20]);
 

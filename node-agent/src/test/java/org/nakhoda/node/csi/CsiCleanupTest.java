@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
-import org.nakhoda.client.host.Command;
+import org.nakhoda.client.host.HostCommand;
 import org.nakhoda.client.host.Mount;
 import org.nakhoda.client.volume.CsiVolumeId;
 import org.nakhoda.node.csi.grpc.Done;
@@ -72,7 +72,7 @@ class CsiCleanupTest {
         Path file =
                 Files.writeString(Files.createDirectory(data.resolve("disk")).resolve("file"), "precious");
         Path mountPoint = Files.createDirectories(publication.target().resolve(where));
-        Command.run("mount", "--bind", file.getParent().toString(), mountPoint.toString());
+        HostCommand.run("mount", "--bind", file.getParent().toString(), mountPoint.toString());
         try {
             assertThat(publication.usable()).isEqualTo(where.isEmpty());
             askADriverThatKnowsNoVolume();

@@ -27,7 +27,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.nakhoda.api.json.Yaml;
-import org.nakhoda.client.connect.Serialization;
+import org.nakhoda.client.connect.ClientSerialization;
 import org.nakhoda.node.cri.v1.CDIDevice;
 import org.nakhoda.node.dra.v1.ClaimsRequest;
 import org.nakhoda.node.dra.v1.DRAPluginGrpc;
@@ -67,7 +67,8 @@ class ClaimedDevicesTest {
     private final ClaimApi api = new ClaimApi() {
         @Override
         public Optional<ResourceClaim> claim(String namespace, String name) {
-            return Optional.of(Serialization.lean().unmarshal(Yaml.parse(CLAIM).toString(), ResourceClaim.class));
+            return Optional.of(
+                    ClientSerialization.lean().unmarshal(Yaml.parse(CLAIM).toString(), ResourceClaim.class));
         }
 
         @Override

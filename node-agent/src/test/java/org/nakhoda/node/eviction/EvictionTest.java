@@ -19,7 +19,7 @@ import org.nakhoda.api.json.Yaml;
 import org.nakhoda.api.settings.NodeSettings;
 import org.nakhoda.api.settings.NodeSettings.Signal;
 import org.nakhoda.api.settings.Settings;
-import org.nakhoda.client.connect.Serialization;
+import org.nakhoda.client.connect.ClientSerialization;
 import org.nakhoda.node.registration.PressureKind;
 import org.nakhoda.node.spec.PodFixtures;
 import org.nakhoda.node.stats.Level;
@@ -41,7 +41,7 @@ class EvictionTest {
     private static Pod pod(String name, String resources, String more) {
         String yaml = "{metadata: {name: %s}, spec: {containers: [{name: c, resources: {%s}}], %s}}"
                 .formatted(name, resources, more);
-        return Serialization.lean().unmarshal(Yaml.parse(yaml).toString(), Pod.class);
+        return ClientSerialization.lean().unmarshal(Yaml.parse(yaml).toString(), Pod.class);
     }
 
     private static PodUse using(long mebibytes, String name, String request, int priority) {

@@ -10,7 +10,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.nakhoda.api.settings.IpRange;
-import org.nakhoda.client.host.Command;
+import org.nakhoda.client.host.HostCommand;
 
 class ForwardRulesTest {
     private static final List<IpRange> PODS =
@@ -23,7 +23,7 @@ class ForwardRulesTest {
     void createHost() throws IOException {
         host = new TestNamespace();
         rules = new ForwardRules(host.enter());
-        assumeTrue(Command.find("iptables").isPresent(), "iptables is not installed");
+        assumeTrue(HostCommand.find("iptables").isPresent(), "iptables is not installed");
     }
 
     @AfterEach
@@ -34,7 +34,7 @@ class ForwardRulesTest {
     }
 
     private List<String> run(String command) throws IOException {
-        return Command.run(Stream.concat(host.enter().stream(), Stream.of(command.split(" ")))
+        return HostCommand.run(Stream.concat(host.enter().stream(), Stream.of(command.split(" ")))
                         .toArray(String[]::new))
                 .lines()
                 .filter(line -> line.startsWith("-"))

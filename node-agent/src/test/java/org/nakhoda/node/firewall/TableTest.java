@@ -11,7 +11,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.nakhoda.client.host.Command;
+import org.nakhoda.client.host.HostCommand;
 import org.nakhoda.node.firewall.Table.Chain;
 import org.nakhoda.node.firewall.Table.Elements;
 
@@ -24,13 +24,13 @@ class TableTest {
     @BeforeEach
     void makeNamespace() throws IOException {
         assumeTrue("root".equals(System.getProperty("user.name")), "network namespaces need root");
-        Command.run("ip", "netns", "add", namespace);
+        HostCommand.run("ip", "netns", "add", namespace);
     }
 
     @AfterEach
     void removeNamespace() throws IOException {
         if ("root".equals(System.getProperty("user.name"))) {
-            Command.run("ip", "netns", "delete", namespace);
+            HostCommand.run("ip", "netns", "delete", namespace);
         }
     }
 
@@ -79,12 +79,12 @@ class TableTest {
     }
 
     private void load(String script) throws IOException {
-        Command.runWithInput(script, "ip", "netns", "exec", namespace, "nft", "-f", "-");
+        HostCommand.runWithInput(script, "ip", "netns", "exec", namespace, "nft", "-f", "-");
     }
 
     /** The table's, in an order that does not depend on how it came to be. */
     private List<String> words() throws IOException {
-        String table = Command.run("ip", "netns", "exec", namespace, "nft", "list", "ruleset");
+        String table = HostCommand.run("ip", "netns", "exec", namespace, "nft", "list", "ruleset");
         return table.replaceAll("[,{}]", " ")
                 .strip()
                 .lines()

@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.IOException;
 import java.util.List;
-import org.nakhoda.client.host.Command;
+import org.nakhoda.client.host.HostCommand;
 
 /** An empty network namespace. Creating one skips the test unless it runs as root. */
 public final class TestNamespace implements AutoCloseable {
@@ -12,7 +12,7 @@ public final class TestNamespace implements AutoCloseable {
 
     public TestNamespace() throws IOException {
         assumeTrue("root".equals(System.getProperty("user.name")), "network namespaces need root");
-        Command.run("ip", "netns", "add", name);
+        HostCommand.run("ip", "netns", "add", name);
     }
 
     /** The start of a command that runs inside. */
@@ -26,6 +26,6 @@ public final class TestNamespace implements AutoCloseable {
 
     @Override
     public void close() throws IOException {
-        Command.run("ip", "netns", "delete", name);
+        HostCommand.run("ip", "netns", "delete", name);
     }
 }

@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 import org.nakhoda.api.net.IpAddress;
 import org.nakhoda.api.net.IpPrefix;
 import org.nakhoda.api.settings.IpRange;
-import org.nakhoda.client.host.Command;
+import org.nakhoda.client.host.HostCommand;
 import org.nakhoda.node.budget.SmallHeap;
 import org.nakhoda.node.firewall.TestNamespace;
 
@@ -87,7 +87,7 @@ class NetworkRepairTest {
         }
 
         private static String shell(String script) throws IOException {
-            return Command.run("bash", "-ec", script);
+            return HostCommand.run("bash", "-ec", script);
         }
     }
 }

@@ -21,7 +21,7 @@ import org.nakhoda.api.net.IpAddress;
 import org.nakhoda.api.net.IpPrefix;
 import org.nakhoda.api.settings.IpRange;
 import org.nakhoda.api.settings.IpRange.Family;
-import org.nakhoda.client.host.Command;
+import org.nakhoda.client.host.HostCommand;
 import org.nakhoda.node.network.Bridge.Present;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ArrayNode;
@@ -50,7 +50,7 @@ class PodLinksTest {
     @AfterEach
     void removeNamespaces() throws IOException {
         for (String namespace : namespaces) {
-            Command.run("ip", "netns", "delete", namespace);
+            HostCommand.run("ip", "netns", "delete", namespace);
         }
     }
 
@@ -180,7 +180,7 @@ class PodLinksTest {
 
     private String namespace(String name) throws IOException {
         String namespace = prefix + namespaces.size() + "-" + name;
-        Command.run("ip", "netns", "add", namespace);
+        HostCommand.run("ip", "netns", "add", namespace);
         namespaces.add(namespace);
         return namespace;
     }
@@ -223,7 +223,7 @@ class PodLinksTest {
     }
 
     private static String cni(String command, String node, String pod, ObjectNode plugin) throws IOException {
-        return Command.runWithInput(
+        return HostCommand.runWithInput(
                 plugin.toString(),
                 "ip",
                 "netns",
@@ -245,12 +245,12 @@ class PodLinksTest {
     }
 
     private static void run(String namespace, List<String> commands) throws IOException {
-        Command.runWithInput(String.join("\n", commands) + "\n", "ip", "-n", namespace, "-batch", "-");
+        HostCommand.runWithInput(String.join("\n", commands) + "\n", "ip", "-n", namespace, "-batch", "-");
     }
 
     private static String inside(String namespace, String... command) throws IOException {
         List<String> all = new ArrayList<>(List.of("ip", "netns", "exec", namespace));
         all.addAll(List.of(command));
-        return Command.run(all.toArray(String[]::new));
+        return HostCommand.run(all.toArray(String[]::new));
     }
 }

@@ -11,7 +11,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.nakhoda.api.net.IpAddress;
 import org.nakhoda.api.settings.IpRange;
-import org.nakhoda.client.host.Command;
+import org.nakhoda.client.host.HostCommand;
 
 /** A node, as a network namespace of the test's own, that has an address and no default route. */
 class ServiceLinkTest {
@@ -20,14 +20,14 @@ class ServiceLinkTest {
     @BeforeEach
     void makeNode() throws IOException {
         assumeTrue("root".equals(System.getProperty("user.name")), "network namespaces need root");
-        Command.run("ip", "netns", "add", node);
+        HostCommand.run("ip", "netns", "add", node);
         ip("link set lo up", "link add uplink type bridge", "address add 192.0.2.10/24 dev uplink");
     }
 
     @AfterEach
     void removeNode() throws IOException {
         if ("root".equals(System.getProperty("user.name"))) {
-            Command.run("ip", "netns", "delete", node);
+            HostCommand.run("ip", "netns", "delete", node);
         }
     }
 
@@ -49,7 +49,7 @@ class ServiceLinkTest {
     private String ip(String... commands) throws IOException {
         List<String> printed = new ArrayList<>();
         for (String command : commands) {
-            printed.add(Command.run(("ip -n " + node + " " + command).split(" ")));
+            printed.add(HostCommand.run(("ip -n " + node + " " + command).split(" ")));
         }
         return String.join("", printed);
     }

@@ -9,7 +9,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
-import org.nakhoda.client.host.Command;
+import org.nakhoda.client.host.HostCommand;
 import org.nakhoda.node.firewall.Table;
 
 /**
@@ -48,7 +48,7 @@ final class PodNetwork implements AutoCloseable {
     /** @param addresses of both families, by the pod's name */
     PodNetwork(Map<String, List<String>> addresses) throws IOException {
         pods.putAll(addresses);
-        Command.run("ip", "netns", "add", node);
+        HostCommand.run("ip", "netns", "add", node);
         inside(node, "echo 1 > /proc/sys/net/ipv4/ip_forward; echo 1 > /proc/sys/net/ipv6/conf/all/forwarding");
         for (Map.Entry<String, List<String>> pod : pods.entrySet()) {
             link(namespace(pod.getKey()), pod.getValue().get(0), pod.getValue().get(1));
@@ -68,7 +68,7 @@ final class PodNetwork implements AutoCloseable {
 
     private void link(String pod, String ipv4, String ipv6) throws IOException {
         String port = "veth" + ipv4.substring(ipv4.lastIndexOf('.') + 1);
-        Command.run("ip", "netns", "add", pod);
+        HostCommand.run("ip", "netns", "add", pod);
         inside(
                 node,
                 "set -e; ip link add " + port + " type veth peer eth0 netns " + pod,
@@ -87,11 +87,11 @@ final class PodNetwork implements AutoCloseable {
     }
 
     private static String inside(String namespace, String... lines) throws IOException {
-        return Command.run("ip", "netns", "exec", namespace, "bash", "-c", String.join("\n", lines));
+        return HostCommand.run("ip", "netns", "exec", namespace, "bash", "-c", String.join("\n", lines));
     }
 
     private void load(String script) throws IOException {
-        Command.runWithInput(script, "ip", "netns", "exec", node, "nft", "-f", "-");
+        HostCommand.runWithInput(script, "ip", "netns", "exec", node, "nft", "-f", "-");
     }
 
     void apply(Table table) throws IOException {
@@ -203,8 +203,8 @@ final class PodNetwork implements AutoCloseable {
     @Override
     public void close() throws IOException {
         for (String pod : pods.keySet()) {
-            Command.run("ip", "netns", "delete", namespace(pod));
+            HostCommand.run("ip", "netns", "delete", namespace(pod));
         }
-        Command.run("ip", "netns", "delete", node);
+        HostCommand.run("ip", "netns", "delete", node);
     }
 }

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.nakhoda.client.host.Command;
+import org.nakhoda.client.host.HostCommand;
 
 class NodeProblemsTest {
     @TempDir
@@ -51,19 +51,19 @@ class NodeProblemsTest {
     @Test
     void a_file_system_that_becomes_read_only_is_a_problem_until_it_can_be_written_again() throws IOException {
         assumeTrue("root".equals(System.getProperty("user.name")), "mounting needs root");
-        Command.run("mount", "-t", "tmpfs", "disk", folder.toString());
+        HostCommand.run("mount", "-t", "tmpfs", "disk", folder.toString());
         try {
             NodeProblems problems = start();
             assertThat(holding(problems)).isEmpty();
 
-            Command.run("mount", "-o", "remount,ro", folder.toString());
+            HostCommand.run("mount", "-o", "remount,ro", folder.toString());
             assertThat(holding(problems)).containsExactly("ReadonlyFilesystem");
             assertThat(holding(start())).containsExactly("ReadonlyFilesystem");
 
-            Command.run("mount", "-o", "remount,rw", folder.toString());
+            HostCommand.run("mount", "-o", "remount,rw", folder.toString());
             assertThat(holding(problems)).isEmpty();
         } finally {
-            Command.run("umount", folder.toString());
+            HostCommand.run("umount", folder.toString());
         }
     }
 

@@ -22,7 +22,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 import org.nakhoda.api.net.IpAddress;
 import org.nakhoda.api.net.IpPrefix;
 import org.nakhoda.api.settings.IpRange.Family;
-import org.nakhoda.client.host.Command;
+import org.nakhoda.client.host.HostCommand;
 import org.nakhoda.node.firewall.Protocol;
 
 /** The rules, loaded by the real nft into network namespaces of the test's own. */
@@ -33,15 +33,15 @@ class RulesetTest {
     @BeforeEach
     void makeNamespaces() throws IOException {
         assumeTrue("root".equals(System.getProperty("user.name")), "network namespaces need root");
-        Command.run("ip", "netns", "add", stepwise);
-        Command.run("ip", "netns", "add", atOnce);
+        HostCommand.run("ip", "netns", "add", stepwise);
+        HostCommand.run("ip", "netns", "add", atOnce);
     }
 
     @AfterEach
     void removeNamespaces() throws IOException {
         if ("root".equals(System.getProperty("user.name"))) {
-            Command.run("ip", "netns", "delete", stepwise);
-            Command.run("ip", "netns", "delete", atOnce);
+            HostCommand.run("ip", "netns", "delete", stepwise);
+            HostCommand.run("ip", "netns", "delete", atOnce);
         }
     }
 
@@ -178,12 +178,12 @@ class RulesetTest {
 
     private static void load(String namespace, String script) throws IOException {
         if (!script.isEmpty()) {
-            Command.runWithInput(script, "ip", "netns", "exec", namespace, "nft", "-f", "-");
+            HostCommand.runWithInput(script, "ip", "netns", "exec", namespace, "nft", "-f", "-");
         }
     }
 
     private static String list(String namespace, Family family) throws IOException {
-        return Command.run(
+        return HostCommand.run(
                 "ip", "netns", "exec", namespace, "nft", "list", "table", Site.keyword(family), Ruleset.NAME);
     }
 

@@ -7,7 +7,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import org.nakhoda.client.host.Command;
+import org.nakhoda.client.host.HostCommand;
 
 /**
  * A node with two pods, which answer at port 8080, and a client outside: four network namespaces with links of their own.
@@ -30,7 +30,7 @@ final class SmallNetwork implements AutoCloseable {
 
     SmallNetwork() throws IOException {
         for (String name : List.of(NODE, CLIENT, ONE, TWO)) {
-            Command.run("ip", "netns", "add", prefix + name);
+            HostCommand.run("ip", "netns", "add", prefix + name);
             in(name, "ip", "link", "set", "lo", "up");
             // addresses are the test's own: nobody has to be asked whether they are free
             in(name, "sh", "-c", "echo 0 > /proc/sys/net/ipv6/conf/default/accept_dad");
@@ -50,7 +50,7 @@ final class SmallNetwork implements AutoCloseable {
     }
 
     private void link(String name) throws IOException {
-        Command.run(
+        HostCommand.run(
                 "ip",
                 "link",
                 "add",
@@ -111,12 +111,12 @@ final class SmallNetwork implements AutoCloseable {
     String in(String name, String... command) throws IOException {
         List<String> all = new ArrayList<>(List.of("ip", "netns", "exec", prefix + name));
         all.addAll(List.of(command));
-        return Command.run(all.toArray(String[]::new));
+        return HostCommand.run(all.toArray(String[]::new));
     }
 
     void load(String script) throws IOException {
         if (!script.isEmpty()) {
-            Command.runWithInput(script, "ip", "netns", "exec", prefix + NODE, "nft", "-f", "-");
+            HostCommand.runWithInput(script, "ip", "netns", "exec", prefix + NODE, "nft", "-f", "-");
         }
     }
 
@@ -135,7 +135,7 @@ final class SmallNetwork implements AutoCloseable {
     public void close() throws IOException {
         peers.forEach(Process::destroyForcibly);
         for (String name : List.of(NODE, CLIENT, ONE, TWO)) {
-            Command.run("ip", "netns", "delete", prefix + name);
+            HostCommand.run("ip", "netns", "delete", prefix + name);
         }
     }
 }

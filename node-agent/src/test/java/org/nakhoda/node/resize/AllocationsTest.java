@@ -11,8 +11,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.nakhoda.api.json.Yaml;
 import org.nakhoda.api.quantity.Quantity;
 import org.nakhoda.api.quantity.ResourceList;
-import org.nakhoda.client.connect.Serialization;
-import org.nakhoda.client.pod.PodNeeds;
+import org.nakhoda.client.connect.ClientSerialization;
+import org.nakhoda.client.pod.PodResourceRequirements;
 import org.nakhoda.node.equipment.Equipment;
 
 class AllocationsTest {
@@ -23,13 +23,13 @@ class AllocationsTest {
     private static Pod pod(String uid, int cpus, int priority, String status) {
         String yaml =
                 "{metadata: {uid: %s}, spec: {priority: %d, containers: [{name: c, resources: {requests: {cpu: '%d'}}}]}, status: {%s}}";
-        return Serialization.lean()
+        return ClientSerialization.lean()
                 .unmarshal(
                         Yaml.parse(yaml.formatted(uid, priority, cpus, status)).toString(), Pod.class);
     }
 
     private long has(Pod pod) {
-        return PodNeeds.of(node.settle(pod).granted().getSpec())
+        return PodResourceRequirements.of(node.settle(pod).granted().getSpec())
                 .requests()
                 .get("cpu")
                 .value();
@@ -67,7 +67,7 @@ class AllocationsTest {
     private static Pod sizedAsAWhole(int cpus, String status) {
         String yaml = "{metadata: {uid: w}, spec: {resources: {requests: {cpu: '%d'}, limits: {cpu: '%1$d'}},"
                 + " containers: [{name: c}]}, status: {%s}}";
-        return Serialization.lean()
+        return ClientSerialization.lean()
                 .unmarshal(Yaml.parse(yaml.formatted(cpus, status)).toString(), Pod.class);
     }
 

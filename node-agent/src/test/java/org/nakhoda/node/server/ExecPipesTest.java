@@ -9,7 +9,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.nakhoda.client.host.Command;
+import org.nakhoda.client.host.HostCommand;
 
 /** With real pipes, laid out as containerd does. */
 class ExecPipesTest {
@@ -46,7 +46,7 @@ class ExecPipesTest {
     private RandomAccessFile pipe(String name) throws IOException {
         Path pipe = state.resolve("containers/web/io").resolve(name);
         Files.createDirectories(pipe.getParent());
-        Command.run("mkfifo", pipe.toString());
+        HostCommand.run("mkfifo", pipe.toString());
         return new RandomAccessFile(pipe.toFile(), "rw");
     }
 }

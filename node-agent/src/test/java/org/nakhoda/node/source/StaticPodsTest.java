@@ -18,8 +18,8 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.nakhoda.api.pod.QosClass;
-import org.nakhoda.client.connect.Serialization;
-import org.nakhoda.client.pod.PodNeeds;
+import org.nakhoda.client.connect.ClientSerialization;
+import org.nakhoda.client.pod.PodResourceRequirements;
 
 class StaticPodsTest {
     private static final String TWO = """
@@ -37,7 +37,7 @@ class StaticPodsTest {
             ---
             """;
 
-    private final Manifests manifests = new Manifests("n", Serialization.lean());
+    private final Manifests manifests = new Manifests("n", ClientSerialization.lean());
 
     private List<Pod> read(byte[] content) {
         return manifests.pods(content, "file", "web.yaml");
@@ -49,7 +49,7 @@ class StaticPodsTest {
 
         assertThat(pod.getMetadata().getName()).isEqualTo("web-n");
         assertThat(pod.getSpec().getRestartPolicy()).isEqualTo("Always");
-        assertThat(PodNeeds.of(pod).qosClass()).isEqualTo(QosClass.GUARANTEED);
+        assertThat(PodResourceRequirements.of(pod).qosClass()).isEqualTo(QosClass.GUARANTEED);
     }
 
     @ParameterizedTest
@@ -90,7 +90,7 @@ class StaticPodsTest {
                 folder,
                 Optional.empty(),
                 "n",
-                Serialization.lean(),
+                ClientSerialization.lean(),
                 pod -> running.put(pod.getMetadata().getUid(), pod),
                 running::remove)) {
             Path file = Files.writeString(folder.resolve("two.yaml"), TWO);

@@ -8,7 +8,7 @@ import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.nakhoda.client.host.Command;
+import org.nakhoda.client.host.HostCommand;
 import org.nakhoda.node.spec.PodFixtures;
 import org.nakhoda.node.volume.PodFiles;
 import org.nakhoda.node.volume.Trees;
@@ -23,7 +23,7 @@ class FileUseTest {
     void blocksAreCountedOnceAtAnyDepthAndNotBehindSymlinks() throws IOException {
         Files.write(directory.resolve("outside"), new byte[4 << 20]);
         Path volume = Files.createDirectory(directory.resolve("volume"));
-        Command.run("bash", "-ec", """
+        HostCommand.run("bash", "-ec", """
                 cd "$1"; ln -s .. link; mkfifo pipe; truncate -s 3G sparse
                 for i in {1..25}; do mkdir "$2"; cd "$2"; done
                 head -c 1048576 /dev/urandom > file; ln file again""", "bash", volume.toString(), "d".repeat(200));

@@ -7,7 +7,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
 import org.nakhoda.api.json.Yaml;
-import org.nakhoda.client.connect.Serialization;
+import org.nakhoda.client.connect.ClientSerialization;
 import org.nakhoda.node.cri.v1.ContainerConfig;
 import org.nakhoda.node.equipment.Equipment;
 import org.nakhoda.node.equipment.EquipmentException;
@@ -33,7 +33,7 @@ public final class Machines {
     private Machines() {}
 
     public static Pod pod(String yaml) {
-        return Serialization.lean().unmarshal(Yaml.parse(yaml).toString(), Pod.class);
+        return ClientSerialization.lean().unmarshal(Yaml.parse(yaml).toString(), Pod.class);
     }
 
     /** @param containers each as its requests and limits; with {@code init } or {@code sidecar } before them if it is one. They are named c0, c1, ... */

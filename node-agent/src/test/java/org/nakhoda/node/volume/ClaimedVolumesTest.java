@@ -34,8 +34,8 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.nakhoda.client.host.Mount;
-import org.nakhoda.client.volume.NodeDirectory;
-import org.nakhoda.client.volume.VolumeMarks;
+import org.nakhoda.client.volume.DirectoryVolume;
+import org.nakhoda.client.volume.VolumeAnnotations;
 import org.nakhoda.node.event.PodEvents;
 import org.nakhoda.node.objects.ClusterObjects;
 import org.nakhoda.node.runtime.PodIdentity;
@@ -114,28 +114,28 @@ class ClaimedVolumesTest {
 
     @Test
     void aDirectoryIsMadeForTheFirstPodAndKeepsWhatIsInIt() throws Exception {
-        Path made = prepare("n1", local(NodeDirectory.path("c1")));
+        Path made = prepare("n1", local(DirectoryVolume.path("c1")));
         Files.writeString(made.resolve("file"), "kept");
 
         assertThat(made).isEqualTo(data.resolve("volumes/c1"));
         assertThat(Modes.get(made)).isEqualTo(0777);
-        assertThat(prepare("n1", local(NodeDirectory.path("c1"))).resolve("file"))
+        assertThat(prepare("n1", local(DirectoryVolume.path("c1"))).resolve("file"))
                 .hasContent("kept");
         assertThat(Volumes.isReadOnly(pod, "data")).isTrue();
     }
 
     @Test
     void aDirectoryThatHasExistedIsNeverCreatedAgain() throws Exception {
-        Path directory = prepare("n1", local(NodeDirectory.path("c1")));
+        Path directory = prepare("n1", local(DirectoryVolume.path("c1")));
         unmount();
         Trees.delete(data.resolve("volumes"));
 
-        assertThatThrownBy(() -> prepare("n1", local(NodeDirectory.path("c1"))))
+        assertThatThrownBy(() -> prepare("n1", local(DirectoryVolume.path("c1"))))
                 .hasMessageContaining(directory + " of persistentvolume \"v\" is missing");
 
         Trees.delete(data.resolve("node"));
-        PersistentVolume restored = local(NodeDirectory.path("c1"));
-        restored.getMetadata().setAnnotations(Map.of(NodeDirectory.USED, "yes"));
+        PersistentVolume restored = local(DirectoryVolume.path("c1"));
+        restored.getMetadata().setAnnotations(Map.of(DirectoryVolume.USED, "yes"));
         assertThatThrownBy(() -> prepare("n1", restored)).hasMessageContaining("is missing");
         assertThat(directory).doesNotExist();
 
@@ -169,7 +169,7 @@ class ClaimedVolumesTest {
     @ParameterizedTest
     @CsvSource({"4321, [4321]", "staff, []", "-1, []", "4294967296, []"})
     void theGroupOfAVolumesAnnotationIsSavedWithThePod(String annotation, String groups) throws Exception {
-        PersistentVolume volume = local(NodeDirectory.path("c1"));
+        PersistentVolume volume = local(DirectoryVolume.path("c1"));
         volume.getMetadata().setAnnotations(Map.of("pv.beta.kubernetes.io/gid", annotation));
         PodFiles files = PodFiles.under(data);
 
@@ -195,7 +195,7 @@ class ClaimedVolumesTest {
                         .build());
         Volumes volumes = new Volumes(
                 PodFiles.under(data),
-                new OneClaim(local(NodeDirectory.path("c1"))),
+                new OneClaim(local(DirectoryVolume.path("c1"))),
                 () -> Optional.of(node("n1", Map.of())),
                 DriverVolumes.NONE,
                 PodEvents.NONE);
@@ -220,7 +220,7 @@ class ClaimedVolumesTest {
 
     @Test
     void whereAVolumeIsCanBeToldWithoutTheCluster() throws Exception {
-        Path made = prepare("n1", local(NodeDirectory.path("c1")));
+        Path made = prepare("n1", local(DirectoryVolume.path("c1")));
 
         ClaimedVolumes alone = new ClaimedVolumes(PodFiles.under(data), null, Optional::empty, PodEvents.NONE);
 
@@ -230,7 +230,7 @@ class ClaimedVolumesTest {
 
     @Test
     void noDirectoryIsMadeOnAnotherNodeNorWhereAnAdministratorsIsMissing() {
-        assertThatThrownBy(() -> prepare("n2", local(NodeDirectory.path("c1"))))
+        assertThatThrownBy(() -> prepare("n2", local(DirectoryVolume.path("c1"))))
                 .hasMessageContaining("not on this node");
         assertThatThrownBy(() -> prepare("n1", local(data.resolve("disk").toString())))
                 .hasMessageContaining("is not a directory");
@@ -242,14 +242,14 @@ class ClaimedVolumesTest {
         Node asked = node(
                 "n1",
                 Map.of(
-                        NodeDirectory.annotation("c1"),
-                        NodeDirectory.REMOVE,
-                        NodeDirectory.annotation("c2"),
-                        NodeDirectory.REMOVED,
-                        NodeDirectory.annotation("../../etc"),
-                        NodeDirectory.REMOVE,
+                        DirectoryVolume.annotation("c1"),
+                        DirectoryVolume.REMOVE,
+                        DirectoryVolume.annotation("c2"),
+                        DirectoryVolume.REMOVED,
+                        DirectoryVolume.annotation("../../etc"),
+                        DirectoryVolume.REMOVE,
                         "example.com/c3",
-                        NodeDirectory.REMOVE));
+                        DirectoryVolume.REMOVE));
 
         assertThat(DirectoryRemovals.wanted(asked)).containsExactly("c1");
     }
@@ -263,7 +263,7 @@ class ClaimedVolumesTest {
                     .withNamespace(namespace)
                     .withName(name)
                     .withUid("c1")
-                    .addToAnnotations(VolumeMarks.BIND_COMPLETED, "yes")
+                    .addToAnnotations(VolumeAnnotations.BIND_COMPLETED, "yes")
                     .endMetadata()
                     .withNewSpec()
                     .withVolumeName("v")
@@ -307,7 +307,7 @@ class ClaimedVolumesTest {
 
     @Test
     void aDirectoryIsNotRemovedWhileAPodStillHasIt() throws Exception {
-        Path directory = prepare("n1", local(NodeDirectory.path("c1")));
+        Path directory = prepare("n1", local(DirectoryVolume.path("c1")));
         PodFiles files = PodFiles.under(data);
         DirectoryRemovals removals = new DirectoryRemovals(files, null);
 
@@ -321,9 +321,9 @@ class ClaimedVolumesTest {
 
     @Test
     void aClaimThatNamesTheVolumeOfAnEarlierClaimOrOfAnotherNamespaceGetsNothing() {
-        PersistentVolume earlier = local(NodeDirectory.path("c0"));
+        PersistentVolume earlier = local(DirectoryVolume.path("c0"));
         earlier.getSpec().getClaimRef().setUid("c0");
-        PersistentVolume foreign = local(NodeDirectory.path("c0"));
+        PersistentVolume foreign = local(DirectoryVolume.path("c0"));
         foreign.getSpec().getClaimRef().setNamespace("bank");
 
         assertThatThrownBy(() -> prepare("n1", earlier)).hasMessageContaining("bound to another claim");
@@ -349,7 +349,7 @@ class ClaimedVolumesTest {
         PodFiles files = PodFiles.under(data);
         ClaimedVolumes volumes = new ClaimedVolumes(
                 files,
-                new OneClaim(local(NodeDirectory.path("c1"))),
+                new OneClaim(local(DirectoryVolume.path("c1"))),
                 () -> Optional.of(node("n1", Map.of())),
                 PodEvents.NONE);
         Volume volume = pod.getSpec().getVolumes().get(0);

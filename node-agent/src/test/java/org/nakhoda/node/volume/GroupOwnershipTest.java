@@ -17,7 +17,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
-import org.nakhoda.client.host.Command;
+import org.nakhoda.client.host.HostCommand;
 import org.nakhoda.client.host.Mount;
 
 class GroupOwnershipTest {
@@ -55,7 +55,7 @@ class GroupOwnershipTest {
         String before = state(outside);
         Files.createSymbolicLink(volume.resolve("to a folder"), outside);
         Files.createSymbolicLink(volume.resolve("to a file"), outside.resolve("file"));
-        Command.run("mkfifo", volume.resolve("pipe").toString());
+        HostCommand.run("mkfifo", volume.resolve("pipe").toString());
         assertThat(GroupOwnership.isGiven(volume, GROUP)).isFalse();
 
         GroupOwnership.give(volume, GROUP);
@@ -129,7 +129,7 @@ class GroupOwnershipTest {
     void a_named_pipe_that_replaces_a_file_does_not_block() throws IOException {
         Path file = Files.createFile(volume.resolve("file"));
         Path pipe = volume.resolveSibling("pipe");
-        Command.run("mkfifo", "-m", "600", pipe.toString());
+        HostCommand.run("mkfifo", "-m", "600", pipe.toString());
         AtomicBoolean over = new AtomicBoolean();
         CompletableFuture<Void> otherPod = CompletableFuture.runAsync(() -> {
             while (!over.get()) {
@@ -149,7 +149,7 @@ class GroupOwnershipTest {
     @Test
     void what_cannot_be_changed_is_named_and_the_rest_is_changed() throws IOException {
         Path snapshots = Files.createDirectory(volume.resolve(".snapshot"));
-        Command.run("mount", "-t", "tmpfs", "-o", "ro", "tmpfs", snapshots.toString());
+        HostCommand.run("mount", "-t", "tmpfs", "-o", "ro", "tmpfs", snapshots.toString());
         try (HeldFolder root = HeldFolder.of(volume)) {
             assertThat(GroupOwnership.give(root, GROUP))
                     .contains("fsGroup 4242 was not applied to 1 of the volume's files and directories."
@@ -179,7 +179,7 @@ class GroupOwnershipTest {
     @Test
     void a_device_node_cannot_be_opened_through_the_held_volume_and_no_mount_is_left() throws IOException {
         // the numbers of /dev/null
-        Command.run("mknod", volume.resolve("folder/device").toString(), "c", "1", "3");
+        HostCommand.run("mknod", volume.resolve("folder/device").toString(), "c", "1", "3");
 
         try (HeldFolder root = HeldFolder.withoutDevices(volume);
                 HeldFolder inner = root.folder(Path.of("folder"))) {

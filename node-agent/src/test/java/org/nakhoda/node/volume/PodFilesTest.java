@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.function.BiFunction;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.nakhoda.client.host.Command;
+import org.nakhoda.client.host.HostCommand;
 import org.nakhoda.node.budget.HeapBudget;
 import org.nakhoda.node.spec.RandomText;
 
@@ -24,7 +24,7 @@ class PodFilesTest {
         assumeTrue("root".equals(System.getProperty("user.name")), "mounting needs root");
         PodFiles files = PodFiles.under(data);
         Path kubeletDir = Files.createDirectories(files.kubelet());
-        Command.run(
+        HostCommand.run(
                 "mount",
                 "-t",
                 "tmpfs",

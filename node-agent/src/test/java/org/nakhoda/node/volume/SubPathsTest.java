@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
-import org.nakhoda.client.host.Command;
+import org.nakhoda.client.host.HostCommand;
 
 class SubPathsTest {
     @TempDir
@@ -70,7 +70,7 @@ class SubPathsTest {
     void what_is_mounted_inside_is_seen_and_stays() throws Exception {
         Mounts.ensureMemory(volume, 0);
         try {
-            Command.run("mount", "--make-shared", volume.toString());
+            HostCommand.run("mount", "--make-shared", volume.toString());
             Mounts.ensureMemory(volume.resolve("a/disk"), 0);
             Files.writeString(volume.resolve("a/disk/file"), "kept");
 

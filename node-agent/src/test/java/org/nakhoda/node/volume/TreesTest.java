@@ -9,7 +9,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.nakhoda.client.host.Command;
+import org.nakhoda.client.host.HostCommand;
 
 class TreesTest {
     @Test
@@ -20,12 +20,12 @@ class TreesTest {
         Path pod = folder.resolve("pod");
         Path volume = Files.createDirectories(pod.resolve("a volume"));
         // of the same file system, so that nothing but the table of mounts tells
-        Command.run("mount", "--bind", data.getParent().toString(), volume.toString());
+        HostCommand.run("mount", "--bind", data.getParent().toString(), volume.toString());
         try {
             assertThatThrownBy(() -> Trees.delete(pod)).hasMessageContaining("a volume is still mounted");
             assertThatThrownBy(() -> Trees.delete(volume)).hasMessageContaining("it is still mounted");
         } finally {
-            Command.run("umount", volume.toString());
+            HostCommand.run("umount", volume.toString());
         }
 
         Trees.delete(pod);
@@ -41,7 +41,7 @@ class TreesTest {
                 Files.createDirectory(directory.resolve("outside")).resolve("file"), "kept");
         Path volume = Files.createDirectory(directory.resolve("volume"));
         Files.createSymbolicLink(volume.resolve("link"), outside.getParent());
-        Command.run(
+        HostCommand.run(
                 "sh",
                 "-c",
                 "cd \"$1\" && mkfifo pipe && mkdir -p \"$2\"",

@@ -11,11 +11,11 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
-import org.nakhoda.client.informer.Change;
+import org.nakhoda.client.informer.InformerEvent;
 import org.nakhoda.client.queue.ObjectName;
-import org.nakhoda.client.volume.Reservation;
-import org.nakhoda.client.volume.VolumeMarks;
-import org.nakhoda.client.volume.VolumeMatch;
+import org.nakhoda.client.volume.VolumeAnnotations;
+import org.nakhoda.client.volume.VolumeMatcher;
+import org.nakhoda.client.volume.VolumeReservation;
 import org.nakhoda.client.write.MergePatch;
 import org.nakhoda.scheduler.plugin.ClaimChoice;
 import org.nakhoda.scheduler.plugin.Storage;
@@ -59,17 +59,17 @@ public final class ClaimBinder implements VolumeBinding.Binder {
         String node = choice.node();
         PersistentVolumeClaim claim = choice.claim();
         if (choice.volume().isPresent()) {
-            Reservation.write(choice.volume().get(), claim, client);
-        } else if (!VolumeMarks.of(claim, VolumeMarks.SELECTED_NODE).equals(node)) {
+            VolumeReservation.write(choice.volume().get(), claim, client);
+        } else if (!VolumeAnnotations.of(claim, VolumeAnnotations.SELECTED_NODE).equals(node)) {
             MergePatch.of(claim)
                     .ifUnchanged()
-                    .metadata(metadata -> metadata.putObject("annotations").put(VolumeMarks.SELECTED_NODE, node))
+                    .metadata(metadata -> metadata.putObject("annotations").put(VolumeAnnotations.SELECTED_NODE, node))
                     .send(client);
         }
     }
 
     /** To be told of every change of a claim, after the cache shows it. */
-    public void changed(Change<PersistentVolumeClaim> change) {
+    public void changed(InformerEvent<PersistentVolumeClaim> change) {
         ObjectName name = ObjectName.of(change.latest());
         for (Waiting one : waiting) {
             if (!one.claims().contains(name)) {
@@ -86,17 +86,19 @@ public final class ClaimBinder implements VolumeBinding.Binder {
     }
 
     /** A provisioner that cannot serve on a node takes the node's name away, and another node is sought. */
-    private static boolean isGivenUp(Change<PersistentVolumeClaim> change, String node) {
+    private static boolean isGivenUp(InformerEvent<PersistentVolumeClaim> change, String node) {
         Optional<PersistentVolumeClaim> before = change.before();
         return before.isPresent()
-                && VolumeMarks.of(before.get(), VolumeMarks.SELECTED_NODE).equals(node)
-                && !VolumeMarks.of(change.latest(), VolumeMarks.SELECTED_NODE).equals(node);
+                && VolumeAnnotations.of(before.get(), VolumeAnnotations.SELECTED_NODE)
+                        .equals(node)
+                && !VolumeAnnotations.of(change.latest(), VolumeAnnotations.SELECTED_NODE)
+                        .equals(node);
     }
 
     private void complete(Waiting one) {
         boolean allBound = one.claims().stream()
-                .allMatch(
-                        name -> storage.claim(name).filter(VolumeMatch::isBound).isPresent());
+                .allMatch(name ->
+                        storage.claim(name).filter(VolumeMatcher::isBound).isPresent());
         if (allBound) {
             one.bound().complete(null);
         }

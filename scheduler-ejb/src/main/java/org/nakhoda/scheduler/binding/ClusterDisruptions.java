@@ -7,9 +7,9 @@ import java.util.function.Function;
 import org.nakhoda.api.json.Json;
 import org.nakhoda.client.event.EventRecorder;
 import org.nakhoda.client.meta.Timestamps;
-import org.nakhoda.client.write.Deletion;
 import org.nakhoda.client.write.MergePatch;
 import org.nakhoda.client.write.RawObjects;
+import org.nakhoda.client.write.UidPreconditionDelete;
 import org.nakhoda.scheduler.cycle.Disruptions;
 import org.nakhoda.scheduler.snapshot.PodInfo;
 import tools.jackson.databind.node.ObjectNode;
@@ -43,7 +43,7 @@ public final class ClusterDisruptions implements Disruptions {
                 .put("message", by.spec().getSchedulerName() + ": preempting to accommodate a higher priority pod")
                 .put("lastTransitionTime", Timestamps.time(clock.instant()));
         if (objects.strategicPatch(path + "/status", patch).isPresent()
-                && Deletion.plain().at(path, victim.uid(), client)) {
+                && UidPreconditionDelete.plain().at(path, victim.uid(), client)) {
             events.apply(by)
                     .record(
                             ClusterReporter.reference(victim),

@@ -14,8 +14,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.concurrent.ConcurrentHashMap;
-import org.nakhoda.client.informer.Change;
 import org.nakhoda.client.informer.Informer;
+import org.nakhoda.client.informer.InformerEvent;
 import org.nakhoda.client.informer.Informers;
 import org.nakhoda.client.informer.Lister;
 import org.nakhoda.client.queue.ObjectName;
@@ -70,7 +70,7 @@ public final class ClusterStorage implements Storage {
                                 .orElse(null)));
     }
 
-    private void attachmentChanged(Change<VolumeAttachment> change) {
+    private void attachmentChanged(InformerEvent<VolumeAttachment> change) {
         VolumeAttachment attachment = change.latest();
         String volume =
                 change.isDeletion() ? null : attachment.getSpec().getSource().getPersistentVolumeName();

@@ -11,7 +11,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.nakhoda.api.json.Json;
 import org.nakhoda.api.resource.ResourceClaimKind;
-import org.nakhoda.client.meta.Owners;
+import org.nakhoda.client.meta.OwnerReferences;
 import org.nakhoda.client.meta.Timestamps;
 import org.nakhoda.client.queue.ObjectName;
 import org.nakhoda.client.write.MergePatch;
@@ -57,7 +57,7 @@ public final class DeviceBinder implements DynamicResources.Binder {
     public void bind(ObjectName name, AllocationResult devices, PodInfo pod) {
         ResourceClaim claim = cache.claim(name).orElse(null);
         for (int attempt = 1; ; attempt++) {
-            if (claim == null || Owners.isTerminating(claim)) {
+            if (claim == null || OwnerReferences.isTerminating(claim)) {
                 throw new IllegalStateException("the resource claim " + name + " is deleted");
             }
             try {

@@ -11,7 +11,7 @@ import java.util.function.Function;
 import org.nakhoda.api.selector.LabelSelector;
 import org.nakhoda.client.informer.Informers;
 import org.nakhoda.client.informer.Lister;
-import org.nakhoda.client.meta.Owners;
+import org.nakhoda.client.meta.OwnerReferences;
 import org.nakhoda.client.queue.ObjectName;
 import org.nakhoda.scheduler.snapshot.PodInfo;
 import org.nakhoda.scheduler.snapshot.PodSelection;
@@ -38,7 +38,7 @@ public final class Siblings implements Function<PodInfo, LabelSelector> {
                 .filter(selector -> pod.labels().entrySet().containsAll(selector.entrySet()))
                 .forEach(labels::putAll);
         LabelSelector ofServices = LabelSelector.ofLabels(labels);
-        return Owners.controllerOf(pod.wishes().pod())
+        return OwnerReferences.controllerOf(pod.wishes().pod())
                 .flatMap(owner -> selector(
                         owner.getApiVersion() + " " + owner.getKind(),
                         new ObjectName(pod.namespace(), owner.getName())))

@@ -17,7 +17,7 @@ import java.util.UUID;
 import org.nakhoda.api.cel.ExpressionException;
 import org.nakhoda.api.quantity.Quantity;
 import org.nakhoda.api.quantity.ResourceList;
-import org.nakhoda.client.pod.Amounts;
+import org.nakhoda.client.pod.ResourceQuantities;
 import org.nakhoda.client.pod.Tolerations;
 
 /**
@@ -89,7 +89,7 @@ record Demand(String name, ExactDeviceRequest wanted, DeviceClass deviceClass) {
     private Map<String, Quantity> capacity() {
         return wanted.getCapacity() == null
                 ? Map.of()
-                : Amounts.of(wanted.getCapacity().getRequests()).asMap();
+                : ResourceQuantities.of(wanted.getCapacity().getRequests()).asMap();
     }
 
     /** What a claim would have of a device by this; empty if the device gives no such share. */

@@ -3,7 +3,7 @@ package org.nakhoda.scheduler.device;
 import io.fabric8.kubernetes.api.model.resource.v1.AllocationResult;
 import java.util.stream.Stream;
 import org.nakhoda.api.quantity.ResourceList;
-import org.nakhoda.client.pod.Amounts;
+import org.nakhoda.client.pod.ResourceQuantities;
 
 /**
  * What one claim has of one device.
@@ -21,6 +21,6 @@ public record Holding(DeviceId device, String share, ResourceList consumed) {
                         .map(result -> new Holding(
                                 new DeviceId(result.getDriver(), result.getPool(), result.getDevice()),
                                 result.getShareID(),
-                                Amounts.of(result.getConsumedCapacity())));
+                                ResourceQuantities.of(result.getConsumedCapacity())));
     }
 }

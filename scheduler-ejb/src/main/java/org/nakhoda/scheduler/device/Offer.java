@@ -16,8 +16,8 @@ import org.nakhoda.api.cel.DeviceCelEnvironment;
 import org.nakhoda.api.cel.ExpressionException;
 import org.nakhoda.api.quantity.Quantity;
 import org.nakhoda.api.quantity.ResourceList;
-import org.nakhoda.client.pod.Amounts;
-import org.nakhoda.client.pod.NodeChoice;
+import org.nakhoda.client.pod.RequiredNodeAffinity;
+import org.nakhoda.client.pod.ResourceQuantities;
 import org.nakhoda.scheduler.snapshot.NodeInfo;
 
 /** One device as a ResourceSlice shows it. */
@@ -65,7 +65,7 @@ final class Offer {
     static boolean reaches(NodeInfo node, NodeSelector selector) {
         return selector == null
                 || selector.getNodeSelectorTerms().stream()
-                        .anyMatch(term -> NodeChoice.matches(term, node.name(), node.labels()));
+                        .anyMatch(term -> RequiredNodeAffinity.matches(term, node.name(), node.labels()));
     }
 
     boolean isSelectedBy(String expression) throws ExpressionException {
@@ -92,7 +92,8 @@ final class Offer {
                         .forEach(plain -> description.attribute(one.getKey(), plain));
             }
         }
-        device.getCapacity().forEach((name, capacity) -> description.capacity(name, Amounts.of(capacity.getValue())));
+        device.getCapacity()
+                .forEach((name, capacity) -> description.capacity(name, ResourceQuantities.of(capacity.getValue())));
         return description;
     }
 
@@ -128,7 +129,7 @@ final class Offer {
 
     boolean hasCapacity(String name, Quantity least) {
         DeviceCapacity capacity = named(device.getCapacity(), name);
-        return capacity != null && Amounts.of(capacity.getValue()).compareTo(least) >= 0;
+        return capacity != null && ResourceQuantities.of(capacity.getValue()).compareTo(least) >= 0;
     }
 
     /** Names in the driver's own domain may be written with it or without. */

@@ -10,7 +10,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.function.Predicate;
 import org.nakhoda.api.quantity.Quantity;
-import org.nakhoda.client.pod.Amounts;
+import org.nakhoda.client.pod.ResourceQuantities;
 
 /**
  * The devices of one pool of one driver, by the slices of its newest generation.
@@ -50,9 +50,9 @@ record Pool(List<Offer> offers, boolean complete, Map<String, Map<String, Counte
                         .filter(other -> other.getCounterSet().equals(use.getCounterSet()))
                         .map(other -> other.getCounters().get(counter))
                         .filter(Objects::nonNull)
-                        .map(amount -> Amounts.of(amount.getValue()))
+                        .map(amount -> ResourceQuantities.of(amount.getValue()))
                         .reduce(Quantity.ZERO, Quantity::add);
-                if (there == null || used.compareTo(Amounts.of(there.getValue())) > 0) {
+                if (there == null || used.compareTo(ResourceQuantities.of(there.getValue())) > 0) {
                     return false;
                 }
             }

@@ -7,7 +7,7 @@ import java.math.BigDecimal;
 import java.math.RoundingMode;
 import java.util.Optional;
 import org.nakhoda.api.quantity.Quantity;
-import org.nakhoda.client.pod.Amounts;
+import org.nakhoda.client.pod.ResourceQuantities;
 
 /** How much of one capacity of a shared device a request takes, by the driver's policy. */
 final class Portion {
@@ -20,7 +20,7 @@ final class Portion {
     static Optional<Quantity> of(DeviceCapacity capacity, Quantity asked) {
         CapacityRequestPolicy policy = capacity.getRequestPolicy();
         if (asked == null) {
-            return Optional.of(Amounts.of(
+            return Optional.of(ResourceQuantities.of(
                     policy == null || policy.getDefault() == null ? capacity.getValue() : policy.getDefault()));
         }
         if (policy != null && policy.getValidRange() != null) {
@@ -28,7 +28,7 @@ final class Portion {
         }
         if (policy != null && !policy.getValidValues().isEmpty()) {
             return policy.getValidValues().stream()
-                    .map(Amounts::of)
+                    .map(ResourceQuantities::of)
                     .filter(valid -> valid.compareTo(asked) >= 0)
                     .min(Quantity::compareTo);
         }
@@ -36,15 +36,15 @@ final class Portion {
     }
 
     private static Optional<Quantity> within(CapacityRequestPolicyRange range, Quantity asked) {
-        Quantity least = Amounts.of(range.getMin());
+        Quantity least = ResourceQuantities.of(range.getMin());
         BigDecimal above = asked.subtract(least).amount().max(BigDecimal.ZERO);
         BigDecimal step = range.getStep() == null
                 ? BigDecimal.ZERO
-                : Amounts.of(range.getStep()).amount();
+                : ResourceQuantities.of(range.getStep()).amount();
         if (step.signum() > 0) {
             above = above.divide(step, 0, RoundingMode.CEILING).multiply(step);
         }
         return Optional.of(Quantity.of(least.amount().add(above), asked.format()))
-                .filter(taken -> range.getMax() == null || taken.compareTo(Amounts.of(range.getMax())) <= 0);
+                .filter(taken -> range.getMax() == null || taken.compareTo(ResourceQuantities.of(range.getMax())) <= 0);
     }
 }

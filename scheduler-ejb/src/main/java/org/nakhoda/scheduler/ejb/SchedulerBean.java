@@ -13,9 +13,9 @@ import jakarta.enterprise.inject.Instance;
 import jakarta.inject.Inject;
 import java.time.Clock;
 import org.nakhoda.api.schedulerconfig.SchedulerConfiguration;
-import org.nakhoda.client.component.Component;
-import org.nakhoda.client.component.Deployment;
-import org.nakhoda.client.component.Part;
+import org.nakhoda.client.component.ComponentHost;
+import org.nakhoda.client.component.ComponentLifecycle;
+import org.nakhoda.client.component.ControlPlaneComponent;
 import org.nakhoda.scheduler.run.SchedulerLoop;
 
 /**
@@ -28,16 +28,17 @@ import org.nakhoda.scheduler.run.SchedulerLoop;
 @TransactionAttribute(TransactionAttributeType.NOT_SUPPORTED)
 public class SchedulerBean {
     @Inject
-    private Instance<Deployment> deployment;
+    private Instance<ComponentHost> deployment;
 
     @Resource
     private ManagedThreadFactory threads;
 
-    private Component component;
+    private ComponentLifecycle component;
 
     @PostConstruct
     void prepare() {
-        component = new Component(Part.SCHEDULER, deployment.stream().findFirst(), threads, SchedulerBean::work);
+        component = new ComponentLifecycle(
+                ControlPlaneComponent.SCHEDULER, deployment.stream().findFirst(), threads, SchedulerBean::work);
     }
 
     @Schedule(hour = "*", minute = "*", second = "*", persistent = false)
@@ -45,7 +46,7 @@ public class SchedulerBean {
         component.beat();
     }
 
-    Component component() {
+    ComponentLifecycle component() {
         return component;
     }
 
@@ -54,16 +55,16 @@ public class SchedulerBean {
         component.close();
     }
 
-    private static Component.Work work(Component.Place place) {
+    private static ComponentLifecycle.Work work(ComponentLifecycle.Place place) {
         if (place.leftToOthers()) {
-            return Component.Work.NONE;
+            return ComponentLifecycle.Work.NONE;
         }
         SchedulerLoop loop = new SchedulerLoop(
                 place.settings().map(SchedulerConfiguration::of).orElse(SchedulerConfiguration.DEFAULT),
                 place.controlPlane(),
                 place.executor(),
                 Clock.systemUTC());
-        return new Component.Work(
+        return new ComponentLifecycle.Work(
                 () -> {
                     if (place.controlPlane().leading()) {
                         loop.start();

@@ -2,7 +2,7 @@ package org.nakhoda.scheduler.explain;
 
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodBuilder;
-import org.nakhoda.client.meta.Owners;
+import org.nakhoda.client.meta.OwnerReferences;
 
 /** The pods that controllers would make, as far as can be told from those that they have made. */
 final class Replacements {
@@ -11,13 +11,13 @@ final class Replacements {
     /** One of a DaemonSet, or a static one. */
     static boolean belongsToNode(Pod pod) {
         return pod.getMetadata().getAnnotations().containsKey("kubernetes.io/config.mirror")
-                || Owners.controllerOf(pod)
+                || OwnerReferences.controllerOf(pod)
                         .filter(owner -> owner.getKind().equals("DaemonSet"))
                         .isPresent();
     }
 
     static boolean isMadeAnew(Pod pod) {
-        return Owners.controllerOf(pod).isPresent() && !belongsToNode(pod);
+        return OwnerReferences.controllerOf(pod).isPresent() && !belongsToNode(pod);
     }
 
     /** Without a node, and without the volumes and devices that would be made for it alone: these are taken to be had anywhere. */

@@ -21,8 +21,8 @@ import org.nakhoda.api.json.Json;
 import org.nakhoda.api.scheduling.WhatIfKind;
 import org.nakhoda.client.informer.ExtractInformer;
 import org.nakhoda.client.informer.Lister;
-import org.nakhoda.client.write.Deletion;
 import org.nakhoda.client.write.RawObjects;
+import org.nakhoda.client.write.UidPreconditionDelete;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import tools.jackson.databind.JsonNode;
@@ -93,7 +93,7 @@ public final class WhatIfs implements AutoCloseable {
                     && Instant.parse(JsonTree.text(question, "metadata", "creationTimestamp"))
                             .plus(KEPT)
                             .isBefore(clock.instant())) {
-                Deletion.plain().at(path, uid, client);
+                UidPreconditionDelete.plain().at(path, uid, client);
             }
         } catch (KubernetesClientException e) {
             LOG.debug("{} is seen to later: {}", path, e.getMessage());

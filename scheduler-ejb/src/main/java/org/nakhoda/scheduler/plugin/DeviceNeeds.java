@@ -17,7 +17,7 @@ import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
 import org.nakhoda.api.cel.ExpressionException;
-import org.nakhoda.client.meta.Owners;
+import org.nakhoda.client.meta.OwnerReferences;
 import org.nakhoda.client.queue.ObjectName;
 import org.nakhoda.scheduler.device.Allocation;
 import org.nakhoda.scheduler.device.Allocator;
@@ -189,11 +189,11 @@ final class DeviceNeeds implements FilterPlugin.NodeFilter {
             ObjectName whole = new ObjectName(pod.namespace(), name);
             ResourceClaim claim = cache.claim(whole)
                     .orElseThrow(() -> new NoSuchElementException("could not find ResourceClaim \"" + whole + "\""));
-            if (Owners.isTerminating(claim)) {
+            if (OwnerReferences.isTerminating(claim)) {
                 throw new NoSuchElementException("resourceclaim \"" + name + "\" is being deleted");
             }
             if (wanted.getResourceClaimName() == null
-                    && !Owners.isControlledBy(claim, pod.wishes().pod())) {
+                    && !OwnerReferences.isControlledBy(claim, pod.wishes().pod())) {
                 throw new NoSuchElementException(
                         "ResourceClaim " + whole + " was not created for pod " + pod + " (pod is not owner)");
             }

@@ -12,7 +12,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.nakhoda.client.pod.NodeChoice;
+import org.nakhoda.client.pod.RequiredNodeAffinity;
 import org.nakhoda.scheduler.framework.ClusterEvent;
 import org.nakhoda.scheduler.framework.Feasibility;
 import org.nakhoda.scheduler.framework.FilterPlugin;
@@ -43,7 +43,7 @@ public final class NodeAffinity implements FilterPlugin, ScorePlugin {
         if (!isChoosy(spec) && !isChoosy(added)) {
             return NodeFilter.SKIP;
         }
-        Optional<Set<String>> named = NodeChoice.required(spec).flatMap(NodeAffinity::named);
+        Optional<Set<String>> named = RequiredNodeAffinity.required(spec).flatMap(NodeAffinity::named);
         if (named.filter(Set::isEmpty).isPresent()) {
             return new Refusal("pod affinity terms conflict");
         }
@@ -66,11 +66,12 @@ public final class NodeAffinity implements FilterPlugin, ScorePlugin {
     }
 
     static boolean isChoosy(PodSpec spec) {
-        return !spec.getNodeSelector().isEmpty() || NodeChoice.required(spec).isPresent();
+        return !spec.getNodeSelector().isEmpty()
+                || RequiredNodeAffinity.required(spec).isPresent();
     }
 
     private static boolean allows(PodSpec spec, NodeFacts node) {
-        return NodeChoice.allows(spec, node.name(), node.labels());
+        return RequiredNodeAffinity.allows(spec, node.name(), node.labels());
     }
 
     /** The nodes that terms name, as those of a DaemonSet's pods do; empty if one of them names none. */
@@ -98,7 +99,7 @@ public final class NodeAffinity implements FilterPlugin, ScorePlugin {
                 .collect(Collectors.joining(", "));
         return !labels.isEmpty()
                 ? labels
-                : NodeChoice.required(spec).orElseThrow().getNodeSelectorTerms().stream()
+                : RequiredNodeAffinity.required(spec).orElseThrow().getNodeSelectorTerms().stream()
                         .map(term -> Stream.concat(term.getMatchExpressions().stream(), term.getMatchFields().stream())
                                 .map(one -> one.getKey() + " " + one.getOperator()
                                         + (one.getValues().isEmpty() ? "" : " " + one.getValues()))
@@ -109,14 +110,14 @@ public final class NodeAffinity implements FilterPlugin, ScorePlugin {
     @Override
     public Optional<long[]> score(PodInfo pod, List<NodeInfo> feasible, Snapshot snapshot) {
         List<PreferredSchedulingTerm> preferred = Stream.of(pod.spec(), added)
-                .flatMap(spec -> NodeChoice.affinity(spec).stream())
+                .flatMap(spec -> RequiredNodeAffinity.affinity(spec).stream())
                 .flatMap(affinity -> affinity.getPreferredDuringSchedulingIgnoredDuringExecution().stream())
                 .toList();
         if (preferred.isEmpty()) {
             return Optional.empty();
         }
         long[] weights = ScorePlugin.each(feasible, node -> preferred.stream()
-                .filter(term -> NodeChoice.matches(term.getPreference(), node.name(), node.labels()))
+                .filter(term -> RequiredNodeAffinity.matches(term.getPreference(), node.name(), node.labels()))
                 .mapToLong(PreferredSchedulingTerm::getWeight)
                 .sum());
         return Optional.of(ScorePlugin.scaleToMax(weights, false));

@@ -8,10 +8,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
 import org.nakhoda.api.quantity.Quantity;
-import org.nakhoda.client.pod.Amounts;
+import org.nakhoda.client.pod.ResourceQuantities;
 import org.nakhoda.client.queue.ObjectName;
-import org.nakhoda.client.volume.VolumeMarks;
-import org.nakhoda.client.volume.VolumeMatch;
+import org.nakhoda.client.volume.VolumeAnnotations;
+import org.nakhoda.client.volume.VolumeMatcher;
 import org.nakhoda.scheduler.snapshot.NodeInfo;
 import org.nakhoda.scheduler.snapshot.PodSelection;
 
@@ -46,23 +46,23 @@ record OpenClaim(
         var resources = claim.getSpec().getResources();
         return resources == null
                 ? Quantity.ZERO
-                : Amounts.of(resources.getRequests()).get("storage");
+                : ResourceQuantities.of(resources.getRequests()).get("storage");
     }
 
     Optional<ClaimChoice> choose(NodeInfo node, List<PersistentVolume> volumes) {
-        Predicate<PersistentVolume> reached = volume -> VolumeMatch.isReachable(volume, node.name(), node.labels());
+        Predicate<PersistentVolume> reached = volume -> VolumeMatcher.isReachable(volume, node.name(), node.labels());
         if (promised.isPresent()) {
             return promised.filter(choice ->
                     choice.volume().map(reached::test).orElse(choice.node().equals(node.name())));
         }
-        String selected = VolumeMarks.of(claim, VolumeMarks.SELECTED_NODE);
+        String selected = VolumeAnnotations.of(claim, VolumeAnnotations.SELECTED_NODE);
         if (!selected.isEmpty() && !selected.equals(node.name())) {
             // a volume may be on its way there
             return Optional.empty();
         }
-        Optional<PersistentVolume> reserved = VolumeMatch.reserved(claim, volumes);
+        Optional<PersistentVolume> reserved = VolumeMatcher.reserved(claim, volumes);
         Optional<PersistentVolume> volume =
-                reserved.isPresent() || !selected.isEmpty() ? reserved : VolumeMatch.free(claim, volumes, reached);
+                reserved.isPresent() || !selected.isEmpty() ? reserved : VolumeMatcher.free(claim, volumes, reached);
         boolean served = volume.map(reached::test).orElseGet(() -> isMade(node) && hasRoom(node));
         return served ? Optional.of(new ClaimChoice(claim, node.name(), volume)) : Optional.empty();
     }
@@ -90,7 +90,7 @@ record OpenClaim(
                             : capacity.getCapacity();
                     return most != null
                             && PodSelection.selector(capacity.getNodeTopology()).matches(node.labels())
-                            && Amounts.of(most).compareTo(size()) >= 0;
+                            && ResourceQuantities.of(most).compareTo(size()) >= 0;
                 });
     }
 }

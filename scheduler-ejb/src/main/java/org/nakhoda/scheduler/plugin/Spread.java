@@ -8,7 +8,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import org.nakhoda.api.selector.LabelSelector;
-import org.nakhoda.client.pod.NodeChoice;
+import org.nakhoda.client.pod.RequiredNodeAffinity;
 import org.nakhoda.scheduler.snapshot.NodeInfo;
 import org.nakhoda.scheduler.snapshot.PodInfo;
 import org.nakhoda.scheduler.snapshot.PodSelection;
@@ -36,7 +36,7 @@ record Spread(String key, int maxSkew, int minDomains, PodSelection pods, boolea
     }
 
     boolean includes(NodeInfo node, PodInfo pod) {
-        return (!byAffinity || NodeChoice.allows(pod.spec(), node.name(), node.labels()))
+        return (!byAffinity || RequiredNodeAffinity.allows(pod.spec(), node.name(), node.labels()))
                 && (!byTaints || TaintToleration.admits(node.facts(), pod));
     }
 

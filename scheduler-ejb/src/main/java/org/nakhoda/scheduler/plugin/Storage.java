@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
 import org.nakhoda.client.queue.ObjectName;
-import org.nakhoda.client.volume.PodClaims;
+import org.nakhoda.client.volume.PodVolumeClaims;
 import org.nakhoda.client.volume.StorageClasses;
 import org.nakhoda.scheduler.snapshot.PodInfo;
 
@@ -50,7 +50,7 @@ public interface Storage {
     /** The claims of a pod that exist. */
     default List<PersistentVolumeClaim> claims(PodInfo pod) {
         return pod.claims().stream()
-                .map(PodClaims.Use::claim)
+                .map(PodVolumeClaims.Use::claim)
                 .distinct()
                 .flatMap(name -> claim(name).stream())
                 .toList();

@@ -10,8 +10,8 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
-import org.nakhoda.client.meta.Owners;
-import org.nakhoda.client.volume.PodClaims;
+import org.nakhoda.client.meta.OwnerReferences;
+import org.nakhoda.client.volume.PodVolumeClaims;
 import org.nakhoda.scheduler.framework.BindingPlugin;
 import org.nakhoda.scheduler.framework.ClusterEvent;
 import org.nakhoda.scheduler.framework.Feasibility;
@@ -66,7 +66,7 @@ public final class VolumeBinding implements FilterPlugin, BindingPlugin {
         return needs.isEmpty() ? new Refusal("pod has unbound immediate PersistentVolumeClaims") : needs.get();
     }
 
-    private Optional<String> fault(PodInfo pod, PodClaims.Use use) {
+    private Optional<String> fault(PodInfo pod, PodVolumeClaims.Use use) {
         String named = "persistentvolumeclaim \"" + use.claim().name() + "\"";
         Optional<PersistentVolumeClaim> claim = storage.claim(use.claim());
         if (claim.isEmpty()) {
@@ -75,7 +75,7 @@ public final class VolumeBinding implements FilterPlugin, BindingPlugin {
                             ? "waiting for ephemeral volume controller to create the " + named
                             : named + " not found");
         }
-        if (Owners.isTerminating(claim.get())) {
+        if (OwnerReferences.isTerminating(claim.get())) {
             return Optional.of(named + " is being deleted");
         }
         if (claim.get().getStatus() != null
@@ -84,7 +84,7 @@ public final class VolumeBinding implements FilterPlugin, BindingPlugin {
                     + Objects.requireNonNullElse(claim.get().getSpec().getVolumeName(), "") + "\"");
         }
         boolean foreign = use.ephemeral()
-                && Owners.controllerOf(claim.get())
+                && OwnerReferences.controllerOf(claim.get())
                         .filter(owner -> owner.getUid().equals(pod.uid()))
                         .isEmpty();
         return foreign

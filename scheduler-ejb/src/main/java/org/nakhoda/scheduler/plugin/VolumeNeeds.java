@@ -12,7 +12,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.nakhoda.client.queue.ObjectName;
 import org.nakhoda.client.volume.StorageClasses;
-import org.nakhoda.client.volume.VolumeMatch;
+import org.nakhoda.client.volume.VolumeMatcher;
 import org.nakhoda.scheduler.framework.Feasibility;
 import org.nakhoda.scheduler.framework.FilterPlugin;
 import org.nakhoda.scheduler.snapshot.NodeInfo;
@@ -39,7 +39,7 @@ record VolumeNeeds(List<PersistentVolume> bound, boolean missing, List<OpenClaim
         boolean missing = false;
         for (PersistentVolumeClaim claim : storage.claims(pod)) {
             String named = claim.getSpec().getVolumeName();
-            if (VolumeMatch.isBound(claim)) {
+            if (VolumeMatcher.isBound(claim)) {
                 Optional<PersistentVolume> volume = storage.volume(named);
                 volume.ifPresent(bound::add);
                 missing |= volume.isEmpty();
@@ -103,7 +103,7 @@ record VolumeNeeds(List<PersistentVolume> bound, boolean missing, List<OpenClaim
 
     /** Of the volumes that the pod has already. */
     Stream<PersistentVolume> unreached(NodeInfo node) {
-        return bound.stream().filter(volume -> !VolumeMatch.isReachable(volume, node.name(), node.labels()));
+        return bound.stream().filter(volume -> !VolumeMatcher.isReachable(volume, node.name(), node.labels()));
     }
 
     /** What the open claims get on a node, up to the first that can get nothing there. */

@@ -6,7 +6,7 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.nakhoda.client.queue.ObjectName;
-import org.nakhoda.client.volume.PodClaims;
+import org.nakhoda.client.volume.PodVolumeClaims;
 import org.nakhoda.scheduler.framework.ClusterEvent;
 import org.nakhoda.scheduler.framework.Feasibility;
 import org.nakhoda.scheduler.framework.FilterPlugin;
@@ -94,7 +94,7 @@ public final class VolumeRestrictions implements FilterPlugin {
     public boolean mayHelp(ClusterEvent event, PodInfo pod) {
         if (event instanceof ClusterEvent.OfPod freed) {
             Set<ObjectName> claims =
-                    pod.claims().stream().map(PodClaims.Use::claim).collect(Collectors.toSet());
+                    pod.claims().stream().map(PodVolumeClaims.Use::claim).collect(Collectors.toSet());
             return freed.any(other -> uses(other, claims) || sharesDisk(pod, other));
         }
         return VolumeBinding.concerns(event, pod);

@@ -12,7 +12,7 @@ import org.nakhoda.api.schedulerconfig.DefaultPlugin;
 import org.nakhoda.api.schedulerconfig.ExtensionPoint;
 import org.nakhoda.api.schedulerconfig.PluginArguments;
 import org.nakhoda.api.schedulerconfig.ProfileConfiguration;
-import org.nakhoda.client.connect.Serialization;
+import org.nakhoda.client.connect.ClientSerialization;
 import org.nakhoda.scheduler.framework.BindingPlugin;
 import org.nakhoda.scheduler.framework.FilterPlugin;
 import org.nakhoda.scheduler.framework.Framework;
@@ -121,6 +121,6 @@ public record Profile(
     }
 
     private static <T> T typed(JsonNode json, Class<T> type) {
-        return Serialization.lean().unmarshal(json.toString(), type);
+        return ClientSerialization.lean().unmarshal(json.toString(), type);
     }
 }

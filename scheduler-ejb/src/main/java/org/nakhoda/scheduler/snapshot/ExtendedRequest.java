@@ -5,7 +5,7 @@ import io.fabric8.kubernetes.api.model.PodSpec;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeMap;
-import org.nakhoda.client.pod.Amounts;
+import org.nakhoda.client.pod.ResourceQuantities;
 
 /**
  * What one container asks for of an extended resource.
@@ -27,7 +27,7 @@ public record ExtendedRequest(String name, String container, boolean brief, Stri
             boolean brief = index < spec.getInitContainers().size() && !"Always".equals(container.getRestartPolicy());
             int place = 0;
             for (var asked : new TreeMap<>(container.getResources().getRequests()).entrySet()) {
-                long count = Amounts.of(asked.getValue()).value();
+                long count = ResourceQuantities.of(asked.getValue()).value();
                 if (isExtended(asked.getKey()) && count > 0) {
                     String name = "container-" + index + "-request-" + place;
                     all.add(new ExtendedRequest(name, container.getName(), brief, asked.getKey(), count));

@@ -12,7 +12,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import org.nakhoda.api.quantity.ResourceList;
-import org.nakhoda.client.pod.Amounts;
+import org.nakhoda.client.pod.ResourceQuantities;
 
 /**
  * What scheduling looks at in a node. Heartbeats change nothing of it.
@@ -36,7 +36,7 @@ public record NodeFacts(
     public static NodeFacts of(Node node) {
         NodeSpec spec = Objects.requireNonNullElseGet(node.getSpec(), NodeSpec::new);
         NodeStatus status = Objects.requireNonNullElseGet(node.getStatus(), NodeStatus::new);
-        ResourceList amounts = Amounts.of(status.getAllocatable());
+        ResourceList amounts = ResourceQuantities.of(status.getAllocatable());
         Map<String, Long> images = new HashMap<>();
         for (ContainerImage image : status.getImages()) {
             image.getNames().forEach(name -> images.put(name, Objects.requireNonNullElse(image.getSizeBytes(), 0L)));

@@ -12,11 +12,11 @@ import java.util.Set;
 import org.nakhoda.api.pod.PodResources;
 import org.nakhoda.api.quantity.Quantity;
 import org.nakhoda.api.quantity.ResourceList;
-import org.nakhoda.client.meta.Owners;
+import org.nakhoda.client.meta.OwnerReferences;
 import org.nakhoda.client.meta.Timestamps;
 import org.nakhoda.client.pod.HostPort;
-import org.nakhoda.client.pod.PodNeeds;
-import org.nakhoda.client.volume.PodClaims;
+import org.nakhoda.client.pod.PodResourceRequirements;
+import org.nakhoda.client.volume.PodVolumeClaims;
 
 /**
  * A pod with what the plugins ask for, worked out once when the pod is seen.
@@ -39,7 +39,7 @@ public record PodInfo(
         Resources requests,
         Resources scored,
         Set<HostPort> hostPorts,
-        List<PodClaims.Use> claims,
+        List<PodVolumeClaims.Use> claims,
         List<Disk> disks,
         PodTerms terms,
         Wishes wishes) {
@@ -65,7 +65,7 @@ public record PodInfo(
         ObjectMeta metadata = pod.getMetadata();
         PodStatus status = Objects.requireNonNullElseGet(pod.getStatus(), PodStatus::new);
         String node = spec.getNodeName() == null || spec.getNodeName().isEmpty() ? null : spec.getNodeName();
-        PodResources needs = PodNeeds.of(pod);
+        PodResources needs = PodResourceRequirements.of(pod);
         ResourceList stated = needs.requests();
         Resources requests = Resources.of(stated);
         return new PodInfo(
@@ -80,7 +80,7 @@ public record PodInfo(
                 requests,
                 scored(needs, stated, requests),
                 HostPort.of(spec),
-                List.copyOf(PodClaims.of(pod)),
+                List.copyOf(PodVolumeClaims.of(pod)),
                 Disk.of(spec),
                 PodTerms.of(pod),
                 node == null ? Wishes.of(pod) : null);
@@ -90,7 +90,7 @@ public record PodInfo(
         if ("Succeeded".equals(status.getPhase()) || "Failed".equals(status.getPhase())) {
             return Life.ENDED;
         }
-        if (!Owners.isTerminating(pod)) {
+        if (!OwnerReferences.isTerminating(pod)) {
             return Life.LIVING;
         }
         return status.getConditions().stream().anyMatch(condition -> PREEMPTED.equals(condition.getReason()))

@@ -15,7 +15,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
-import org.nakhoda.client.volume.VolumeMarks;
+import org.nakhoda.client.volume.VolumeAnnotations;
 import org.nakhoda.scheduler.Stage;
 import org.nakhoda.scheduler.snapshot.NodeFacts;
 
@@ -45,7 +45,7 @@ class VolumeStoriesTest {
     }
 
     private Stage bound(String claim, String volume) {
-        return claim(claim, "", VolumeMarks.BIND_COMPLETED + ": 'yes'", "volumeName: " + volume);
+        return claim(claim, "", VolumeAnnotations.BIND_COMPLETED + ": 'yes'", "volumeName: " + volume);
     }
 
     private Stage volume(String name, String storageClass, String host, String more) {
@@ -116,7 +116,7 @@ class VolumeStoriesTest {
     void pods_that_share_a_claim_go_where_its_volume_is_being_made() {
         stage.volumes = new CompletableFuture<>();
         storageClass("standard", "nakhoda.org/node-directory");
-        claim("selected", "standard", VolumeMarks.SELECTED_NODE + ": n2", "");
+        claim("selected", "standard", VolumeAnnotations.SELECTED_NODE + ": n2", "");
 
         claim("shared", "standard")
                 .pod("one", using("shared"))

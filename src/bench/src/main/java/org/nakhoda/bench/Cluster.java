@@ -11,7 +11,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
-import org.nakhoda.client.connect.Connection;
+import org.nakhoda.client.connect.ClientConfiguration;
 
 /**
  * The cluster under measurement. Everything that a benchmark makes is in namespaces that it has asked for here, and goes when
@@ -26,7 +26,7 @@ final class Cluster implements AutoCloseable {
 
     /** @param namespaces to be made; the first one holds the account that the benchmark works as */
     Cluster(Path kubeconfig, List<String> namespaces) {
-        this.client = Connection.byKubeconfig(kubeconfig).open();
+        this.client = ClientConfiguration.byKubeconfig(kubeconfig).open();
         this.server = client.getConfiguration().getMasterUrl().replaceAll("/$", "");
         this.namespaces = List.copyOf(namespaces);
         for (String namespace : namespaces) {

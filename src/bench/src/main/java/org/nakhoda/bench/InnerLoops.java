@@ -12,7 +12,7 @@ import org.nakhoda.api.patch.StrategicMergePatch;
 import org.nakhoda.api.protobuf.ProtobufEncoder;
 import org.nakhoda.api.selector.LabelSelector;
 import org.nakhoda.api.validation.FieldErrors;
-import org.nakhoda.client.connect.Serialization;
+import org.nakhoda.client.connect.ClientSerialization;
 import org.openjdk.jmh.annotations.Benchmark;
 import org.openjdk.jmh.annotations.BenchmarkMode;
 import org.openjdk.jmh.annotations.Fork;
@@ -45,14 +45,14 @@ public class InnerLoops {
             .byResource("", "v1", "pods")
             .orElseThrow(() -> new IllegalStateException("the catalogue has no pods"));
     private final byte[] text =
-            Serialization.lean().asJson(Objects.pod("bench", PADDING)).getBytes(StandardCharsets.UTF_8);
+            ClientSerialization.lean().asJson(Objects.pod("bench", PADDING)).getBytes(StandardCharsets.UTF_8);
     private final ObjectNode pod = (ObjectNode) Json.parse(text);
     private final JsonNode patch =
             Json.parse("{\"metadata\":{\"labels\":{\"tier\":\"web\"}},\"spec\":{\"containers\":[{\"name\":\"main\","
                     + "\"image\":\"localhost/none:2\"}]}}");
     private final LabelSelector selector = LabelSelector.parse("app in (web, bench),tier notin (data),!old");
     private final Map<String, String> labels = Map.of("app", "bench", "version", "7");
-    private final Function<byte[], Pod> reader = Serialization.reader(Pod.class);
+    private final Function<byte[], Pod> reader = ClientSerialization.reader(Pod.class);
 
     public InnerLoops() {
         type.strategy().setDefaults(pod);

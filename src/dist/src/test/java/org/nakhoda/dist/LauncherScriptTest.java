@@ -8,7 +8,7 @@ import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.nakhoda.client.host.Command;
+import org.nakhoda.client.host.HostCommand;
 
 class LauncherScriptTest {
     @Test
@@ -19,7 +19,7 @@ class LauncherScriptTest {
         Files.setPosixFilePermissions(java, PosixFilePermissions.fromString("rwx------"));
         Files.writeString(home.resolve("runtime/release"), "");
 
-        String seen = Command.run(
+        String seen = HostCommand.run(
                 "sh", "-c", "umask 077; unset NAKHODA_JAVA; PATH=/usr/bin:/bin bash \"$0\" up", script.toString());
 
         assertThat(seen).startsWith("0022\n/usr/bin:/bin:").contains(":/usr/sbin:");

@@ -38,7 +38,7 @@ import org.junit.jupiter.api.Test;
 import org.nakhoda.api.schedulerconfig.SchedulerConfiguration;
 import org.nakhoda.api.settings.IpRange;
 import org.nakhoda.client.connect.HttpsControlPlane;
-import org.nakhoda.client.reconcile.LoopObserver;
+import org.nakhoda.client.reconcile.ReconcileObserver;
 import org.nakhoda.controllers.ClusterFacts;
 import org.nakhoda.controllers.ControllerManager;
 import org.nakhoda.it.cluster.ControlPlaneCluster;
@@ -79,7 +79,7 @@ class ComponentsOverHttpsIT {
                     forControllers,
                     executor,
                     InstantSource.system(),
-                    LoopObserver.NONE,
+                    ReconcileObserver.NONE,
                     new ClusterFacts(
                             Optional.of(new ClusterFacts.NodeCidrs(List.of(IpRange.parse("10.244.0.0/16")), 24, 64)),
                             Optional.of(Files.readString(cluster.pki().resolve("ca.crt"))),

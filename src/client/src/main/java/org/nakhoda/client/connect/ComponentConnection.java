@@ -22,26 +22,26 @@ public final class ComponentConnection {
      * @param component {@code scheduler} or {@code controller-manager}, as its certificate's file is named
      * @throws IllegalStateException if there is none of the three
      */
-    public static Connection find(String component, Properties system, Map<String, String> environment) {
+    public static ClientConfiguration find(String component, Properties system, Map<String, String> environment) {
         String kubeconfig = system.getProperty(KUBECONFIG_PROPERTY);
         if (kubeconfig != null && !kubeconfig.isBlank()) {
-            return Connection.byKubeconfig(Path.of(kubeconfig));
+            return ClientConfiguration.byKubeconfig(Path.of(kubeconfig));
         }
         Optional<Settings> settings = ProcessSettings.load(system);
         if (settings.isPresent()) {
             return bySettings(component, settings.get());
         }
-        return Connection.inCluster(environment)
+        return ClientConfiguration.inCluster(environment)
                 .orElseThrow(() -> new IllegalStateException("no way to the API server: set the system property "
                         + KUBECONFIG_PROPERTY + " to a kubeconfig of the " + component + ", or "
                         + Settings.FILE_PROPERTY + " to the cluster's settings file, or run in a pod"));
     }
 
     /** By the component's certificate in the data folder, to the API server on this machine. */
-    public static Connection bySettings(String component, Settings settings) {
+    public static ClientConfiguration bySettings(String component, Settings settings) {
         Path pki = settings.dataDir().resolve("pki");
         String host = settings.apiAddress().equals("0.0.0.0") ? "127.0.0.1" : settings.apiAddress();
-        return Connection.byCertificate(
+        return ClientConfiguration.byCertificate(
                 URI.create("https://" + host + ":" + settings.apiPort()),
                 pki.resolve("ca.crt"),
                 pki.resolve(component + ".crt"),

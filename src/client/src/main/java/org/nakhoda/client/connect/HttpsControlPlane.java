@@ -17,7 +17,7 @@ public final class HttpsControlPlane implements ControlPlane, AutoCloseable {
     private static final String SERVICE_ACCOUNTS = "system:serviceaccount:";
 
     private final ReentrantLock openLock = new ReentrantLock();
-    private final Connection connection;
+    private final ClientConfiguration connection;
     private final String component;
     private final String identity;
     private final ExecutorService electionExecutor;
@@ -26,7 +26,7 @@ public final class HttpsControlPlane implements ControlPlane, AutoCloseable {
     private KubernetesClient own;
 
     @GuardedBy("openLock")
-    private LeaseElection election;
+    private LeaseLeaderElector election;
 
     @GuardedBy("openLock")
     private boolean closed;
@@ -36,7 +36,7 @@ public final class HttpsControlPlane implements ControlPlane, AutoCloseable {
      *     the Lease's name, too: {@code kube-scheduler} or {@code kube-controller-manager}
      * @param identity of this copy, such as host name and process id
      */
-    public HttpsControlPlane(Connection connection, String component, String identity) {
+    public HttpsControlPlane(ClientConfiguration connection, String component, String identity) {
         this.connection = connection.named(component);
         this.component = component;
         this.identity = identity;
@@ -72,7 +72,7 @@ public final class HttpsControlPlane implements ControlPlane, AutoCloseable {
                 return false;
             }
             if (election == null) {
-                election = new LeaseElection(ownClientLocked(), electionExecutor, component, identity);
+                election = new LeaseLeaderElector(ownClientLocked(), electionExecutor, component, identity);
                 election.stand();
             }
             return election.leading();

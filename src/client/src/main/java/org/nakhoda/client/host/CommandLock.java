@@ -13,7 +13,7 @@ public final class CommandLock implements AutoCloseable {
         this.file = file;
     }
 
-    public static CommandLock take(Layout layout) throws IOException, Failure {
+    public static CommandLock take(DataDirectoryLayout layout) throws IOException, UserErrorException {
         // the database server runs as another user and must reach its own folder through this one
         FileTree.createPassable(layout.data());
         PrivateFiles.createDirectory(layout.run());
@@ -21,12 +21,13 @@ public final class CommandLock implements AutoCloseable {
         FileLock lock = file.getChannel().tryLock();
         if (lock == null) {
             file.close();
-            throw new Failure("another nakhoda command is changing the cluster in " + layout.data() + "; wait for it");
+            throw new UserErrorException(
+                    "another nakhoda command is changing the cluster in " + layout.data() + "; wait for it");
         }
         Optional<ProcessRef> server = new PidFile(layout.run(), PidFile.SERVER).running();
         if (server.isPresent()) {
             file.close();
-            throw new Failure("the master of " + layout.data() + " runs in an application server, process "
+            throw new UserErrorException("the master of " + layout.data() + " runs in an application server, process "
                     + server.get().pid() + "; undeploy it there first, or choose another folder with --data-dir");
         }
         return new CommandLock(file);

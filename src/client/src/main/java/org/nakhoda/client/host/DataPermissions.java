@@ -22,7 +22,7 @@ public final class DataPermissions {
 
     /** Idempotent, and safe while the cluster runs. Creates the directories that a node would otherwise create with default modes. */
     public static void restrict(Settings settings) throws IOException {
-        Layout layout = new Layout(settings.dataDir());
+        DataDirectoryLayout layout = new DataDirectoryLayout(settings.dataDir());
         if (!settings.controlPlaneOnly()) {
             for (Path directory : List.of(layout.node(), layout.volumes(), layout.cni(), layout.logs())) {
                 PrivateFiles.createDirectory(directory);

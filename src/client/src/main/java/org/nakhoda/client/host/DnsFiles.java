@@ -20,7 +20,7 @@ public record DnsFiles(Path zone, PidFile started, PidFile listening, Path error
     public static final String COMPONENT = "dns";
 
     /** The zone is in memory: it is rewritten often, must follow the cluster on a full disk too, and is outdated after a reboot. */
-    public static DnsFiles of(Layout layout) {
+    public static DnsFiles of(DataDirectoryLayout layout) {
         UUID cluster = UUID.nameUUIDFromBytes(
                 layout.data().toAbsolutePath().normalize().toString().getBytes(StandardCharsets.UTF_8));
         return of(Path.of("/run/nakhoda-dns-" + cluster + ".zone"), layout.run());

@@ -77,7 +77,7 @@ final class CompactStore<T> {
     }
 
     private final Function<byte[], T> reader;
-    private final Packing packing = new Packing();
+    private final JsonCompressor packing = new JsonCompressor();
     /** Either a {@code Recent} or a {@code Packed}. */
     private final Map<ObjectName, Object> items = new ConcurrentHashMap<>();
 
@@ -112,7 +112,7 @@ final class CompactStore<T> {
         Object item = items.get(name);
         if (item instanceof Packed<?>) {
             Packed<T> packed = packed(item);
-            Turn turn = new Turn(name, Packing.unpackedLength(packed.bytes));
+            Turn turn = new Turn(name, JsonCompressor.unpackedLength(packed.bytes));
             Recent<T> recent = new Recent<>(turn, packed.decode(this), () -> packed);
             if (items.replace(name, packed, recent)) {
                 queue(turn);

@@ -34,13 +34,13 @@ public final class Informer<T extends HasMetadata> implements Lister<T> {
     private final Class<T> kind;
     private final Function<byte[], T> reader;
     private final CompactStore<T> store;
-    private final Map<String, Index<T>> indexes = new ConcurrentHashMap<>();
+    private final Map<String, CacheIndex<T>> indexes = new ConcurrentHashMap<>();
     private final Reflector reflector;
     private final Executor executor;
     private final CompletableFuture<Void> synced = new CompletableFuture<>();
 
     /** Touched, as the store is written, by the reflector's tasks only. */
-    private final List<Consumer<Change<T>>> handlers = new ArrayList<>();
+    private final List<Consumer<InformerEvent<T>>> handlers = new ArrayList<>();
 
     /** @param reader makes an object of its JSON */
     Informer(
@@ -79,7 +79,7 @@ public final class Informer<T extends HasMetadata> implements Lister<T> {
      * @param values under which an object is to be found; a function of its state alone
      */
     public void index(String name, Function<T, List<String>> values) {
-        indexes.put(name, new Index<>(values));
+        indexes.put(name, new CacheIndex<>(values));
     }
 
     void start() {
@@ -100,14 +100,14 @@ public final class Informer<T extends HasMetadata> implements Lister<T> {
      * Calls the handler for everything in the cache and then for each change, one at a time, in order, after the cache
      * shows it. Handlers share a thread with the other handlers of the kind: they put keys into queues and return.
      */
-    public void onChange(Consumer<Change<T>> handler) {
+    public void onChange(Consumer<InformerEvent<T>> handler) {
         reflector.serially(() -> {
-            store.values().forEach(object -> call(handler, new Change<>(Optional.empty(), Optional.of(object))));
+            store.values().forEach(object -> call(handler, new InformerEvent<>(Optional.empty(), Optional.of(object))));
             handlers.add(handler);
         });
     }
 
-    private void call(Consumer<Change<T>> handler, Change<T> change) {
+    private void call(Consumer<InformerEvent<T>> handler, InformerEvent<T> change) {
         try {
             handler.accept(change);
         } catch (RuntimeException e) {
@@ -152,7 +152,7 @@ public final class Informer<T extends HasMetadata> implements Lister<T> {
 
     @Override
     public List<T> indexed(String name, String value) {
-        Index<T> index = indexes.get(name);
+        CacheIndex<T> index = indexes.get(name);
         List<T> found = new ArrayList<>();
         for (ObjectName each : index.names(value)) {
             T object = store.get(each);
@@ -190,14 +190,14 @@ public final class Informer<T extends HasMetadata> implements Lister<T> {
             T before = store.put(name, object, json);
             indexes.values().forEach(index -> index.change(name, before, object));
             if (before == null) {
-                pass(new Change<>(Optional.empty(), Optional.of(object)));
+                pass(new InformerEvent<>(Optional.empty(), Optional.of(object)));
             } else if (!before.getMetadata()
                     .getUid()
                     .equals(object.getMetadata().getUid())) {
-                pass(new Change<>(Optional.of(before), Optional.empty()));
-                pass(new Change<>(Optional.empty(), Optional.of(object)));
+                pass(new InformerEvent<>(Optional.of(before), Optional.empty()));
+                pass(new InformerEvent<>(Optional.empty(), Optional.of(object)));
             } else if (!version(before).equals(version(object))) {
-                pass(new Change<>(Optional.of(before), Optional.of(object)));
+                pass(new InformerEvent<>(Optional.of(before), Optional.of(object)));
             }
             return version(object);
         }
@@ -243,11 +243,11 @@ public final class Informer<T extends HasMetadata> implements Lister<T> {
             T before = store.remove(name);
             if (before != null) {
                 indexes.values().forEach(index -> index.change(name, before, null));
-                pass(new Change<>(Optional.of(last == null ? before : last), Optional.empty()));
+                pass(new InformerEvent<>(Optional.of(last == null ? before : last), Optional.empty()));
             }
         }
 
-        private void pass(Change<T> change) {
+        private void pass(InformerEvent<T> change) {
             handlers.forEach(handler -> call(handler, change));
         }
 

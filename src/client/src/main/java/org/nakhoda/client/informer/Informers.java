@@ -12,7 +12,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.stream.Collectors;
-import org.nakhoda.client.connect.Serialization;
+import org.nakhoda.client.connect.ClientSerialization;
 import org.nakhoda.client.write.ObjectPath;
 
 /**
@@ -83,7 +83,7 @@ public final class Informers implements AutoCloseable {
                 .map(field -> field.getKey() + "=" + field.getValue())
                 .collect(Collectors.joining(","));
         Informer<T> informer = new Informer<>(
-                kind, Serialization.reader(kind), client, Reflector.Collection.whole(path, selector), executor);
+                kind, ClientSerialization.reader(kind), client, Reflector.Collection.whole(path, selector), executor);
         if (kind == Pod.class) {
             informer.index(BY_NODE, pod -> {
                 String node = ((Pod) pod).getSpec().getNodeName();

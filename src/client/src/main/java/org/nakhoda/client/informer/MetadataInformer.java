@@ -24,13 +24,13 @@ public final class MetadataInformer {
 
     private final Reflector reflector;
     private final String path;
-    private final Consumer<Change<ObjectMetadata>> changes;
+    private final Consumer<InformerEvent<ObjectMetadata>> changes;
 
     /**
      * @param path of the resource's collection in all namespaces
      */
     public MetadataInformer(
-            KubernetesClient client, String path, Executor executor, Consumer<Change<ObjectMetadata>> changes) {
+            KubernetesClient client, String path, Executor executor, Consumer<InformerEvent<ObjectMetadata>> changes) {
         this.path = path;
         this.changes = changes;
         this.reflector = new Reflector(client, Reflector.Collection.metadata(path), executor, new Known());
@@ -69,11 +69,11 @@ public final class MetadataInformer {
             unseen.remove(object.name());
             ObjectMetadata former = known.put(object.name(), object);
             if (former != null && !former.uid().equals(object.uid())) {
-                pass(new Change<>(Optional.of(former), Optional.empty()));
+                pass(new InformerEvent<>(Optional.of(former), Optional.empty()));
                 former = null;
             }
             if (former == null || !former.resourceVersion().equals(object.resourceVersion())) {
-                pass(new Change<>(Optional.ofNullable(former), Optional.of(object)));
+                pass(new InformerEvent<>(Optional.ofNullable(former), Optional.of(object)));
             }
             return object.resourceVersion();
         }
@@ -94,11 +94,11 @@ public final class MetadataInformer {
         private void gone(ObjectName name) {
             ObjectMetadata former = known.remove(name);
             if (former != null) {
-                pass(new Change<>(Optional.of(former), Optional.empty()));
+                pass(new InformerEvent<>(Optional.of(former), Optional.empty()));
             }
         }
 
-        private void pass(Change<ObjectMetadata> change) {
+        private void pass(InformerEvent<ObjectMetadata> change) {
             try {
                 changes.accept(change);
             } catch (RuntimeException e) {

@@ -22,7 +22,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.ReentrantLock;
 import org.nakhoda.api.json.Json;
 import org.nakhoda.client.queue.Backoff;
-import org.nakhoda.client.queue.Delays;
+import org.nakhoda.client.queue.DelayScheduler;
 import org.nakhoda.client.write.ObjectPath;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -368,7 +368,7 @@ final class Reflector {
     }
 
     private void delayed(Duration delay, Runnable task) {
-        Delays.after(delay, executor, () -> serially(task));
+        DelayScheduler.after(delay, executor, () -> serially(task));
     }
 
     /** Puts the chunks of one watch together to lines, one event each. */

@@ -9,7 +9,7 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 import org.nakhoda.api.json.Json;
 import org.nakhoda.client.certificate.NodeNameGroup;
-import org.nakhoda.client.host.Failure;
+import org.nakhoda.client.host.UserErrorException;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -41,10 +41,10 @@ public record BootstrapToken(String id, String secret) {
         return new BootstrapToken(random(ID_LENGTH), random(SECRET_LENGTH));
     }
 
-    public static BootstrapToken parse(String text) throws Failure {
+    public static BootstrapToken parse(String text) throws UserErrorException {
         String token = text.strip();
         if (!FORM.matcher(token).matches()) {
-            throw new Failure(
+            throw new UserErrorException(
                     "--token has the wrong form: it is six characters, a dot and sixteen more, of a-z and 0-9;"
                             + " copy the whole command that `nakhoda token` prints");
         }

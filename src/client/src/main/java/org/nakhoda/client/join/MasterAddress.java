@@ -3,7 +3,7 @@ package org.nakhoda.client.join;
 import java.net.URI;
 import org.nakhoda.api.json.Json;
 import org.nakhoda.api.settings.Settings;
-import org.nakhoda.client.host.Failure;
+import org.nakhoda.client.host.UserErrorException;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -19,7 +19,7 @@ public record MasterAddress(String name, String address, int apiPort, int peerPo
                 settings.masterPorts().database());
     }
 
-    static MasterAddress read(JsonNode node) throws Failure {
+    static MasterAddress read(JsonNode node) throws UserErrorException {
         MasterAddress read = new MasterAddress(
                 node.path("name").asString(""),
                 node.path("address").asString(""),
@@ -28,7 +28,7 @@ public record MasterAddress(String name, String address, int apiPort, int peerPo
                 node.path("raftPort").asInt(0),
                 node.path("databasePort").asInt(0));
         if (read.name.isEmpty() || read.address.isEmpty() || read.apiPort == 0 || read.peerPort == 0) {
-            throw new Failure("the API server names a master without name, address or ports: " + node);
+            throw new UserErrorException("the API server names a master without name, address or ports: " + node);
         }
         return read;
     }

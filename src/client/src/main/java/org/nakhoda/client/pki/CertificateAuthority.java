@@ -63,7 +63,7 @@ final class CertificateAuthority {
     }
 
     static Issued create(String name, Instant now) throws GeneralSecurityException {
-        KeyPair pair = newKeyPair(Identity.Keys.ELLIPTIC);
+        KeyPair pair = newKeyPair(CertificateIdentity.Keys.ELLIPTIC);
         X500Name subject =
                 new X500NameBuilder(BCStyle.INSTANCE).addRDN(BCStyle.CN, name).build();
         try {
@@ -87,7 +87,7 @@ final class CertificateAuthority {
         return certificate;
     }
 
-    Issued issue(Identity identity, Instant now) throws GeneralSecurityException {
+    Issued issue(CertificateIdentity identity, Instant now) throws GeneralSecurityException {
         KeyPair pair = newKeyPair(identity.keys());
         X500NameBuilder subject = new X500NameBuilder(BCStyle.INSTANCE);
         identity.organization().ifPresent(organization -> subject.addRDN(BCStyle.O, organization));
@@ -119,14 +119,16 @@ final class CertificateAuthority {
         }
     }
 
-    private static KeyPurposeId purpose(Identity.Usage usage) {
-        return usage == Identity.Usage.SERVER ? KeyPurposeId.id_kp_serverAuth : KeyPurposeId.id_kp_clientAuth;
+    private static KeyPurposeId purpose(CertificateIdentity.Usage usage) {
+        return usage == CertificateIdentity.Usage.SERVER
+                ? KeyPurposeId.id_kp_serverAuth
+                : KeyPurposeId.id_kp_clientAuth;
     }
 
     private static GeneralNames alternativeNames(List<String> names) {
         return new GeneralNames(names.stream()
                 .map(name -> new GeneralName(
-                        SubjectNames.isAddress(name) ? GeneralName.iPAddress : GeneralName.dNSName, name))
+                        ServerCertificateNames.isAddress(name) ? GeneralName.iPAddress : GeneralName.dNSName, name))
                 .toArray(GeneralName[]::new));
     }
 
@@ -147,8 +149,8 @@ final class CertificateAuthority {
         }
     }
 
-    static KeyPair newKeyPair(Identity.Keys keys) throws GeneralSecurityException {
-        if (keys == Identity.Keys.RSA) {
+    static KeyPair newKeyPair(CertificateIdentity.Keys keys) throws GeneralSecurityException {
+        if (keys == CertificateIdentity.Keys.RSA) {
             KeyPairGenerator generator = KeyPairGenerator.getInstance("RSA");
             generator.initialize(2048, RANDOM);
             return generator.generateKeyPair();

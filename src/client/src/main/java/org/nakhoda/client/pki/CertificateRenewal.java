@@ -6,7 +6,7 @@ import java.time.Clock;
 import java.time.Duration;
 import java.util.List;
 import org.nakhoda.api.settings.Settings;
-import org.nakhoda.client.host.Layout;
+import org.nakhoda.client.host.DataDirectoryLayout;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -20,14 +20,14 @@ public final class CertificateRenewal implements Runnable {
     /** Also for clocks that jump, and for an attempt that failed. */
     private static final Duration LOOK = Duration.ofMinutes(10);
 
-    private final Layout layout;
+    private final DataDirectoryLayout layout;
     private final Settings settings;
     private final Clock clock;
     private final Runnable renewed;
     private List<String> warned = List.of();
 
     /** @param renewed is told whenever there are new files */
-    public CertificateRenewal(Layout layout, Settings settings, Clock clock, Runnable renewed) {
+    public CertificateRenewal(DataDirectoryLayout layout, Settings settings, Clock clock, Runnable renewed) {
         this.layout = layout;
         this.settings = settings;
         this.clock = clock;
@@ -58,7 +58,7 @@ public final class CertificateRenewal implements Runnable {
                         settings.apiServer().toString());
                 renewed.run();
             }
-            warn(Expiry.warnings(layout.pki(), clock.instant()));
+            warn(CertificateExpiry.warnings(layout.pki(), clock.instant()));
             return made;
         } catch (IOException | GeneralSecurityException | RuntimeException | LinkageError e) {
             // the last: this may run for the first time long after the program's files were replaced

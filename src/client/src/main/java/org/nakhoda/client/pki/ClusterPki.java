@@ -27,7 +27,7 @@ import org.nakhoda.client.host.PrivateFiles;
 
 /**
  * The files in {@code DATA/pki}. What is there and still right stays; what is missing, is for other names, was signed by
- * another authority or nears its end ({@link Span}) is issued again. The authorities and the service accounts' key are made
+ * another authority or nears its end ({@link RequiredValidity}) is issued again. The authorities and the service accounts' key are made
  * once: everything ever signed hangs on them.
  *
  * <p>There are three authorities. Who is certified by the first, {@code ca}, is a user or a server of the cluster. Who is
@@ -64,12 +64,13 @@ public final class ClusterPki {
         List<String> made = new ArrayList<>();
         boolean accounts = Files.exists(directory.resolve("sa.key")) && Files.exists(directory.resolve("sa.pub"));
         // beside the administrator's: a new process takes a second or two for each RSA key
-        FutureTask<KeyPair> accountKey = new FutureTask<>(() -> CertificateAuthority.newKeyPair(Identity.Keys.RSA));
+        FutureTask<KeyPair> accountKey =
+                new FutureTask<>(() -> CertificateAuthority.newKeyPair(CertificateIdentity.Keys.RSA));
         if (!accounts) {
             new Thread(accountKey, "account key").start();
         }
         requireValid(authority("ca", "nakhoda-ca", made).certificate());
-        Span needed = Span.of(clock.instant(), settings.nodeName());
+        RequiredValidity needed = RequiredValidity.of(clock.instant(), settings.nodeName());
         node(settings, needed, made);
         master(settings, needed, made);
         if (!accounts) {
@@ -94,7 +95,7 @@ public final class ClusterPki {
             }
         }
         List<String> made = new ArrayList<>();
-        Span needed = Span.of(clock.instant(), settings.nodeName());
+        RequiredValidity needed = RequiredValidity.of(clock.instant(), settings.nodeName());
         if (settings.controlPlaneOnly()) {
             node(settings, needed, made);
         }
@@ -109,9 +110,9 @@ public final class ClusterPki {
      */
     public void replace(Settings settings, List<String> files) throws IOException, GeneralSecurityException {
         CertificateAuthority.Issued ca = load("ca");
-        List<Identity> identities = new ArrayList<>(clients());
+        List<CertificateIdentity> identities = new ArrayList<>(clients());
         identities.add(nodeClient(settings));
-        for (Identity identity : identities) {
+        for (CertificateIdentity identity : identities) {
             if (files.contains(identity.file())) {
                 store(
                         identity.file(),
@@ -120,41 +121,43 @@ public final class ClusterPki {
         }
     }
 
-    private static Identity nodeClient(Settings settings) {
-        return Identity.client("kubelet-client", "system:node:" + settings.nodeName(), "system:nodes");
+    private static CertificateIdentity nodeClient(Settings settings) {
+        return CertificateIdentity.client("kubelet-client", "system:node:" + settings.nodeName(), "system:nodes");
     }
 
-    private void master(Settings settings, Span needed, List<String> made)
+    private void master(Settings settings, RequiredValidity needed, List<String> made)
             throws IOException, GeneralSecurityException {
         CertificateAuthority.Issued authority = authority("ca", "nakhoda-ca", made);
-        for (Identity client : clients()) {
+        for (CertificateIdentity client : clients()) {
             ensure(client, authority, needed, made);
         }
         CertificateAuthority.Issued masters = authority("masters-ca", "nakhoda-masters-ca", made);
         ensure(
-                Identity.peer("master", Subject.MASTER_PREFIX + settings.nodeName(), SubjectNames.ofNode(settings)),
+                CertificateIdentity.peer(
+                        "master", Subject.MASTER_PREFIX + settings.nodeName(), ServerCertificateNames.ofNode(settings)),
                 masters,
                 needed,
                 made);
         new KeyStores(directory, clock)
                 .prepare(
-                        Identity.server(
+                        CertificateIdentity.server(
                                 KeyStores.ALIAS,
                                 "kube-apiserver",
                                 Optional.empty(),
-                                SubjectNames.ofApiServer(settings)),
+                                ServerCertificateNames.ofApiServer(settings)),
                         authority,
                         masters.certificate(),
                         needed,
                         made);
         ensure(
-                Identity.client("front-proxy-client", "front-proxy-client"),
+                CertificateIdentity.client("front-proxy-client", "front-proxy-client"),
                 authority("front-proxy-ca", "front-proxy-ca", made),
                 needed,
                 made);
     }
 
-    private void node(Settings settings, Span needed, List<String> made) throws IOException, GeneralSecurityException {
+    private void node(Settings settings, RequiredValidity needed, List<String> made)
+            throws IOException, GeneralSecurityException {
         CertificateAuthority.Issued authority = load("ca");
         String name = "system:node:" + settings.nodeName();
         ensure(nodeClient(settings), authority, needed, made);
@@ -165,8 +168,8 @@ public final class ClusterPki {
         Optional<X509Certificate> intact = intact(SERVING);
         if (intact.isPresent()) {
             X509Certificate present = intact.get();
-            Set<String> stated = SubjectNames.of(present);
-            Identity identity = serving(name, List.copyOf(stated));
+            Set<String> stated = ServerCertificateNames.of(present);
+            CertificateIdentity identity = serving(name, List.copyOf(stated));
             // one of the cluster CA stays until the agent replaces it: during an upgrade, other masters trust no other
             if (stated.containsAll(names)
                     && (serves(present, identity, kubeletCa, needed)
@@ -182,8 +185,8 @@ public final class ClusterPki {
         made.add(SERVING);
     }
 
-    private static Identity serving(String user, List<String> names) {
-        return Identity.server(SERVING, user, Optional.of(Subject.NODES), names);
+    private static CertificateIdentity serving(String user, List<String> names) {
+        return CertificateIdentity.server(SERVING, user, Optional.of(Subject.NODES), names);
     }
 
     /** Derives the certificate only if the file is missing or belongs to another cluster CA, because that slows a start down. */
@@ -205,12 +208,12 @@ public final class ClusterPki {
         return derived;
     }
 
-    private static List<Identity> clients() {
+    private static List<CertificateIdentity> clients() {
         return List.of(
-                Identity.person("admin", "kubernetes-admin", "system:masters"),
-                Identity.client("apiserver-kubelet-client", "kube-apiserver-kubelet-client"),
-                Identity.client("scheduler", "system:kube-scheduler"),
-                Identity.client("controller-manager", "system:kube-controller-manager"));
+                CertificateIdentity.person("admin", "kubernetes-admin", "system:masters"),
+                CertificateIdentity.client("apiserver-kubelet-client", "kube-apiserver-kubelet-client"),
+                CertificateIdentity.client("scheduler", "system:kube-scheduler"),
+                CertificateIdentity.client("controller-manager", "system:kube-controller-manager"));
     }
 
     private CertificateAuthority.Issued authority(String file, String name, List<String> made)
@@ -248,7 +251,11 @@ public final class ClusterPki {
                 Pem.encode("PRIVATE KEY", pair.getPrivate().getEncoded()));
     }
 
-    private void ensure(Identity identity, CertificateAuthority.Issued authority, Span needed, List<String> made)
+    private void ensure(
+            CertificateIdentity identity,
+            CertificateAuthority.Issued authority,
+            RequiredValidity needed,
+            List<String> made)
             throws IOException, GeneralSecurityException {
         Optional<X509Certificate> present = intact(identity.file());
         if (present.isPresent() && serves(present.get(), identity, authority.certificate(), needed)) {
@@ -265,7 +272,11 @@ public final class ClusterPki {
      *
      * @param needed for which time
      */
-    static boolean serves(X509Certificate certificate, Identity identity, X509Certificate authority, Span needed)
+    static boolean serves(
+            X509Certificate certificate,
+            CertificateIdentity identity,
+            X509Certificate authority,
+            RequiredValidity needed)
             throws GeneralSecurityException {
         try {
             certificate.verify(authority.getPublicKey());
@@ -275,7 +286,7 @@ public final class ClusterPki {
         String name = "CN=" + identity.commonName();
         String subject = identity.organization().map(o -> name + ",O=" + o).orElse(name);
         return certificate.getSubjectX500Principal().equals(new X500Principal(subject))
-                && SubjectNames.of(certificate).equals(new TreeSet<>(identity.names()))
+                && ServerCertificateNames.of(certificate).equals(new TreeSet<>(identity.names()))
                 && needed.within(certificate);
     }
 

@@ -30,10 +30,10 @@ record KeyStores(Path directory, Clock clock) {
      * @param made gets the base names of what was made now
      */
     void prepare(
-            Identity server,
+            CertificateIdentity server,
             CertificateAuthority.Issued authority,
             X509Certificate masters,
-            Span needed,
+            RequiredValidity needed,
             List<String> made)
             throws IOException, GeneralSecurityException {
         Optional<String> present = password();

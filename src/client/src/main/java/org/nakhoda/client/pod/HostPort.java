@@ -11,7 +11,7 @@ public record HostPort(String ip, String protocol, int port) {
 
     /** Those of the containers that run all the time. */
     public static Set<HostPort> of(PodSpec spec) {
-        return Containers.lasting(spec)
+        return PodContainers.lasting(spec)
                 .flatMap(container -> container.getPorts().stream())
                 .filter(port -> port.getHostPort() != null && port.getHostPort() > 0)
                 .map(HostPort::of)

@@ -14,9 +14,9 @@ import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.BiConsumer;
 import java.util.function.Supplier;
 import org.nakhoda.client.queue.Backoff;
-import org.nakhoda.client.queue.Delays;
+import org.nakhoda.client.queue.DelayScheduler;
 import org.nakhoda.client.queue.WorkQueue;
-import org.nakhoda.client.write.Refusals;
+import org.nakhoda.client.write.WriteErrors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -52,12 +52,12 @@ public final class ControllerRunner<K> {
     private final ReentrantLock stateLock = new ReentrantLock();
     private final String name;
     private final Reconciler<K> reconciler;
-    private final List<Feed<K>> feeds;
+    private final List<KeySource<K>> feeds;
     private final int workers;
     private final Executor executor;
     private final BiConsumer<Duration, Runnable> timer;
     private final Supplier<WorkQueue<K>> queues;
-    private final LoopObserver observer;
+    private final ReconcileObserver observer;
 
     @GuardedBy("stateLock")
     private State state = State.STOPPED;
@@ -95,7 +95,7 @@ public final class ControllerRunner<K> {
 
     /** Runs a task on the executor after a delay, with the JDK's own timer thread. */
     private static BiConsumer<Duration, Runnable> jdkTimer(Executor executor) {
-        return (delay, task) -> Delays.after(delay, executor, task);
+        return (delay, task) -> DelayScheduler.after(delay, executor, task);
     }
 
     public static <K> Builder<K> named(String name, Reconciler<K> reconciler, Executor executor) {
@@ -305,20 +305,20 @@ public final class ControllerRunner<K> {
 
     private void work(WorkQueue<K> current, K key) {
         long began = System.nanoTime();
-        LoopObserver.Outcome outcome;
+        ReconcileObserver.Outcome outcome;
         try {
             Result result = reconciler.reconcile(key);
             current.forget(key);
             result.again().ifPresent(delay -> current.addAfter(key, delay));
-            outcome = result.again().isPresent() ? LoopObserver.Outcome.AGAIN : LoopObserver.Outcome.DONE;
+            outcome = result.again().isPresent() ? ReconcileObserver.Outcome.AGAIN : ReconcileObserver.Outcome.DONE;
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             current.retry(key);
-            outcome = LoopObserver.Outcome.FAILED;
+            outcome = ReconcileObserver.Outcome.FAILED;
         } catch (Exception e) {
-            if (Refusals.isNamespaceTerminating(e)) {
+            if (WriteErrors.isNamespaceTerminating(e)) {
                 current.forget(key);
-                outcome = LoopObserver.Outcome.DONE;
+                outcome = ReconcileObserver.Outcome.DONE;
             } else {
                 Duration delay = current.retry(key);
                 outcome = failed(key, e, delay, current.failures(key));
@@ -327,14 +327,14 @@ public final class ControllerRunner<K> {
         observer.reconciled(name, outcome, Duration.ofNanos(System.nanoTime() - began), current.depth());
     }
 
-    private LoopObserver.Outcome failed(K key, Exception e, Duration delay, int failures) {
+    private ReconcileObserver.Outcome failed(K key, Exception e, Duration delay, int failures) {
         boolean overtaken = e instanceof KubernetesClientException api
                 && (api.getCode() == HttpURLConnection.HTTP_CONFLICT
                         // deleted a moment ago, as the next look will show
                         || api.getCode() == HttpURLConnection.HTTP_NOT_FOUND && failures == 1);
         if (overtaken) {
             LOG.debug("Controller {} lost an update of {}, again in {}", name, key, delay);
-            return LoopObserver.Outcome.CONFLICT;
+            return ReconcileObserver.Outcome.CONFLICT;
         }
         if (state() != State.RUNNING) {
             LOG.debug("Controller {} could not finish {} while it stopped: {}", name, key, e.toString());
@@ -348,7 +348,7 @@ public final class ControllerRunner<K> {
                     e.toString());
             LOG.debug("Controller {} failed on {}", name, key, e);
         }
-        return LoopObserver.Outcome.FAILED;
+        return ReconcileObserver.Outcome.FAILED;
     }
 
     /** Everything about a runner that has a sensible default. */
@@ -356,11 +356,11 @@ public final class ControllerRunner<K> {
         private final String name;
         private final Reconciler<K> reconciler;
         private final Executor executor;
-        private final List<Feed<K>> feeds = new ArrayList<>();
+        private final List<KeySource<K>> feeds = new ArrayList<>();
         private int workers = 4;
         private BiConsumer<Duration, Runnable> timer;
         private Supplier<WorkQueue<K>> queues = () -> new WorkQueue<>(Backoff.KUBERNETES);
-        private LoopObserver observer = LoopObserver.NONE;
+        private ReconcileObserver observer = ReconcileObserver.NONE;
 
         private Builder(String name, Reconciler<K> reconciler, Executor executor) {
             this.name = name;
@@ -368,7 +368,7 @@ public final class ControllerRunner<K> {
             this.executor = executor;
         }
 
-        public Builder<K> fedBy(Feed<K> feed) {
+        public Builder<K> fedBy(KeySource<K> feed) {
             feeds.add(feed);
             return this;
         }
@@ -394,7 +394,7 @@ public final class ControllerRunner<K> {
             return this;
         }
 
-        public Builder<K> observer(LoopObserver newObserver) {
+        public Builder<K> observer(ReconcileObserver newObserver) {
             observer = newObserver;
             return this;
         }

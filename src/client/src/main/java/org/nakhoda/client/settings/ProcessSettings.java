@@ -12,7 +12,7 @@ import java.util.TreeSet;
 import java.util.stream.Stream;
 import org.nakhoda.api.settings.Setting;
 import org.nakhoda.api.settings.Settings;
-import org.nakhoda.client.host.Layout;
+import org.nakhoda.client.host.DataDirectoryLayout;
 
 /** The settings of a process that has no command line for them. */
 public final class ProcessSettings {
@@ -38,7 +38,8 @@ public final class ProcessSettings {
 
     /** Whether the settings file is the one that the launcher writes when it has prepared all else. */
     public static boolean launched(Properties system) {
-        return Path.of(system.getProperty(Settings.FILE_PROPERTY, "")).endsWith(new Layout(Path.of("")).settingsFile());
+        return Path.of(system.getProperty(Settings.FILE_PROPERTY, ""))
+                .endsWith(new DataDirectoryLayout(Path.of("")).settingsFile());
     }
 
     /**

@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Map;
 import org.nakhoda.api.settings.Setting;
 import org.nakhoda.api.settings.Settings;
-import org.nakhoda.client.host.Layout;
+import org.nakhoda.client.host.DataDirectoryLayout;
 
 /** The settings that a stopped cluster keeps from its last start, because its stored objects, its certificates or its clients depend on them. */
 final class RememberedSettings {
@@ -29,11 +29,11 @@ final class RememberedSettings {
     private static final List<Setting> DATABASE =
             List.of(Setting.DATABASE_URL, Setting.DATABASE_USER, Setting.DATABASE_PASSWORD);
 
-    private final Layout layout;
+    private final DataDirectoryLayout layout;
     private final Map<String, String> last;
     private final boolean severalMasters;
 
-    RememberedSettings(Layout layout) {
+    RememberedSettings(DataDirectoryLayout layout) {
         this.layout = layout;
         this.severalMasters = Files.isDirectory(layout.masters());
         try {
@@ -65,7 +65,7 @@ final class RememberedSettings {
      * Keeps the last start's address while the machine still has it, because other nodes and the certificates know that one. A floating
      * address or a VPN's default route would otherwise move the node.
      */
-    void keepAddress(Map<String, String> asked, Machine machine) {
+    void keepAddress(Map<String, String> asked, HostDefaults machine) {
         if (machine.addresses().contains(lastValue(Setting.NODE_ADDRESS))) {
             asked.putIfAbsent(Setting.NODE_ADDRESS.key(), lastValue(Setting.NODE_ADDRESS));
         }
@@ -77,7 +77,7 @@ final class RememberedSettings {
      */
     static Path dataDir(Path asked) {
         try {
-            String last = PropertiesFile.read(new Layout(asked).settingsFile())
+            String last = PropertiesFile.read(new DataDirectoryLayout(asked).settingsFile())
                     .values()
                     .get(Setting.DATA_DIR.key());
             return last != null && Files.isSameFile(Path.of(last), asked) ? Path.of(last) : asked;

@@ -14,7 +14,7 @@ import java.util.TreeMap;
 import org.nakhoda.api.settings.InvalidSettingsException;
 import org.nakhoda.api.settings.Setting;
 import org.nakhoda.api.settings.Settings;
-import org.nakhoda.client.host.Layout;
+import org.nakhoda.client.host.DataDirectoryLayout;
 
 /**
  * Resolves the settings. For each one the first of these that names it counts: command-line flag, environment variable,
@@ -27,14 +27,14 @@ public final class SettingsResolver {
     private static final String PREFIX = "NAKHODA_";
 
     private final Map<String, String> environment;
-    private final Machine machine;
+    private final HostDefaults machine;
     private final Path systemFile;
 
-    public SettingsResolver(Map<String, String> environment, Machine machine) {
+    public SettingsResolver(Map<String, String> environment, HostDefaults machine) {
         this(environment, machine, SYSTEM_FILE);
     }
 
-    SettingsResolver(Map<String, String> environment, Machine machine, Path systemFile) {
+    SettingsResolver(Map<String, String> environment, HostDefaults machine, Path systemFile) {
         this.environment = Map.copyOf(environment);
         this.machine = machine;
         this.systemFile = systemFile;
@@ -57,7 +57,8 @@ public final class SettingsResolver {
      */
     public Settings resolveStopped(Map<Setting, String> flags, Optional<Path> file) {
         Map<String, String> values = asked(flags, file);
-        RememberedSettings remembered = new RememberedSettings(new Layout(Path.of(values.get(Setting.DATA_DIR.key()))));
+        RememberedSettings remembered =
+                new RememberedSettings(new DataDirectoryLayout(Path.of(values.get(Setting.DATA_DIR.key()))));
         remembered.fillIn(values);
         remembered.keepAddress(values, machine);
         Settings settings = Settings.of(withMachine(values));
@@ -117,7 +118,7 @@ public final class SettingsResolver {
         values.putIfAbsent(Setting.NODE_NAME.key(), machine.hostName());
         values.putIfAbsent(Setting.NODE_ADDRESS.key(), machine.address());
         values.putIfAbsent(
-                Setting.CNI_BIN_DIR.key(), Machine.cniBinDir(Path.of("/")).toString());
+                Setting.CNI_BIN_DIR.key(), HostDefaults.cniBinDir(Path.of("/")).toString());
         return values;
     }
 

@@ -18,12 +18,12 @@ public final class StorageClasses {
 
     /** Empty if the claim names none, or names the class of volumes without a class. */
     public static String of(PersistentVolumeClaim claim) {
-        return either(VolumeMarks.of(claim, BETA_CLASS), claim.getSpec().getStorageClassName());
+        return either(VolumeAnnotations.of(claim, BETA_CLASS), claim.getSpec().getStorageClassName());
     }
 
     /** Empty if the volume is of none. */
     public static String of(PersistentVolume volume) {
-        return either(VolumeMarks.of(volume, BETA_CLASS), volume.getSpec().getStorageClassName());
+        return either(VolumeAnnotations.of(volume, BETA_CLASS), volume.getSpec().getStorageClassName());
     }
 
     private static String either(String annotated, String stated) {
@@ -32,14 +32,14 @@ public final class StorageClasses {
 
     /** Whether the claim leaves the choice to the cluster. The empty name is a choice, too. */
     public static boolean isOpen(PersistentVolumeClaim claim) {
-        return claim.getSpec().getStorageClassName() == null && !VolumeMarks.has(claim, BETA_CLASS);
+        return claim.getSpec().getStorageClassName() == null && !VolumeAnnotations.has(claim, BETA_CLASS);
     }
 
     /** The newest of those that are marked as the default. */
     public static Optional<StorageClass> defaultOf(Collection<StorageClass> classes) {
         return classes.stream()
                 .filter(one -> DEFAULT.stream()
-                        .anyMatch(mark -> VolumeMarks.of(one, mark).equals("true")))
+                        .anyMatch(mark -> VolumeAnnotations.of(one, mark).equals("true")))
                 .max(Comparator.<StorageClass, String>comparing(
                                 one -> String.valueOf(one.getMetadata().getCreationTimestamp()))
                         .thenComparing(one -> one.getMetadata().getName(), Comparator.reverseOrder()));

@@ -16,7 +16,7 @@ class FileTreeTest {
             throws IOException {
         assumeTrue("root".equals(System.getProperty("user.name")), "mounting needs root");
         Path disk = Files.createDirectory(parent.resolve("disk"));
-        Command.run("mount", "-t", "tmpfs", "-o", "size=1m", "tmpfs", disk.toString());
+        HostCommand.run("mount", "-t", "tmpfs", "-o", "size=1m", "tmpfs", disk.toString());
         try {
             Path file =
                     Files.createFile(Files.createDirectory(disk.resolve("pki")).resolve("ca.crt"));
@@ -27,7 +27,7 @@ class FileTreeTest {
             FileTree.delete(disk);
             assertThat(disk).isEmptyDirectory();
         } finally {
-            Command.run("umount", disk.toString());
+            HostCommand.run("umount", disk.toString());
         }
     }
 }

@@ -20,7 +20,7 @@ class HostTest {
     @Test
     void aTakenPortIsNamedWithTheSettingThatChangesIt() throws Exception {
         try (ServerSocket taken = new ServerSocket(0)) {
-            assertThat(Ports.fault("0.0.0.0", taken.getLocalPort(), "api-port"))
+            assertThat(PortCheck.fault("0.0.0.0", taken.getLocalPort(), "api-port"))
                     .hasValueSatisfying(fault -> assertThat(fault)
                             .contains(Integer.toString(taken.getLocalPort()))
                             .contains("--api-port"));
@@ -30,7 +30,7 @@ class HostTest {
     @Test
     void whoHoldsAPortIsNamed() throws Exception {
         try (ServerSocket taken = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            assertThat(Ports.fault("127.0.0.1", taken.getLocalPort(), "api-port"))
+            assertThat(PortCheck.fault("127.0.0.1", taken.getLocalPort(), "api-port"))
                     .hasValueSatisfying(fault -> assertThat(fault)
                             .contains("held by ")
                             .contains("process " + ProcessHandle.current().pid()));
@@ -39,7 +39,7 @@ class HostTest {
 
     @Test
     void anAddressOfAnotherMachineIsNoMatterOfPorts() throws Exception {
-        assertThat(Ports.fault("192.0.2.1", 6443, "api-port")).hasValueSatisfying(fault -> assertThat(fault)
+        assertThat(PortCheck.fault("192.0.2.1", 6443, "api-port")).hasValueSatisfying(fault -> assertThat(fault)
                 .contains("192.0.2.1 is no address of this machine", "--api-address"));
     }
 

@@ -15,14 +15,14 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
-import org.nakhoda.client.connect.Serialization;
+import org.nakhoda.client.connect.ClientSerialization;
 import org.nakhoda.client.queue.ObjectName;
 
 class CompactStoreTest {
     private static final int MANY = CompactStore.RECENT * 3;
 
-    private final KubernetesSerialization json = Serialization.lean();
-    private final CompactStore<Pod> store = new CompactStore<>(Serialization.reader(Pod.class));
+    private final KubernetesSerialization json = ClientSerialization.lean();
+    private final CompactStore<Pod> store = new CompactStore<>(ClientSerialization.reader(Pod.class));
 
     @Test
     void what_is_put_is_found_again_whether_packed_or_not() {

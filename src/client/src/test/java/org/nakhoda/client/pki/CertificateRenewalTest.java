@@ -16,7 +16,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.nakhoda.api.settings.Settings;
-import org.nakhoda.client.host.Layout;
+import org.nakhoda.client.host.DataDirectoryLayout;
 
 /** A cluster that has been running for most of a year. */
 class CertificateRenewalTest {
@@ -26,12 +26,12 @@ class CertificateRenewalTest {
     Path data;
 
     private final AtomicBoolean told = new AtomicBoolean();
-    private Layout layout;
+    private DataDirectoryLayout layout;
     private Settings settings;
 
     @BeforeEach
     void start() throws Exception {
-        layout = new Layout(data);
+        layout = new DataDirectoryLayout(data);
         settings = Settings.of(Map.of("data-dir", data.toString(), "node-name", "node-1", "node-address", "10.0.0.5"));
         new ClusterPki(layout.pki(), Clock.fixed(STARTED, ZoneOffset.UTC)).prepare(settings);
     }

@@ -80,7 +80,7 @@ class ClusterPkiTest {
 
         assertThatThrownBy(() -> validate(certificate("kubelet"))).isInstanceOf(GeneralSecurityException.class);
         certificate("kubelet").verify(certificate("kubelet-ca").getPublicKey());
-        assertThat(SubjectNames.of(certificate("kubelet"))).containsExactlyInAnyOrder("node-1", "10.0.0.5");
+        assertThat(ServerCertificateNames.of(certificate("kubelet"))).containsExactlyInAnyOrder("node-1", "10.0.0.5");
     }
 
     @Test
@@ -102,7 +102,7 @@ class ClusterPkiTest {
         var old = new CertificateAuthority(
                         certificate("ca"), Pem.privateKey(Files.readString(directory.resolve("ca.key"))))
                 .issue(
-                        Identity.server(
+                        CertificateIdentity.server(
                                 "kubelet",
                                 "system:node:node-1",
                                 Optional.of("system:nodes"),
@@ -118,7 +118,7 @@ class ClusterPkiTest {
     void theApiServerIsKnownByEveryNameThatClientsUse() throws Exception {
         prepare(NOW, "10.0.0.5");
 
-        assertThat(SubjectNames.of(apiServerCertificate()))
+        assertThat(ServerCertificateNames.of(apiServerCertificate()))
                 .containsExactlyInAnyOrder(
                         "kubernetes",
                         "kubernetes.default",
@@ -207,7 +207,8 @@ class ClusterPkiTest {
         X509Certificate master = certificate("master");
         assertThat(master.getSubjectX500Principal()).isEqualTo(new X500Principal("CN=nakhoda:master:node-1"));
         assertThat(master.getExtendedKeyUsage()).containsExactlyInAnyOrder("1.3.6.1.5.5.7.3.1", "1.3.6.1.5.5.7.3.2");
-        assertThat(SubjectNames.of(master)).containsExactlyInAnyOrder("node-1", "10.0.0.5", "localhost", "127.0.0.1");
+        assertThat(ServerCertificateNames.of(master))
+                .containsExactlyInAnyOrder("node-1", "10.0.0.5", "localhost", "127.0.0.1");
         belongs("master", "SHA256withECDSA");
         assertThatCode(() -> master.verify(certificate("masters-ca").getPublicKey()))
                 .doesNotThrowAnyException();
@@ -251,7 +252,9 @@ class ClusterPkiTest {
         prepare(NOW, "10.0.0.5");
 
         assertThat(prepare(NOW, "10.0.0.6")).containsExactlyInAnyOrder("apiserver", "kubelet", "master");
-        assertThat(SubjectNames.of(apiServerCertificate())).contains("10.0.0.6").doesNotContain("10.0.0.5");
+        assertThat(ServerCertificateNames.of(apiServerCertificate()))
+                .contains("10.0.0.6")
+                .doesNotContain("10.0.0.5");
         validate(apiServerCertificate());
     }
 
@@ -372,11 +375,11 @@ class ClusterPkiTest {
 
     @Test
     void aCaWithAnRsaKeySigns() throws Exception {
-        KeyPair pair = CertificateAuthority.newKeyPair(Identity.Keys.RSA);
+        KeyPair pair = CertificateAuthority.newKeyPair(CertificateIdentity.Keys.RSA);
         X509Certificate any = CertificateAuthority.create("own", NOW).certificate();
 
         new CertificateAuthority(any, pair.getPrivate())
-                .issue(Identity.client("scheduler", "x"), NOW)
+                .issue(CertificateIdentity.client("scheduler", "x"), NOW)
                 .certificate()
                 .verify(pair.getPublic());
     }
@@ -384,7 +387,7 @@ class ClusterPkiTest {
     @Test
     void mastersDoNotRenewOnOneDay() {
         assertThat(Stream.of("master-1", "master-2", "master-3")
-                        .map(name -> Span.of(NOW, name).until().truncatedTo(ChronoUnit.DAYS)))
+                        .map(name -> RequiredValidity.of(NOW, name).until().truncatedTo(ChronoUnit.DAYS)))
                 .doesNotHaveDuplicates()
                 .allMatch(until -> !until.isBefore(NOW.plus(Duration.ofDays(30))))
                 .allMatch(until -> until.isBefore(NOW.plus(Duration.ofDays(40))));

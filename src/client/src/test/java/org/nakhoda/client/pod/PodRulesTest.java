@@ -26,7 +26,7 @@ import org.nakhoda.api.quantity.Quantity;
 import org.nakhoda.api.quantity.ResourceList;
 import org.nakhoda.api.quota.QuotaEvaluators;
 import org.nakhoda.api.quota.RelatedObjects;
-import org.nakhoda.client.connect.Serialization;
+import org.nakhoda.client.connect.ClientSerialization;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -44,7 +44,8 @@ class PodRulesTest {
             }
             String name = expected.path("name").asString();
             tests.add(DynamicTest.dynamicTest(name + ", as JSON", () -> holds(PodResources.of(pod), expected)));
-            tests.add(DynamicTest.dynamicTest(name + ", typed", () -> holds(PodNeeds.of(typed(pod)), expected)));
+            tests.add(DynamicTest.dynamicTest(
+                    name + ", typed", () -> holds(PodResourceRequirements.of(typed(pod)), expected)));
             tests.add(DynamicTest.dynamicTest(name + ", against a quota", () -> isCharged(pod, expected)));
         }
         return tests.stream();
@@ -57,7 +58,7 @@ class PodRulesTest {
     }
 
     private static Pod typed(JsonNode pod) {
-        return Serialization.reader(Pod.class).apply(Json.bytes(pod));
+        return ClientSerialization.reader(Pod.class).apply(Json.bytes(pod));
     }
 
     private static void holds(PodResources pod, JsonNode expected) {
@@ -99,7 +100,7 @@ class PodRulesTest {
                 .build();
         ResourceList assumed = ResourceList.of(Map.of("cpu", Quantity.ofMilli(100), "memory", Quantity.ofBytes(1024)));
 
-        assertThat(PodNeeds.of(spec).requests(assumed))
+        assertThat(PodResourceRequirements.of(spec).requests(assumed))
                 .isEqualTo(ResourceList.of(Map.of("cpu", Quantity.ofMilli(100), "memory", Quantity.ofBytes(2048))));
     }
 

@@ -19,7 +19,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.nakhoda.client.queue.Backoff;
 import org.nakhoda.client.queue.WorkQueue;
-import org.nakhoda.client.reconcile.LoopObserver.Outcome;
+import org.nakhoda.client.reconcile.ReconcileObserver.Outcome;
 
 class ControllerRunnerTest {
     /** Runs tasks when the test says so. */
@@ -38,7 +38,7 @@ class ControllerRunnerTest {
         }
     }
 
-    private static final class Source implements Feed<String> {
+    private static final class Source implements KeySource<String> {
         private final CompletableFuture<Void> synced = new CompletableFuture<>();
         private final List<String> keys = new ArrayList<>();
         private Consumer<String> sink = key -> {};

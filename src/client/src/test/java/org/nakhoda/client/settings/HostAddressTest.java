@@ -7,20 +7,20 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
-import org.nakhoda.client.host.Command;
+import org.nakhoda.client.host.HostCommand;
 
 class HostAddressTest {
     public static void main(String[] arguments) {
-        System.out.println(Machine.current().addresses());
+        System.out.println(HostDefaults.current().addresses());
     }
 
     @Test
     void thePrimaryAddressComesBeforeAFloatingOne() throws Exception {
-        assumeTrue(Command.attempt("unshare", "--net", "ip", "link").ok(), "needs root and iproute2");
+        assumeTrue(HostCommand.attempt("unshare", "--net", "ip", "link").ok(), "needs root and iproute2");
         String script = "for last in 20 30 10; do ip address add 192.0.2.$last/24 dev lo; done; exec \"$@\"";
         String java = Path.of(System.getProperty("java.home"), "bin", "java").toString();
 
-        Command.Result result = Command.attempt(
+        HostCommand.Result result = HostCommand.attempt(
                 "unshare",
                 "--net",
                 "sh",
@@ -46,7 +46,8 @@ class HostAddressTest {
                 new HostAddress("eth0", "192.0.2.5", 24),
                 new HostAddress("eth1", "198.51.100.5", 24));
 
-        assertThat(Machine.rank(all, Optional.empty())).containsExactly("192.0.2.5", "198.51.100.5", "203.0.113.1");
-        assertThat(Machine.rank(all, Optional.of("eth1"))).startsWith("198.51.100.5");
+        assertThat(HostDefaults.rank(all, Optional.empty()))
+                .containsExactly("192.0.2.5", "198.51.100.5", "203.0.113.1");
+        assertThat(HostDefaults.rank(all, Optional.of("eth1"))).startsWith("198.51.100.5");
     }
 }

@@ -10,7 +10,7 @@ import java.util.Properties;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.nakhoda.api.settings.Settings;
-import org.nakhoda.client.host.Layout;
+import org.nakhoda.client.host.DataDirectoryLayout;
 
 class ProcessSettingsTest {
     @TempDir
@@ -27,7 +27,7 @@ class ProcessSettingsTest {
         Map<String, String> environment = Map.of("NAKHODA_KUBELET_PORT", "2", "NAKHODA_API_PORT", "2");
 
         Settings settings = ProcessSettings.resolve(
-                system, new SettingsResolver(environment, new Machine(false, home, "here", "10.0.0.5")));
+                system, new SettingsResolver(environment, new HostDefaults(false, home, "here", "10.0.0.5")));
 
         assertThat(settings.apiServerForOthers()).hasToString("https://10.0.0.5:3");
         assertThat(settings.kubeletPort()).isEqualTo(2);
@@ -41,7 +41,8 @@ class ProcessSettingsTest {
     void theLauncherIsKnownByItsFile() {
         assertThat(ProcessSettings.launched(system)).isFalse();
 
-        system.put("nakhoda.settings", new Layout(home).settingsFile().toString());
+        system.put(
+                "nakhoda.settings", new DataDirectoryLayout(home).settingsFile().toString());
 
         assertThat(ProcessSettings.launched(system)).isTrue();
     }

@@ -17,14 +17,14 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.nakhoda.api.settings.InvalidSettingsException;
 import org.nakhoda.api.settings.Setting;
 import org.nakhoda.api.settings.Settings;
-import org.nakhoda.client.host.Layout;
+import org.nakhoda.client.host.DataDirectoryLayout;
 
 class RememberedSettingsTest {
     @TempDir
     private Path home;
 
     private Settings created;
-    private Layout layout;
+    private DataDirectoryLayout layout;
 
     @BeforeEach
     void createCluster() throws IOException {
@@ -37,13 +37,13 @@ class RememberedSettingsTest {
                         Setting.DATABASE_URL, "jdbc:postgresql://db/n",
                         Setting.DATABASE_PASSWORD, "secret",
                         Setting.LOG_LEVEL, "DEBUG"));
-        layout = new Layout(created.dataDir());
+        layout = new DataDirectoryLayout(created.dataDir());
         Files.createDirectories(layout.run());
         SettingsFile.write(layout.settingsFile(), created);
     }
 
     private Settings resolve(String hostName, Map<Setting, String> flags) {
-        return new SettingsResolver(Map.of(), new Machine(false, home, hostName, "10.0.0.5"), home.resolve("none"))
+        return new SettingsResolver(Map.of(), new HostDefaults(false, home, hostName, "10.0.0.5"), home.resolve("none"))
                 .resolveStopped(flags, Optional.empty());
     }
 
@@ -77,7 +77,7 @@ class RememberedSettingsTest {
 
     private String addressOnAMachineWith(String... addresses) {
         return new SettingsResolver(
-                        Map.of(), new Machine(false, home, "first", List.of(addresses)), home.resolve("none"))
+                        Map.of(), new HostDefaults(false, home, "first", List.of(addresses)), home.resolve("none"))
                 .resolveStopped(Map.of(), Optional.empty())
                 .nodeAddress();
     }

@@ -24,11 +24,11 @@ class SettingsResolverTest {
     @TempDir
     Path home;
 
-    private Machine machine;
+    private HostDefaults machine;
 
     @BeforeEach
     void machine() {
-        machine = new Machine(false, home, "ship-1", "10.0.0.5");
+        machine = new HostDefaults(false, home, "ship-1", "10.0.0.5");
     }
 
     @Test
@@ -177,7 +177,7 @@ class SettingsResolverTest {
     void theCniPluginsAreFoundWhereDistributionsPutThem(String directory) throws IOException {
         Files.createFile(Files.createDirectories(home.resolve(directory)).resolve("ptp"));
 
-        assertThat(Machine.cniBinDir(home)).isEqualTo(home.resolve(directory));
+        assertThat(HostDefaults.cniBinDir(home)).isEqualTo(home.resolve(directory));
     }
 
     @ParameterizedTest
@@ -212,7 +212,7 @@ class SettingsResolverTest {
 
     @Test
     void theDefaultRouteWithTheLeastMetricNamesTheInterface() {
-        assertThat(Machine.defaultRouteInterface(List.of(
+        assertThat(HostDefaults.defaultRouteInterface(List.of(
                         "Iface Destination Gateway Flags RefCnt Use Metric Mask MTU Window IRTT",
                         "wlan0 00000000 0100A8C0 0003 0 0 600 00000000 0 0 0",
                         "eth0 00000000 0100A8C0 0003 0 0 100 00000000 0 0 0",

@@ -18,8 +18,8 @@ import org.nakhoda.api.backup.BackupHeader;
 import org.nakhoda.api.backup.BackupRecord.KeyFile;
 import org.nakhoda.api.json.Json;
 import org.nakhoda.api.settings.Settings;
-import org.nakhoda.client.host.Failure;
-import org.nakhoda.client.host.Layout;
+import org.nakhoda.client.host.DataDirectoryLayout;
+import org.nakhoda.client.host.UserErrorException;
 import org.nakhoda.client.pki.ClientTls;
 import org.nakhoda.dist.cluster.ApiProbe;
 import org.nakhoda.dist.cluster.StartedMaster;
@@ -31,32 +31,33 @@ public final class Backup {
     private static final String PATH = "/nakhoda/backup";
     private static final Duration PATIENCE = Duration.ofSeconds(30);
 
-    private final Layout layout;
+    private final DataDirectoryLayout layout;
     private final Progress progress;
 
-    public Backup(Layout layout, Progress progress) {
+    public Backup(DataDirectoryLayout layout, Progress progress) {
         this.layout = layout;
         this.progress = progress;
     }
 
     /**
      * @param withKeys whether the keys and certificates of this machine go with it
-     * @throws Failure if there is nothing to back up, or the cluster refuses or breaks off; there is no new file then
+     * @throws UserErrorException if there is nothing to back up, or the cluster refuses or breaks off; there is no new file then
      */
     public BackupHeader write(Path file, boolean withKeys) throws Exception {
         if (!Files.exists(layout.settingsFile())) {
-            throw new Failure("there is no cluster in " + layout.data() + "; name its folder with --data-dir");
+            throw new UserErrorException(
+                    "there is no cluster in " + layout.data() + "; name its folder with --data-dir");
         }
         Path folder = file.toAbsolutePath().getParent();
         if (Files.isDirectory(file) || !Files.isDirectory(folder)) {
-            throw new Failure(file + " cannot be written: name a file in a folder that is there");
+            throw new UserErrorException(file + " cannot be written: name a file in a folder that is there");
         }
         List<KeyFile> keys = withKeys ? KeyFiles.read(layout.pki()) : List.of();
         progress.begin("backup");
         HttpResponse<InputStream> answer = ask(StartedMaster.settings(layout));
         try (InputStream lines = answer.body()) {
             if (answer.statusCode() != 200) {
-                throw new Failure("the cluster gives no backup: " + message(answer.statusCode(), lines));
+                throw new UserErrorException("the cluster gives no backup: " + message(answer.statusCode(), lines));
             }
             BackupFile.Written written = BackupFile.write(
                     lines,
@@ -74,7 +75,8 @@ public final class Backup {
                             file));
             return written.header();
         } catch (BackupException e) {
-            throw new Failure("the cluster broke off: " + e.getMessage() + "; `nakhoda logs master` may say why");
+            throw new UserErrorException(
+                    "the cluster broke off: " + e.getMessage() + "; `nakhoda logs master` may say why");
         }
     }
 
@@ -92,7 +94,8 @@ public final class Backup {
                             .build(),
                     BodyHandlers.ofInputStream());
         } catch (IOException e) {
-            throw new Failure("the API server at " + server + " does not answer; start the cluster with `nakhoda up`");
+            throw new UserErrorException(
+                    "the API server at " + server + " does not answer; start the cluster with `nakhoda up`");
         }
     }
 

@@ -20,10 +20,10 @@ import org.nakhoda.api.backup.RestoreTarget;
 import org.nakhoda.api.encryption.EncryptionConfiguration;
 import org.nakhoda.api.encryption.EncryptionException;
 import org.nakhoda.api.meta.Revision;
-import org.nakhoda.client.host.Failure;
-import org.nakhoda.client.host.Layout;
+import org.nakhoda.client.host.DataDirectoryLayout;
 import org.nakhoda.client.host.PidFile;
 import org.nakhoda.client.host.PrivateFiles;
+import org.nakhoda.client.host.UserErrorException;
 import org.nakhoda.dist.supervise.Supervisor;
 
 /**
@@ -34,13 +34,13 @@ import org.nakhoda.dist.supervise.Supervisor;
 public final class Restore {
     private static final int BUFFER = 64 * 1024;
 
-    private final Layout layout;
+    private final DataDirectoryLayout layout;
     private final EncryptionConfiguration encryption;
     private final Path backup;
     private final Path asOf;
 
     /** @param encryption of the cluster that is to be */
-    public Restore(Layout layout, EncryptionConfiguration encryption) {
+    public Restore(DataDirectoryLayout layout, EncryptionConfiguration encryption) {
         this.layout = layout;
         this.encryption = encryption;
         this.backup = layout.restore().resolve("backup.gz");
@@ -62,12 +62,12 @@ public final class Restore {
      * Like {@link #place}, for a data folder that has a cluster. That is stopped once the file has been checked, and its database is
      * moved to {@code formerDatabase}. Volumes, images and keys stay.
      *
-     * @throws Failure if the cluster is one of several masters, or the file cannot be used
+     * @throws UserErrorException if the cluster is one of several masters, or the file cannot be used
      */
     public Placed replace(Path file, RestoreTarget asked, Shutdown shutdown, Path formerDatabase) throws Exception {
         refuseIfBegun();
         if (Files.exists(layout.masters())) {
-            throw new Failure("--replace is for a cluster that has always had one master. For several, see"
+            throw new UserErrorException("--replace is for a cluster that has always had one master. For several, see"
                     + " \"Restoring in place\" in the manual");
         }
         Checked checked = check(file, asked);
@@ -83,15 +83,15 @@ public final class Restore {
     /**
      * Checks the whole file before anything is changed.
      *
-     * @throws Failure if there is a cluster already, or the file cannot be used
+     * @throws UserErrorException if there is a cluster already, or the file cannot be used
      */
-    public Placed place(Path file, RestoreTarget asked) throws IOException, Failure {
+    public Placed place(Path file, RestoreTarget asked) throws IOException, UserErrorException {
         refuseIfBegun();
         refuseIfThereIsACluster();
         return submit(check(file, asked), copy(file));
     }
 
-    private Checked check(Path file, RestoreTarget asked) throws IOException, Failure {
+    private Checked check(Path file, RestoreTarget asked) throws IOException, UserErrorException {
         List<KeyFile> keys = new ArrayList<>();
         BackupHeader header;
         Revision revision;
@@ -108,10 +108,10 @@ public final class Restore {
             }
             revision = points.resolve(asked);
         } catch (BackupException | EncryptionException e) {
-            throw new Failure(file + ": " + e.getMessage());
+            throw new UserErrorException(file + ": " + e.getMessage());
         }
         if (!KeyFiles.fit(layout.pki(), keys)) {
-            throw new Failure("the backup holds keys, and there are others in " + layout.pki()
+            throw new UserErrorException("the backup holds keys, and there are others in " + layout.pki()
                     + "; move that folder away to use the" + " backup's keys");
         }
         return new Checked(header, revision, keys);
@@ -147,20 +147,20 @@ public final class Restore {
         return part;
     }
 
-    private void refuseIfBegun() throws Failure {
+    private void refuseIfBegun() throws UserErrorException {
         if (Files.exists(backup)) {
-            throw new Failure("a restore into " + layout.data()
+            throw new UserErrorException("a restore into " + layout.data()
                     + " has begun already; `nakhoda up` goes on with it, and" + " deleting " + backup + " cancels it");
         }
     }
 
-    private void refuseIfThereIsACluster() throws Failure {
+    private void refuseIfThereIsACluster() throws UserErrorException {
         boolean running =
                 new PidFile(layout.run(), Supervisor.COMPONENT).running().isPresent();
         if (running
                 || Files.exists(layout.database())
                 || Files.exists(layout.data().resolve("masters"))) {
-            throw new Failure("there is a cluster in " + layout.data()
+            throw new UserErrorException("there is a cluster in " + layout.data()
                     + ". Add --replace to replace its state and keep its volumes,"
                     + " or name another folder with --data-dir");
         }

@@ -14,7 +14,7 @@ import org.nakhoda.api.json.Yaml;
 import org.nakhoda.api.json.YamlException;
 import org.nakhoda.api.revocation.CertificateId;
 import org.nakhoda.api.x509.Pem;
-import org.nakhoda.client.host.Failure;
+import org.nakhoda.client.host.UserErrorException;
 import tools.jackson.databind.JsonNode;
 
 /** Reads the client certificate from a PEM file or a kubeconfig. */
@@ -23,9 +23,10 @@ public final class CertificateFile {
 
     /**
      * @param pki with the CAs of this cluster
-     * @throws Failure unless the file has exactly one client certificate of this cluster
+     * @throws UserErrorException unless the file has exactly one client certificate of this cluster
      */
-    public static X509Certificate read(Path file, Path pki) throws Failure, IOException, GeneralSecurityException {
+    public static X509Certificate read(Path file, Path pki)
+            throws UserErrorException, IOException, GeneralSecurityException {
         List<X509Certificate> authorities = new ArrayList<>();
         for (String name : List.of("ca.crt", "masters-ca.crt")) {
             authorities.add(Pem.certificate(Files.readString(pki.resolve(name))));
@@ -36,16 +37,17 @@ public final class CertificateFile {
                 .distinct()
                 .toList();
         if (ours.isEmpty()) {
-            throw new Failure(file + " contains no client certificate that this cluster issued");
+            throw new UserErrorException(file + " contains no client certificate that this cluster issued");
         }
         if (ours.size() > 1) {
-            throw new Failure(file + " contains several certificates of this cluster; choose one with --serial: "
-                    + ours.stream().map(CertificateId::serialNumber).collect(Collectors.joining(", ")));
+            throw new UserErrorException(
+                    file + " contains several certificates of this cluster; choose one with --serial: "
+                            + ours.stream().map(CertificateId::serialNumber).collect(Collectors.joining(", ")));
         }
         return ours.get(0);
     }
 
-    private static List<X509Certificate> all(Path file) throws Failure, IOException {
+    private static List<X509Certificate> all(Path file) throws UserErrorException, IOException {
         String text = Pem.text(Files.readAllBytes(file));
         try {
             if (!Pem.blocks(text).isEmpty()) {
@@ -63,7 +65,8 @@ public final class CertificateFile {
             }
             return found;
         } catch (CertificateException | YamlException e) {
-            throw new Failure(file + " is neither a PEM certificate nor a kubeconfig with one: " + e.getMessage());
+            throw new UserErrorException(
+                    file + " is neither a PEM certificate nor a kubeconfig with one: " + e.getMessage());
         }
     }
 

@@ -19,11 +19,11 @@ import org.nakhoda.api.settings.Settings;
 import org.nakhoda.api.text.Printable;
 import org.nakhoda.api.x509.Pem;
 import org.nakhoda.client.host.CommandLock;
-import org.nakhoda.client.host.Failure;
-import org.nakhoda.client.host.Layout;
+import org.nakhoda.client.host.DataDirectoryLayout;
 import org.nakhoda.client.host.PidFile;
 import org.nakhoda.client.host.ProcessRef;
-import org.nakhoda.client.join.ApiCalls;
+import org.nakhoda.client.host.UserErrorException;
+import org.nakhoda.client.join.JoinApiClient;
 import org.nakhoda.client.pki.ClusterPki;
 import org.nakhoda.client.pki.Kubeconfig;
 import org.nakhoda.dist.cluster.ClusterProcesses;
@@ -37,13 +37,14 @@ public final class Certificates {
     private static final Duration POLL = Duration.ofMillis(200);
     private static final Duration AGENT_STOP_TIMEOUT = Duration.ofSeconds(30);
 
-    private final Layout layout;
+    private final DataDirectoryLayout layout;
     private final Settings settings;
     private final PrintStream out;
     private RevocationApi api;
 
-    /** @throws Failure if this machine is not a master */
-    public Certificates(Layout layout, PrintStream out) throws Failure, IOException, GeneralSecurityException {
+    /** @throws UserErrorException if this machine is not a master */
+    public Certificates(DataDirectoryLayout layout, PrintStream out)
+            throws UserErrorException, IOException, GeneralSecurityException {
         this.layout = layout;
         this.settings = StartedMaster.settings(layout);
         this.out = out;
@@ -51,10 +52,10 @@ public final class Certificates {
     }
 
     private RevocationApi connect() throws IOException, GeneralSecurityException {
-        return new RevocationApi(ApiCalls.asAdministrator(settings.apiServer(), layout.pki()));
+        return new RevocationApi(JoinApiClient.asAdministrator(settings.apiServer(), layout.pki()));
     }
 
-    public void list() throws Failure, InterruptedException {
+    public void list() throws UserErrorException, InterruptedException {
         out.print(new CertificateTable(api.inventory(), api.revocations()).text(Instant.now()));
     }
 
@@ -71,7 +72,7 @@ public final class Certificates {
         }
     }
 
-    /** @throws Failure also if other masters go on using certificates of this user */
+    /** @throws UserErrorException also if other masters go on using certificates of this user */
     public void revokeUser(String user, String reason) throws Exception {
         boolean known = api.inventory().stream().anyMatch(entry -> entry.user().equals(user));
         replaceOwn(id -> id.user().equals(user));
@@ -89,22 +90,23 @@ public final class Certificates {
                         "  nakhoda certificate revoke --serial " + entry.serialNumber() + "    # on " + entry.master())
                 .toList();
         if (!remaining.isEmpty()) {
-            throw new Failure("Certificates that other masters are using stay valid. To replace and revoke them, run:\n"
-                    + String.join("\n", remaining));
+            throw new UserErrorException(
+                    "Certificates that other masters are using stay valid. To replace and revoke them, run:\n"
+                            + String.join("\n", remaining));
         }
     }
 
     /** For a master that has left without {@code nakhoda masters remove}, or whose removal was interrupted. */
     public void revokeMaster(String master, String reason) throws Exception {
         if (MastersApi.of(layout).servers().containsKey(master)) {
-            throw new Failure(master + " is still a master; `nakhoda masters remove " + master
+            throw new UserErrorException(master + " is still a master; `nakhoda masters remove " + master
                     + "` removes it and revokes its certificates");
         }
         List<IssuedCertificate> entries = api.inventory().stream()
                 .filter(entry -> entry.master().equals(master))
                 .toList();
         if (entries.isEmpty()) {
-            throw new Failure(
+            throw new UserErrorException(
                     "the inventory has no certificates of a master " + master + "; see `nakhoda certificate list`");
         }
         for (IssuedCertificate entry : entries) {
@@ -113,16 +115,16 @@ public final class Certificates {
         out.println("Revoked " + entries.size() + " certificates of " + master + ".");
     }
 
-    private void revoke(ObjectNode revocation) throws Failure, InterruptedException {
+    private void revoke(ObjectNode revocation) throws UserErrorException, InterruptedException {
         if (!api.revoke(revocation)) {
             throw RevocationApi.unsupported();
         }
     }
 
     /** @param name of the CertificateRevocation */
-    public void unrevoke(String name) throws Failure, InterruptedException {
+    public void unrevoke(String name) throws UserErrorException, InterruptedException {
         if (!api.delete(name)) {
-            throw new Failure(
+            throw new UserErrorException(
                     "there is no such revocation; `nakhoda certificate list` shows whether it is by serial number or by user");
         }
         out.println("Deleted the revocation.");
@@ -150,7 +152,7 @@ public final class Certificates {
         long deadline = System.nanoTime() + RECORDING_TIMEOUT.toNanos();
         while (inUse(serialNumbers(files)) < files.size() || inUse(replaced) > 0) {
             if (System.nanoTime() - deadline > 0) {
-                throw new Failure(
+                throw new UserErrorException(
                         "this master has not recorded its new certificates, so nothing was revoked; check `nakhoda masters`"
                                 + " and run the same command again");
             }
@@ -158,7 +160,7 @@ public final class Certificates {
         }
     }
 
-    private int inUse(List<String> serialNumbers) throws Failure, InterruptedException {
+    private int inUse(List<String> serialNumbers) throws UserErrorException, InterruptedException {
         int count = 0;
         for (String serialNumber : serialNumbers) {
             count += api.issued(serialNumber).filter(IssuedCertificate::inUse).isPresent() ? 1 : 0;

@@ -11,8 +11,8 @@ import org.nakhoda.api.revocation.IssuedCertificate;
 import org.nakhoda.api.revocation.IssuedCertificateKind;
 import org.nakhoda.api.revocation.Revocation;
 import org.nakhoda.api.revocation.RevocationKind;
-import org.nakhoda.client.host.Failure;
-import org.nakhoda.client.join.ApiCalls;
+import org.nakhoda.client.host.UserErrorException;
+import org.nakhoda.client.join.JoinApiClient;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -23,22 +23,22 @@ public final class RevocationApi {
     private static final int NOT_FOUND = 404;
     private static final int CONFLICT = 409;
 
-    private final ApiCalls api;
+    private final JoinApiClient api;
 
-    public RevocationApi(ApiCalls api) {
+    public RevocationApi(JoinApiClient api) {
         this.api = api;
     }
 
-    List<IssuedCertificate> inventory() throws Failure, InterruptedException {
+    List<IssuedCertificate> inventory() throws UserErrorException, InterruptedException {
         return items(IssuedCertificateKind.PATH).map(IssuedCertificate::read).toList();
     }
 
-    List<Revocation> revocations() throws Failure, InterruptedException {
+    List<Revocation> revocations() throws UserErrorException, InterruptedException {
         return items(RevocationKind.PATH).map(Revocation::read).toList();
     }
 
-    private Stream<JsonNode> items(String path) throws Failure, InterruptedException {
-        ApiCalls.Answer answer = send("GET", path, Optional.empty());
+    private Stream<JsonNode> items(String path) throws UserErrorException, InterruptedException {
+        JoinApiClient.Answer answer = send("GET", path, Optional.empty());
         if (answer.code() == NOT_FOUND) {
             throw unsupported();
         }
@@ -46,8 +46,8 @@ public final class RevocationApi {
     }
 
     /** Empty also while the API server does not accept the caller's new certificate yet. */
-    Optional<IssuedCertificate> issued(String serialNumber) throws Failure, InterruptedException {
-        ApiCalls.Answer answer = send("GET", IssuedCertificateKind.PATH + "/" + serialNumber, Optional.empty());
+    Optional<IssuedCertificate> issued(String serialNumber) throws UserErrorException, InterruptedException {
+        JoinApiClient.Answer answer = send("GET", IssuedCertificateKind.PATH + "/" + serialNumber, Optional.empty());
         return answer.code() == NOT_FOUND || answer.code() == UNAUTHORIZED
                 ? Optional.empty()
                 : Optional.of(IssuedCertificate.read(require(answer)));
@@ -58,8 +58,8 @@ public final class RevocationApi {
      *
      * @return false if the leading master is of a release that cannot revoke
      */
-    public boolean revoke(ObjectNode revocation) throws Failure, InterruptedException {
-        ApiCalls.Answer answer = send("POST", RevocationKind.PATH, Optional.of(revocation));
+    public boolean revoke(ObjectNode revocation) throws UserErrorException, InterruptedException {
+        JoinApiClient.Answer answer = send("POST", RevocationKind.PATH, Optional.of(revocation));
         if (answer.code() == NOT_FOUND) {
             return false;
         }
@@ -74,7 +74,7 @@ public final class RevocationApi {
     }
 
     /** An earlier revocation by serial number may have had to guess when the certificate expires. */
-    private void extend(Revocation wanted) throws Failure, InterruptedException {
+    private void extend(Revocation wanted) throws UserErrorException, InterruptedException {
         String path = RevocationKind.PATH + "/" + wanted.name();
         JsonNode stored = require(send("GET", path, Optional.empty()));
         if (Revocation.read(stored).expiresAt().isBefore(wanted.expiresAt())) {
@@ -84,8 +84,8 @@ public final class RevocationApi {
     }
 
     /** @return false if there is no such revocation */
-    boolean delete(String name) throws Failure, InterruptedException {
-        ApiCalls.Answer answer = send("DELETE", RevocationKind.PATH + "/" + name, Optional.empty());
+    boolean delete(String name) throws UserErrorException, InterruptedException {
+        JoinApiClient.Answer answer = send("DELETE", RevocationKind.PATH + "/" + name, Optional.empty());
         if (answer.code() == NOT_FOUND) {
             return false;
         }
@@ -93,28 +93,29 @@ public final class RevocationApi {
         return true;
     }
 
-    static Failure unsupported() {
-        return new Failure("a master runs a release that cannot revoke certificates; upgrade all masters first");
+    static UserErrorException unsupported() {
+        return new UserErrorException(
+                "a master runs a release that cannot revoke certificates; upgrade all masters first");
     }
 
-    private static JsonNode require(ApiCalls.Answer answer) throws Failure {
+    private static JsonNode require(JoinApiClient.Answer answer) throws UserErrorException {
         if (answer.code() == UNAUTHORIZED) {
-            throw new Failure(
+            throw new UserErrorException(
                     "the cluster rejects this master's administrator certificate; if this machine is still a master,"
                             + " `nakhoda certificate renew` issues a new one");
         }
         if (!answer.ok()) {
-            throw new Failure(answer.message());
+            throw new UserErrorException(answer.message());
         }
         return answer.json().orElseGet(Json::object);
     }
 
-    private ApiCalls.Answer send(String method, String path, Optional<JsonNode> body)
-            throws Failure, InterruptedException {
+    private JoinApiClient.Answer send(String method, String path, Optional<JsonNode> body)
+            throws UserErrorException, InterruptedException {
         try {
             return api.callAgain(method, path, body, TIMEOUT);
         } catch (IOException e) {
-            throw new Failure("the API server at " + api.server() + " does not respond (" + e.getMessage()
+            throw new UserErrorException("the API server at " + api.server() + " does not respond (" + e.getMessage()
                     + "); run the same command again, or on another master");
         }
     }

@@ -19,7 +19,7 @@ import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLHandshakeException;
 import org.nakhoda.api.json.Json;
 import org.nakhoda.api.settings.Settings;
-import org.nakhoda.client.host.Layout;
+import org.nakhoda.client.host.DataDirectoryLayout;
 import org.nakhoda.client.pki.ClientTls;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JsonNode;
@@ -45,7 +45,8 @@ public final class ApiProbe {
      * As who this machine is to the cluster: a worker has no administrator's key, and turns to other masters that its agent has
      * noted where the one that it joined does not answer.
      */
-    public static ApiProbe of(Settings settings, Layout layout) throws IOException, GeneralSecurityException {
+    public static ApiProbe of(Settings settings, DataDirectoryLayout layout)
+            throws IOException, GeneralSecurityException {
         List<URI> servers = new ArrayList<>(List.of(settings.apiServer()));
         Path noted = layout.node().resolve("masters");
         if (settings.worker() && Files.exists(noted)) {
@@ -55,7 +56,7 @@ public final class ApiProbe {
     }
 
     /** As this machine's node, as its agent does. */
-    static ApiProbe asNode(Settings settings, Layout layout) throws IOException, GeneralSecurityException {
+    static ApiProbe asNode(Settings settings, DataDirectoryLayout layout) throws IOException, GeneralSecurityException {
         return new ApiProbe(List.of(settings.apiServer()), ClientTls.of(layout.pki(), NODE));
     }
 

@@ -12,7 +12,7 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import org.nakhoda.api.settings.FreePorts;
 import org.nakhoda.api.settings.Settings;
-import org.nakhoda.client.host.Layout;
+import org.nakhoda.client.host.DataDirectoryLayout;
 import org.nakhoda.client.host.PrivateFiles;
 import org.nakhoda.client.pki.ClusterPki;
 import org.nakhoda.client.settings.SettingsFile;
@@ -77,10 +77,10 @@ final class ClassArchives {
         data.toFile().setExecutable(true, false);
         data.toFile().setReadable(true, false);
         try {
-            warmUp(settings(data), new Layout(data));
+            warmUp(settings(data), new DataDirectoryLayout(data));
         } finally {
             started.values().forEach(Process::destroyForcibly);
-            new Stop(new Layout(data), distribution, new Progress(System.err, false)).run(true);
+            new Stop(new DataDirectoryLayout(data), distribution, new Progress(System.err, false)).run(true);
         }
         Files.writeString(madeFor, conditions());
         return missing().isEmpty()
@@ -88,7 +88,7 @@ final class ClassArchives {
                 : "not made for " + String.join(", ", missing()) + ": starts will be slower; see " + log;
     }
 
-    private void warmUp(Settings settings, Layout layout) throws Exception {
+    private void warmUp(Settings settings, DataDirectoryLayout layout) throws Exception {
         prepare(layout, settings);
         Process master = start(
                 ClusterProcesses.MASTER,
@@ -105,7 +105,7 @@ final class ClassArchives {
         keep(ClusterProcesses.MASTER);
     }
 
-    private List<String> launcherCommand(Layout layout) {
+    private List<String> launcherCommand(DataDirectoryLayout layout) {
         return List.of(
                 JavaRuntime.command(),
                 "-Xmx128m",
@@ -142,7 +142,7 @@ final class ClassArchives {
                 "log-level", "WARN"));
     }
 
-    private void prepare(Layout layout, Settings settings) throws Exception {
+    private void prepare(DataDirectoryLayout layout, Settings settings) throws Exception {
         PrivateFiles.createDirectory(layout.run());
         PrivateFiles.createDirectory(layout.logs());
         new ClusterPki(layout.pki(), Clock.systemUTC()).prepare(settings);

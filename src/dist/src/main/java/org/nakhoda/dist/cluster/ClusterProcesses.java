@@ -8,8 +8,8 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import org.nakhoda.api.settings.Settings;
+import org.nakhoda.client.host.DataDirectoryLayout;
 import org.nakhoda.client.host.DnsFiles;
-import org.nakhoda.client.host.Layout;
 import org.nakhoda.client.host.PrivateFiles;
 import org.nakhoda.dist.host.HostName;
 import org.nakhoda.dist.payara.PayaraDomain;
@@ -31,12 +31,12 @@ public final class ClusterProcesses {
 
     private final Settings settings;
     private final Distribution distribution;
-    private final Layout layout;
+    private final DataDirectoryLayout layout;
 
     private ClusterProcesses(Settings settings, Distribution distribution) {
         this.settings = settings;
         this.distribution = distribution;
-        this.layout = new Layout(settings.dataDir());
+        this.layout = new DataDirectoryLayout(settings.dataDir());
     }
 
     /** In the order in which they start. */
@@ -88,7 +88,7 @@ public final class ClusterProcesses {
     /** @param action one that {@code org.nakhoda.node.Agent} knows */
     public static List<String> agentCommand(Settings settings, Distribution distribution, String action)
             throws IOException {
-        Layout layout = new Layout(settings.dataDir());
+        DataDirectoryLayout layout = new DataDirectoryLayout(settings.dataDir());
         Path logging = layout.run().resolve("node-logging.properties");
         try (InputStream in = ClusterProcesses.class.getResourceAsStream("/org/nakhoda/dist/logging.properties")) {
             PrivateFiles.write(

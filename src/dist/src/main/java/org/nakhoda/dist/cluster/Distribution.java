@@ -8,7 +8,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.nakhoda.client.join.ServerVersion;
+import org.nakhoda.client.join.VersionCheck;
 import org.nakhoda.dist.payara.WebApplication;
 
 /**
@@ -73,7 +73,7 @@ public record Distribution(Path home, Path root) {
 
     /** Tells this build at this place from every other; it costs no more than a look at the files' dates. */
     String identity() throws IOException {
-        StringBuilder identity = new StringBuilder(ServerVersion.OURS + " in " + root + "\n");
+        StringBuilder identity = new StringBuilder(VersionCheck.OURS + " in " + root + "\n");
         // unpacked, the application has the date of its archive
         List<Path> parts =
                 new ArrayList<>(List.of(Files.exists(apiServerArchive()) ? apiServerArchive() : apiServer()));

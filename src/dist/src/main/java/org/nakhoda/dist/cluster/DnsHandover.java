@@ -7,9 +7,9 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import org.nakhoda.api.settings.Settings;
-import org.nakhoda.client.host.Command;
+import org.nakhoda.client.host.DataDirectoryLayout;
 import org.nakhoda.client.host.DnsFiles;
-import org.nakhoda.client.host.Layout;
+import org.nakhoda.client.host.HostCommand;
 import org.nakhoda.client.host.PidFile;
 import org.nakhoda.client.host.ProcessRef;
 
@@ -25,7 +25,7 @@ final class DnsHandover {
      * @throws IOException if pods will have no DNS
      */
     static void ensure(Settings settings, Distribution distribution) throws IOException, InterruptedException {
-        Layout layout = new Layout(settings.dataDir());
+        DataDirectoryLayout layout = new DataDirectoryLayout(settings.dataDir());
         DnsFiles files = DnsFiles.of(layout);
         if (new PidFile(layout.run(), ClusterProcesses.NODE).running().isEmpty()
                 || files.started().running().isPresent()) {
@@ -45,7 +45,8 @@ final class DnsHandover {
                 .write(ProcessRef.of(process.pid())
                         .orElseThrow(() -> new IOException("the DNS process ended at once")));
         if (migrating) {
-            Command.attempt(MIGRATION_TIMEOUT, ClusterProcesses.agentCommand(settings, distribution, "migrate-dns"));
+            HostCommand.attempt(
+                    MIGRATION_TIMEOUT, ClusterProcesses.agentCommand(settings, distribution, "migrate-dns"));
             if (!Files.exists(files.zone())) {
                 throw new IOException("the Services cannot be read from the API");
             }

@@ -1,11 +1,11 @@
 package org.nakhoda.dist.cluster;
 
 import java.nio.file.Files;
+import org.nakhoda.client.host.DataDirectoryLayout;
 import org.nakhoda.client.host.DnsFiles;
-import org.nakhoda.client.host.Layout;
 
 /** Whether the DNS process listens, and why not. */
-record DnsReadiness(Layout layout) implements Waiting.Look {
+record DnsReadiness(DataDirectoryLayout layout) implements Waiting.Look {
     @Override
     public Waiting.Sight now() {
         DnsFiles files = DnsFiles.of(layout);

@@ -5,7 +5,7 @@ import java.nio.file.Files;
 import java.util.ArrayList;
 import java.util.List;
 import org.nakhoda.api.settings.Settings;
-import org.nakhoda.client.host.Layout;
+import org.nakhoda.client.host.DataDirectoryLayout;
 
 /**
  * Makes a new embedded database beside the application server's boot. The master makes by itself what it does not find, and
@@ -19,7 +19,7 @@ final class EarlyDatabase {
 
     private EarlyDatabase() {}
 
-    static void begin(Settings settings, Distribution distribution, Layout layout) throws IOException {
+    static void begin(Settings settings, Distribution distribution, DataDirectoryLayout layout) throws IOException {
         if (settings.externalDatabase().isPresent() || Files.isDirectory(layout.database())) {
             return;
         }

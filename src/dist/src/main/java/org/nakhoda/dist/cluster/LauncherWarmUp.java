@@ -7,11 +7,11 @@ import java.time.Instant;
 import java.util.Map;
 import java.util.Optional;
 import org.nakhoda.api.settings.Settings;
+import org.nakhoda.client.host.DataDirectoryLayout;
 import org.nakhoda.client.host.FileTree;
-import org.nakhoda.client.host.Layout;
 import org.nakhoda.client.pki.ClusterPki;
 import org.nakhoda.client.pki.Kubeconfig;
-import org.nakhoda.client.settings.Machine;
+import org.nakhoda.client.settings.HostDefaults;
 import org.nakhoda.client.settings.SettingsFile;
 import org.nakhoda.client.settings.SettingsResolver;
 import org.nakhoda.dist.doctor.HostChecks;
@@ -26,11 +26,11 @@ public final class LauncherWarmUp {
     private LauncherWarmUp() {}
 
     /** @param running of a master that may be asked */
-    public static void run(Layout running) throws Exception {
+    public static void run(DataDirectoryLayout running) throws Exception {
         Path data = Files.createTempDirectory("nakhoda-warm-up");
         try (Progress progress = new Progress(System.err, false)) {
-            Layout layout = new Layout(data);
-            new SettingsResolver(System.getenv(), Machine.current()).resolve(Map.of(), Optional.empty());
+            DataDirectoryLayout layout = new DataDirectoryLayout(data);
+            new SettingsResolver(System.getenv(), HostDefaults.current()).resolve(Map.of(), Optional.empty());
             Settings settings = Settings.of(Map.of(
                     "data-dir", data.toString(), "node-name", "warm-up", "node-address", "127.0.0.1", "api-port", "1"));
             new ClusterPki(layout.pki(), Clock.systemUTC()).prepare(settings);

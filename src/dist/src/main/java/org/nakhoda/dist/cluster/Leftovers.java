@@ -16,8 +16,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Stream;
-import org.nakhoda.client.host.Command;
-import org.nakhoda.client.host.Layout;
+import org.nakhoda.client.host.DataDirectoryLayout;
+import org.nakhoda.client.host.HostCommand;
 import org.nakhoda.client.host.Mount;
 import org.nakhoda.client.host.ProcessRef;
 import org.nakhoda.dist.runtime.Containerd;
@@ -35,11 +35,11 @@ final class Leftovers {
     private static final List<String> TABLES = List.of("ip nakhoda", "ip6 nakhoda", "inet nakhoda-policies");
     private static final String CONTROL_GROUP = "kubepods";
 
-    private final Layout layout;
+    private final DataDirectoryLayout layout;
     private final String cgroupRoot;
 
     /** @param cgroupRoot the setting of this name */
-    Leftovers(Layout layout, String cgroupRoot) {
+    Leftovers(DataDirectoryLayout layout, String cgroupRoot) {
         this.layout = layout;
         this.cgroupRoot = cgroupRoot;
     }
@@ -105,14 +105,14 @@ final class Leftovers {
     /** Deepest first. Disks that an administrator has mounted for a whole subdirectory, or for a volume, stay. */
     private void unmount(List<String> removed) throws IOException, InterruptedException {
         Path data = layout.data().toRealPath();
-        Path volumes = new Layout(data).volumes();
+        Path volumes = new DataDirectoryLayout(data).volumes();
         List<String> mounts = Mount.pointsUnder(data).stream()
                 .filter(point -> point.getNameCount() > data.getNameCount() + 1 && !point.startsWith(volumes))
                 .map(Path::toString)
                 .sorted(Comparator.reverseOrder())
                 .toList();
         for (String mount : mounts) {
-            if (Command.attempt("umount", "--lazy", mount).ok()) {
+            if (HostCommand.attempt("umount", "--lazy", mount).ok()) {
                 removed.add("unmounted " + mount);
             }
         }
@@ -121,7 +121,7 @@ final class Leftovers {
     private static void deleteNamespaces(Set<Path> namespaces, List<String> removed)
             throws IOException, InterruptedException {
         for (Path namespace : namespaces) {
-            if (Command.attempt("umount", "--lazy", namespace.toString()).ok()) {
+            if (HostCommand.attempt("umount", "--lazy", namespace.toString()).ok()) {
                 Files.deleteIfExists(namespace);
                 removed.add("removed the network namespace " + namespace);
             }
@@ -130,26 +130,26 @@ final class Leftovers {
 
     private static void deleteNetwork(List<String> removed) throws IOException, InterruptedException {
         for (String family : List.of("-4", "-6")) {
-            if (!Command.attempt("ip", family, "route", "show", "proto", ROUTES)
+            if (!HostCommand.attempt("ip", family, "route", "show", "proto", ROUTES)
                             .lines()
                             .isEmpty()
-                    && Command.attempt("ip", family, "route", "flush", "proto", ROUTES)
+                    && HostCommand.attempt("ip", family, "route", "flush", "proto", ROUTES)
                             .ok()) {
                 removed.add("removed the " + (family.equals("-6") ? "IPv6 " : "") + "routes to other nodes' pods");
             }
         }
         for (String device : DEVICES) {
             if (Files.exists(Path.of("/sys/class/net", device))
-                    && Command.attempt("ip", "link", "delete", device).ok()) {
+                    && HostCommand.attempt("ip", "link", "delete", device).ok()) {
                 removed.add("removed the network device " + device);
             }
         }
-        List<String> tables = Command.attempt("nft", "list", "tables").lines();
+        List<String> tables = HostCommand.attempt("nft", "list", "tables").lines();
         for (String table : TABLES) {
             if (tables.contains("table " + table)) {
                 List<String> delete = new ArrayList<>(List.of("nft", "delete", "table"));
                 delete.addAll(List.of(table.split(" ")));
-                if (Command.attempt(Duration.ofSeconds(10), delete).ok()) {
+                if (HostCommand.attempt(Duration.ofSeconds(10), delete).ok()) {
                     removed.add("removed the firewall table " + table);
                 }
             }
@@ -192,7 +192,7 @@ final class Leftovers {
         }
         if (Files.isDirectory(Path.of("/run/systemd/system"))) {
             // it would not notice groups that go behind its back
-            if (Command.attempt("systemctl", "stop", slice).ok()) {
+            if (HostCommand.attempt("systemctl", "stop", slice).ok()) {
                 removed.add("stopped " + slice);
             }
             return;

@@ -4,10 +4,10 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import org.nakhoda.client.host.Failure;
-import org.nakhoda.client.host.Layout;
+import org.nakhoda.client.host.DataDirectoryLayout;
 import org.nakhoda.client.host.PidFile;
 import org.nakhoda.client.host.PrivateFiles;
+import org.nakhoda.client.host.UserErrorException;
 import org.nakhoda.dist.progress.Progress;
 import org.nakhoda.dist.supervise.Supervisor;
 
@@ -19,18 +19,18 @@ public final class Predecessor {
     private static final List<String> COMPONENTS =
             List.of(Supervisor.COMPONENT, ClusterProcesses.NODE, ClusterProcesses.MASTER);
 
-    private final Layout layout;
+    private final DataDirectoryLayout layout;
     private final Distribution distribution;
     private final Progress progress;
 
-    Predecessor(Layout layout, Distribution distribution, Progress progress) {
+    Predecessor(DataDirectoryLayout layout, Distribution distribution, Progress progress) {
         this.layout = layout;
         this.distribution = distribution;
         this.progress = progress;
     }
 
     /** From now on this build runs the cluster. */
-    public static void succeed(Layout layout, Distribution distribution) throws IOException {
+    public static void succeed(DataDirectoryLayout layout, Distribution distribution) throws IOException {
         PrivateFiles.write(file(layout), distribution.identity());
     }
 
@@ -50,12 +50,12 @@ public final class Predecessor {
         progress.say("Another build of Nakhoda runs this cluster; this one takes over. Pods run on.");
         List<String> troubles = new Stop(layout, distribution, progress).keepPods();
         if (!troubles.isEmpty()) {
-            throw new Failure(String.join("\n", troubles));
+            throw new UserErrorException(String.join("\n", troubles));
         }
         return true;
     }
 
-    private static Path file(Layout layout) {
+    private static Path file(DataDirectoryLayout layout) {
         return layout.run().resolve("build");
     }
 }

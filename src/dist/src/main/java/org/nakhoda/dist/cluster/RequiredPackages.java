@@ -3,7 +3,7 @@ package org.nakhoda.dist.cluster;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
-import org.nakhoda.client.host.Failure;
+import org.nakhoda.client.host.UserErrorException;
 import org.nakhoda.dist.host.HostPackages;
 import org.nakhoda.dist.progress.Progress;
 
@@ -13,18 +13,18 @@ public final class RequiredPackages {
 
     /**
      * @param ownRuntime whether the cluster brings its own containerd
-     * @throws Failure if the user has to install something
+     * @throws UserErrorException if the user has to install something
      */
     public static void ensure(boolean ownRuntime, Path cniBinDir, Progress progress) throws Exception {
         install(HostPackages.missing(ownRuntime, cniBinDir), progress);
         List<String> still = HostPackages.missing(ownRuntime, cniBinDir);
         if (!still.isEmpty()) {
-            throw new Failure("after the installation this host still lacks " + String.join(" ", still)
+            throw new UserErrorException("after the installation this host still lacks " + String.join(" ", still)
                     + "; are the CNI plugins elsewhere? See --cni-bin-dir");
         }
     }
 
-    /** @throws Failure if the user has to install something */
+    /** @throws UserErrorException if the user has to install something */
     public static void ensureForTests(Progress progress) throws Exception {
         install(HostPackages.missingForTests(), progress);
     }
@@ -35,7 +35,7 @@ public final class RequiredPackages {
         }
         String names = String.join(" ", missing);
         if (!HostPackages.installable()) {
-            throw new Failure("this host lacks what Debian calls " + names
+            throw new UserErrorException("this host lacks what Debian calls " + names
                     + "; install it with the host's package manager and run this again"
                     + HostPackages.searched(missing));
         }
@@ -43,12 +43,12 @@ public final class RequiredPackages {
         progress.step("host packages", () -> install(missing, names));
     }
 
-    private static String install(List<String> missing, String names) throws InterruptedException, Failure {
+    private static String install(List<String> missing, String names) throws InterruptedException, UserErrorException {
         try {
             HostPackages.install(missing);
             return names + " installed";
         } catch (IOException e) {
-            throw new Failure(e.getMessage() + "\nmend that, or install them yourself, and run this again");
+            throw new UserErrorException(e.getMessage() + "\nmend that, or install them yourself, and run this again");
         }
     }
 }

@@ -18,13 +18,13 @@ import java.util.concurrent.ExecutionException;
 import org.nakhoda.api.settings.Settings;
 import org.nakhoda.api.x509.Pem;
 import org.nakhoda.client.host.CommandLock;
+import org.nakhoda.client.host.DataDirectoryLayout;
 import org.nakhoda.client.host.DataPermissions;
-import org.nakhoda.client.host.Failure;
 import org.nakhoda.client.host.FileTree;
-import org.nakhoda.client.host.Layout;
 import org.nakhoda.client.host.PidFile;
 import org.nakhoda.client.host.PrivateFiles;
 import org.nakhoda.client.host.ProcessRef;
+import org.nakhoda.client.host.UserErrorException;
 import org.nakhoda.client.pki.ClusterPki;
 import org.nakhoda.client.pki.Kubeconfig;
 import org.nakhoda.client.settings.SettingsFile;
@@ -52,19 +52,19 @@ public final class Start {
     private final Settings settings;
     private final Distribution distribution;
     private final Progress progress;
-    private final Layout layout;
+    private final DataDirectoryLayout layout;
     private Waiting waiting;
 
     public Start(Settings settings, Distribution distribution, Progress progress) {
         this.settings = settings;
         this.distribution = distribution;
         this.progress = progress;
-        this.layout = new Layout(settings.dataDir());
+        this.layout = new DataDirectoryLayout(settings.dataDir());
     }
 
     /**
      * @return whether it was started now, false if it was running already
-     * @throws Failure if the user has to do something
+     * @throws UserErrorException if the user has to do something
      */
     public boolean run() throws Exception {
         return run(() -> {});
@@ -121,16 +121,17 @@ public final class Start {
         Check.require(checks.ofNode());
     }
 
-    /** @throws Failure if what was started does not stay, and nothing is left to wait for */
-    public void requireHope() throws Failure, IOException {
+    /** @throws UserErrorException if what was started does not stay, and nothing is left to wait for */
+    public void requireHope() throws UserErrorException, IOException {
         waiting.requireHope();
     }
 
     /** A folder that is not whole yet would become a new cluster with another one's keys. */
-    private void checkJoined() throws Failure {
+    private void checkJoined() throws UserErrorException {
         if (Files.exists(layout.joining())) {
-            throw new Failure("this machine has not finished joining a cluster; run the same `nakhoda join` command"
-                    + " again, or forget it with `nakhoda down --purge`");
+            throw new UserErrorException(
+                    "this machine has not finished joining a cluster; run the same `nakhoda join` command"
+                            + " again, or forget it with `nakhoda down --purge`");
         }
     }
 
@@ -176,7 +177,7 @@ public final class Start {
     }
 
     /** A worker's agent renews its certificate while it runs; one that was away for too long is nobody any more. */
-    private void checkIdentity() throws Failure, IOException {
+    private void checkIdentity() throws UserErrorException, IOException {
         Path file = layout.pki().resolve("kubelet-client.crt");
         Instant end;
         try {
@@ -187,13 +188,13 @@ public final class Start {
             end = Instant.MIN;
         }
         if (Instant.now().isAfter(end)) {
-            throw new Failure(
+            throw new UserErrorException(
                     "this worker has no certificate that is still valid; let it join again: `nakhoda token --worker`"
                             + " on a master prints the command");
         }
     }
 
-    private void startSupervisor() throws IOException, InterruptedException, Failure {
+    private void startSupervisor() throws IOException, InterruptedException, UserErrorException {
         List<String> command = new ArrayList<>(List.of("setsid", JavaRuntime.command()));
         command.addAll(JavaRuntime.small("48m"));
         command.addAll(JavaRuntime.classArchive(distribution.classArchive(Preparation.LAUNCHER)));
@@ -219,16 +220,17 @@ public final class Start {
                 .filter(reference -> reference.pid() == process.pid())
                 .isEmpty()) {
             if (!process.isAlive() || System.nanoTime() > deadline) {
-                throw new Failure("the supervisor did not start; its log is " + log + "\n" + Logs.reason(log));
+                throw new UserErrorException(
+                        "the supervisor did not start; its log is " + log + "\n" + Logs.reason(log));
             }
             Thread.sleep(POLL.toMillis());
         }
     }
 
-    private void checkSameSettings() throws IOException, Failure {
+    private void checkSameSettings() throws IOException, UserErrorException {
         Settings running = SettingsFile.read(layout.settingsFile());
         if (!running.equals(settings)) {
-            throw new Failure("the cluster in " + layout.data()
+            throw new UserErrorException("the cluster in " + layout.data()
                     + " is running with other settings; run `nakhoda down` first, or ask for the same ones (see "
                     + layout.settingsFile() + ")");
         }
@@ -252,9 +254,9 @@ public final class Start {
             images.get();
             progress.done("images", "");
         } catch (ExecutionException e) {
-            throw e.getCause() instanceof Failure failure
+            throw e.getCause() instanceof UserErrorException failure
                     ? failure
-                    : new Failure(
+                    : new UserErrorException(
                             "the images cannot be imported: " + e.getCause().getMessage());
         }
         ApiProbe asNode = settings.worker() ? api : ApiProbe.asNode(settings, layout);
@@ -287,7 +289,7 @@ public final class Start {
             }
             Optional<String> broken = containerd.pluginFault();
             if (broken.isPresent()) {
-                throw new Failure(broken.get());
+                throw new UserErrorException(broken.get());
             }
             containerd.admitUserNamespaces();
             BundledImages.assemble(distribution.images());
@@ -302,7 +304,7 @@ public final class Start {
                     .forEach(progress::say);
         } catch (IOException e) {
             throw new java.io.UncheckedIOException(e.getMessage(), e);
-        } catch (Failure e) {
+        } catch (UserErrorException e) {
             throw new CompletionException(e);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();

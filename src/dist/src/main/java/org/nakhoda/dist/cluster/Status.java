@@ -15,10 +15,10 @@ import java.util.TreeMap;
 import org.nakhoda.api.json.Json;
 import org.nakhoda.api.settings.Settings;
 import org.nakhoda.api.text.Printable;
-import org.nakhoda.client.host.Layout;
+import org.nakhoda.client.host.DataDirectoryLayout;
 import org.nakhoda.client.host.PidFile;
 import org.nakhoda.client.host.ProcessRef;
-import org.nakhoda.client.pki.Expiry;
+import org.nakhoda.client.pki.CertificateExpiry;
 import org.nakhoda.client.settings.SettingsFile;
 import org.nakhoda.dist.host.LostAddress;
 import org.nakhoda.dist.host.Processes;
@@ -48,7 +48,7 @@ public record Status(boolean started, List<Component> components, List<String> r
         }
     }
 
-    public static Status of(Layout layout) throws IOException, InterruptedException {
+    public static Status of(DataDirectoryLayout layout) throws IOException, InterruptedException {
         Optional<Settings> settings = SettingsFile.readIfThere(layout.settingsFile());
         if (settings.isEmpty()) {
             return new Status(false, List.of(), List.of("no cluster was started in " + layout.data()));
@@ -90,7 +90,7 @@ public record Status(boolean started, List<Component> components, List<String> r
     }
 
     /** Looks at the processes and asks the API. */
-    private record Reader(Layout layout, Settings settings) {
+    private record Reader(DataDirectoryLayout layout, Settings settings) {
         Status read() throws IOException, InterruptedException {
             List<String> remarks = new ArrayList<>();
             boolean hosted = pid(PidFile.SERVER).isPresent();
@@ -137,7 +137,7 @@ public record Status(boolean started, List<Component> components, List<String> r
 
         private List<String> expiring() throws IOException {
             try {
-                return Expiry.warnings(layout.pki(), Instant.now());
+                return CertificateExpiry.warnings(layout.pki(), Instant.now());
             } catch (GeneralSecurityException e) {
                 return List.of("a certificate in " + layout.pki() + " cannot be read: " + e.getMessage());
             }

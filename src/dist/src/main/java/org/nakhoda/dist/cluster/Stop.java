@@ -8,11 +8,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.nakhoda.api.settings.Settings;
-import org.nakhoda.client.host.Command;
 import org.nakhoda.client.host.CommandLock;
+import org.nakhoda.client.host.DataDirectoryLayout;
 import org.nakhoda.client.host.DnsFiles;
 import org.nakhoda.client.host.FileTree;
-import org.nakhoda.client.host.Layout;
+import org.nakhoda.client.host.HostCommand;
 import org.nakhoda.client.host.PidFile;
 import org.nakhoda.client.host.ProcessRef;
 import org.nakhoda.client.settings.SettingsFile;
@@ -31,12 +31,12 @@ public final class Stop {
     private static final Duration PATIENCE = Duration.ofSeconds(30);
     private static final Duration RUNTIME_START_TIMEOUT = Duration.ofMinutes(2);
 
-    private final Layout layout;
+    private final DataDirectoryLayout layout;
     private final Distribution distribution;
     private final Progress progress;
     private final List<String> troubles = new ArrayList<>();
 
-    public Stop(Layout layout, Distribution distribution, Progress progress) {
+    public Stop(DataDirectoryLayout layout, Distribution distribution, Progress progress) {
         this.layout = layout;
         this.distribution = distribution;
         this.progress = progress;
@@ -233,7 +233,7 @@ public final class Stop {
     }
 
     private void cleanUpNode(Settings settings) throws IOException, InterruptedException {
-        Command.Result result = Command.attempt(
+        HostCommand.Result result = HostCommand.attempt(
                 Duration.ofMinutes(2), ClusterProcesses.agentCommand(settings, distribution, "cleanup"));
         if (!result.ok()) {
             List<String> lines = result.lines();

@@ -4,9 +4,9 @@ import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
-import org.nakhoda.client.host.Failure;
-import org.nakhoda.client.host.Layout;
+import org.nakhoda.client.host.DataDirectoryLayout;
 import org.nakhoda.client.host.PidFile;
+import org.nakhoda.client.host.UserErrorException;
 import org.nakhoda.dist.progress.Progress;
 import org.nakhoda.dist.runtime.Containerd;
 import org.nakhoda.dist.supervise.EndRecord;
@@ -29,18 +29,18 @@ final class Waiting {
     private static final List<String> COMPONENTS =
             List.of(ClusterProcesses.MASTER, ClusterProcesses.CONTAINERD, ClusterProcesses.NODE, ClusterProcesses.DNS);
 
-    private final Layout layout;
+    private final DataDirectoryLayout layout;
     private final Progress progress;
     private final Duration steady;
     private final Instant begin = Instant.now();
 
     /** @param fresh whether all was started just now */
-    Waiting(Layout layout, Progress progress, boolean fresh) {
+    Waiting(DataDirectoryLayout layout, Progress progress, boolean fresh) {
         this(layout, progress, fresh ? SOON : LONGEST_PAUSE);
     }
 
     /** @param steady how long a fault has to be said to last before it is believed */
-    Waiting(Layout layout, Progress progress, Duration steady) {
+    Waiting(DataDirectoryLayout layout, Progress progress, Duration steady) {
         this.layout = layout;
         this.progress = progress;
         this.steady = steady;
@@ -68,7 +68,7 @@ final class Waiting {
         Sight now() throws Exception;
     }
 
-    /** @throws Failure whose last line is the reason */
+    /** @throws UserErrorException whose last line is the reason */
     void await(String what, String component, Look look) throws Exception {
         progress.begin(what);
         long started = System.nanoTime();
@@ -83,11 +83,11 @@ final class Waiting {
             long now = System.nanoTime();
             hopeful = sight.lasting() ? hopeful : now;
             if (now - hopeful > steady.toNanos()) {
-                throw new Failure(
+                throw new UserErrorException(
                         what + " cannot become ready; the log is " + layout.log(component) + "\n" + sight.lacks());
             }
             if (now - started > PATIENCE.toNanos()) {
-                throw new Failure(
+                throw new UserErrorException(
                         what + " did not become ready within " + PATIENCE.toMinutes() + " minutes; the log is "
                                 + layout.log(component) + "\n"
                                 + (sight.lacks().isEmpty() ? Logs.reason(layout.log(component)) : sight.lacks()));
@@ -97,10 +97,10 @@ final class Waiting {
         }
     }
 
-    /** @throws Failure if a process that is needed does not stay */
-    void requireHope() throws Failure, IOException {
+    /** @throws UserErrorException if a process that is needed does not stay */
+    void requireHope() throws UserErrorException, IOException {
         if (new PidFile(layout.run(), Supervisor.COMPONENT).running().isEmpty()) {
-            throw new Failure("the supervisor ended; its log is " + layout.log(Supervisor.COMPONENT) + "\n"
+            throw new UserErrorException("the supervisor ended; its log is " + layout.log(Supervisor.COMPONENT) + "\n"
                     + Logs.reason(layout.log(Supervisor.COMPONENT)));
         }
         for (String component : COMPONENTS) {
@@ -108,7 +108,7 @@ final class Waiting {
                 String advice = component.equals(ClusterProcesses.CONTAINERD)
                         ? ". " + new Containerd(layout).resetAdvice()
                         : "";
-                throw new Failure("the process " + component + " ends as soon as it is started; its log is "
+                throw new UserErrorException("the process " + component + " ends as soon as it is started; its log is "
                         + layout.log(component) + advice + "\n" + Logs.reason(layout.log(component)));
             }
         }

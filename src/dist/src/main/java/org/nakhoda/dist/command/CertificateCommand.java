@@ -5,7 +5,7 @@ import java.security.cert.X509Certificate;
 import java.util.Optional;
 import org.nakhoda.api.revocation.CertificateId;
 import org.nakhoda.api.revocation.Revocation;
-import org.nakhoda.client.host.Failure;
+import org.nakhoda.client.host.UserErrorException;
 import org.nakhoda.dist.certificate.CertificateFile;
 import org.nakhoda.dist.certificate.Certificates;
 import picocli.CommandLine.ArgGroup;
@@ -30,10 +30,10 @@ final class CertificateCommand extends ClusterCommand {
         return 0;
     }
 
-    private static String serialNumber(String text) throws Failure {
+    private static String serialNumber(String text) throws UserErrorException {
         return CertificateId.serialNumber(text)
                 .orElseThrow(
-                        () -> new Failure(
+                        () -> new UserErrorException(
                                 "--serial takes a hexadecimal number, as `nakhoda certificate list` or `openssl x509 -serial` prints it"));
     }
 

@@ -4,7 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
 import org.nakhoda.api.settings.Settings;
-import org.nakhoda.client.host.Layout;
+import org.nakhoda.client.host.DataDirectoryLayout;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.ParseResult;
 import picocli.CommandLine.Spec;
@@ -29,7 +29,7 @@ abstract class ClusterCommand implements Callable<Integer> {
     }
 
     /** Only where the cluster's data is. */
-    final Layout layout() {
+    final DataDirectoryLayout layout() {
         return SettingsOptions.layout(parsed());
     }
 }

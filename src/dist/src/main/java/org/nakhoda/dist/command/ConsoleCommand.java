@@ -7,8 +7,8 @@ import java.security.GeneralSecurityException;
 import java.util.List;
 import java.util.Optional;
 import org.nakhoda.api.settings.InvalidSettingsException;
-import org.nakhoda.client.host.Failure;
-import org.nakhoda.client.host.Layout;
+import org.nakhoda.client.host.DataDirectoryLayout;
+import org.nakhoda.client.host.UserErrorException;
 import org.nakhoda.dist.console.Access;
 import org.nakhoda.dist.console.LocalConsole;
 import picocli.CommandLine.Command;
@@ -60,13 +60,13 @@ final class ConsoleCommand extends ClusterCommand {
     }
 
     /** Of a command that has started a master, and has done its work even if there is no link. */
-    static String lastLine(Layout layout) throws InterruptedException {
+    static String lastLine(DataDirectoryLayout layout) throws InterruptedException {
         String instead = BEFORE_LINK + "`nakhoda console` prints a link";
         try {
             return writesToJournal()
                     ? instead
                     : BEFORE_LINK + Access.asAdministrator(layout).link();
-        } catch (Failure | IOException | GeneralSecurityException e) {
+        } catch (UserErrorException | IOException | GeneralSecurityException e) {
             return instead + "; there is none now: "
                     + String.valueOf(e.getMessage()).replaceAll("\\s+", " ");
         }

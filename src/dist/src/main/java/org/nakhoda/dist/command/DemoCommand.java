@@ -1,8 +1,8 @@
 package org.nakhoda.dist.command;
 
 import org.nakhoda.api.settings.Settings;
-import org.nakhoda.client.host.Failure;
-import org.nakhoda.client.host.Layout;
+import org.nakhoda.client.host.DataDirectoryLayout;
+import org.nakhoda.client.host.UserErrorException;
 import org.nakhoda.dist.cluster.Distribution;
 import org.nakhoda.dist.cluster.Start;
 import org.nakhoda.dist.demo.Demo;
@@ -19,13 +19,13 @@ final class DemoCommand extends ClusterCommand {
     public Integer call() throws Exception {
         Settings settings = settings();
         if (settings.controlPlaneOnly()) {
-            throw new Failure("the demo runs pods and needs a node; leave --control-plane-only away");
+            throw new UserErrorException("the demo runs pods and needs a node; leave --control-plane-only away");
         }
         if (settings.worker()) {
-            throw new Failure("this machine is a worker; run the demo on a master, such as "
+            throw new UserErrorException("this machine is a worker; run the demo on a master, such as "
                     + settings.apiServer().getHost());
         }
-        Layout layout = new Layout(settings.dataDir());
+        DataDirectoryLayout layout = new DataDirectoryLayout(settings.dataDir());
         try (Progress progress = Progress.onStandardOutput()) {
             new Start(settings, Distribution.current(), progress).run();
             Demo.Outcome outcome = new Demo(layout.adminKubeconfig(), progress)
@@ -39,7 +39,7 @@ final class DemoCommand extends ClusterCommand {
         return 0;
     }
 
-    private static String advice(Layout layout, Settings settings, Demo.Outcome outcome) {
+    private static String advice(DataDirectoryLayout layout, Settings settings, Demo.Outcome outcome) {
         return """
 
                 It answers on http://%s/ (its ClusterIP) and http://%s:%d/ (its NodePort). Try:

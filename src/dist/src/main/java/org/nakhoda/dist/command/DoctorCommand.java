@@ -5,10 +5,10 @@ import java.time.InstantSource;
 import java.util.Map;
 import org.nakhoda.api.settings.Setting;
 import org.nakhoda.api.settings.Settings;
-import org.nakhoda.client.host.Failure;
-import org.nakhoda.client.join.AuthorityHash;
+import org.nakhoda.client.host.UserErrorException;
 import org.nakhoda.client.join.BootstrapToken;
-import org.nakhoda.client.join.Invitation;
+import org.nakhoda.client.join.CaCertHash;
+import org.nakhoda.client.join.JoinParameters;
 import org.nakhoda.client.settings.SettingsFile;
 import org.nakhoda.dist.cluster.Distribution;
 import org.nakhoda.dist.doctor.Examination;
@@ -48,11 +48,11 @@ final class DoctorCommand extends ClusterCommand {
             return Examination.of(settings, distribution, false).print(System.out) ? 0 : 1;
         }
         if (token == null || hash == null) {
-            throw new Failure(
+            throw new UserErrorException(
                     "to look at a cluster takes --token and --ca-hash, too; copy all that `nakhoda token` prints"
                             + " after `join`");
         }
-        URI url = Invitation.url(server);
+        URI url = JoinParameters.url(server);
         Settings asked =
                 controlPlane ? settings : SettingsFile.with(settings, Map.of(Setting.MASTER_URL, url.toString()));
         return Examination.of(asked, distribution, controlPlane)
@@ -60,7 +60,7 @@ final class DoctorCommand extends ClusterCommand {
                                 url,
                                 asked,
                                 BootstrapToken.parse(token),
-                                AuthorityHash.parse(hash),
+                                CaCertHash.parse(hash),
                                 InstantSource.system()))
                         .print(System.out)
                 ? 0

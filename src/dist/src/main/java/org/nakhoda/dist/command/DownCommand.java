@@ -3,8 +3,8 @@ package org.nakhoda.dist.command;
 import java.io.Console;
 import java.nio.file.Files;
 import java.util.List;
-import org.nakhoda.client.host.Failure;
-import org.nakhoda.client.host.Layout;
+import org.nakhoda.client.host.DataDirectoryLayout;
+import org.nakhoda.client.host.UserErrorException;
 import org.nakhoda.dist.cluster.Distribution;
 import org.nakhoda.dist.cluster.Stop;
 import org.nakhoda.dist.progress.Progress;
@@ -28,9 +28,9 @@ final class DownCommand extends ClusterCommand {
 
     @Override
     public Integer call() throws Exception {
-        Layout layout = layout();
+        DataDirectoryLayout layout = layout();
         if (purge && keepPods) {
-            throw new Failure("pods cannot go on without their data: --purge or --keep-pods");
+            throw new UserErrorException("pods cannot go on without their data: --purge or --keep-pods");
         }
         if (!Files.isDirectory(layout.data())) {
             System.out.println("There is no cluster in " + layout.data() + ".");
@@ -49,7 +49,7 @@ final class DownCommand extends ClusterCommand {
     }
 
     /** Who cannot be asked has decided by asking for it. */
-    private static boolean confirmed(Layout layout) {
+    private static boolean confirmed(DataDirectoryLayout layout) {
         Console console = System.console();
         return console == null || "yes".equals(console.readLine("Delete everything in %s? Type yes: ", layout.data()));
     }

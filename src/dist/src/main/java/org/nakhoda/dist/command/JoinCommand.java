@@ -5,10 +5,10 @@ import java.time.InstantSource;
 import java.util.Map;
 import org.nakhoda.api.settings.Setting;
 import org.nakhoda.api.settings.Settings;
-import org.nakhoda.client.join.AuthorityHash;
 import org.nakhoda.client.join.BootstrapToken;
-import org.nakhoda.client.join.Invitation;
-import org.nakhoda.client.join.Join;
+import org.nakhoda.client.join.CaCertHash;
+import org.nakhoda.client.join.JoinParameters;
+import org.nakhoda.client.join.MasterJoiner;
 import org.nakhoda.client.settings.SettingsFile;
 import org.nakhoda.dist.cluster.Distribution;
 import org.nakhoda.dist.cluster.Start;
@@ -47,8 +47,8 @@ final class JoinCommand extends ClusterCommand {
     @Override
     public Integer call() throws Exception {
         BootstrapToken parsedToken = BootstrapToken.parse(token);
-        AuthorityHash parsedHash = AuthorityHash.parse(hash);
-        URI url = Invitation.url(server);
+        CaCertHash parsedHash = CaCertHash.parse(hash);
+        URI url = JoinParameters.url(server);
         if (controlPlane) {
             asMaster(url, parsedToken, parsedHash);
         } else {
@@ -57,7 +57,7 @@ final class JoinCommand extends ClusterCommand {
         return 0;
     }
 
-    private void asWorker(URI url, BootstrapToken parsedToken, AuthorityHash parsedHash) throws Exception {
+    private void asWorker(URI url, BootstrapToken parsedToken, CaCertHash parsedHash) throws Exception {
         Settings asked = SettingsFile.with(settings(), Map.of(Setting.MASTER_URL, url.toString()));
         try (Progress progress = Progress.onStandardOutput()) {
             Settings agreed = new WorkerJoin(asked, progress, InstantSource.system())
@@ -70,10 +70,10 @@ final class JoinCommand extends ClusterCommand {
         }
     }
 
-    private void asMaster(URI url, BootstrapToken parsedToken, AuthorityHash parsedHash) throws Exception {
+    private void asMaster(URI url, BootstrapToken parsedToken, CaCertHash parsedHash) throws Exception {
         Settings asked = settings();
         try (Progress progress = Progress.onStandardOutput()) {
-            Settings agreed = new Join(asked, progress)
+            Settings agreed = new MasterJoiner(asked, progress)
                     .run(url, parsedToken, parsedHash, () -> new Start(asked, Distribution.current(), progress)
                             .checkHost(true));
             Start start = new Start(agreed, Distribution.current(), progress);

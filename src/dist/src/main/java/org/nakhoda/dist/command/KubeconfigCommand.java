@@ -6,9 +6,9 @@ import java.nio.file.Path;
 import java.util.SortedMap;
 import java.util.stream.Stream;
 import org.nakhoda.api.settings.Settings;
-import org.nakhoda.client.component.Part;
-import org.nakhoda.client.host.Failure;
-import org.nakhoda.client.host.Layout;
+import org.nakhoda.client.component.ControlPlaneComponent;
+import org.nakhoda.client.host.DataDirectoryLayout;
+import org.nakhoda.client.host.UserErrorException;
 import org.nakhoda.client.pki.Kubeconfig;
 import org.nakhoda.client.settings.SettingsFile;
 import org.nakhoda.dist.cluster.StartedMaster;
@@ -33,10 +33,10 @@ final class KubeconfigCommand extends ClusterCommand {
 
     @Override
     public Integer call() throws Exception {
-        Layout layout = layout();
+        DataDirectoryLayout layout = layout();
         Path file = layout.adminKubeconfig();
         if (!Files.exists(file)) {
-            throw new Failure("there is no " + file + " yet; start the cluster with `nakhoda up`");
+            throw new UserErrorException("there is no " + file + " yet; start the cluster with `nakhoda up`");
         }
         if (part != null) {
             System.out.print(ofPart(layout));
@@ -47,20 +47,20 @@ final class KubeconfigCommand extends ClusterCommand {
     }
 
     /** This machine's master is the one that is used unless another context is chosen. */
-    private static String ofAllMasters(Layout layout) throws Exception {
+    private static String ofAllMasters(DataDirectoryLayout layout) throws Exception {
         SortedMap<String, String> servers = MastersApi.of(layout).servers();
         String own = SettingsFile.read(layout.settingsFile()).nodeName();
         if (servers.isEmpty()) {
-            throw new Failure("the API server names no masters");
+            throw new UserErrorException("the API server names no masters");
         }
         return Kubeconfig.renderAdmin(servers, servers.containsKey(own) ? own : servers.firstKey(), layout.pki());
     }
 
-    private String ofPart(Layout layout) throws Failure, IOException {
-        Part named = Stream.of(Part.values())
+    private String ofPart(DataDirectoryLayout layout) throws UserErrorException, IOException {
+        ControlPlaneComponent named = Stream.of(ControlPlaneComponent.values())
                 .filter(each -> !all && each.name().equalsIgnoreCase(part))
                 .findFirst()
-                .orElseThrow(() -> new Failure("--for takes scheduler or controllers, and no --all"));
+                .orElseThrow(() -> new UserErrorException("--for takes scheduler or controllers, and no --all"));
         Settings settings = StartedMaster.settings(layout);
         return Kubeconfig.renderFor(
                 named.certificate(), layout.pki(), settings.apiServerForOthers().toString());

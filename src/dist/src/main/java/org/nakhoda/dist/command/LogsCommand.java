@@ -5,8 +5,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
-import org.nakhoda.client.host.Failure;
-import org.nakhoda.client.host.Layout;
+import org.nakhoda.client.host.DataDirectoryLayout;
+import org.nakhoda.client.host.UserErrorException;
 import org.nakhoda.dist.cluster.Logs;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -37,14 +37,14 @@ final class LogsCommand extends ClusterCommand {
 
     @Override
     public Integer call() throws Exception {
-        Layout layout = layout();
+        DataDirectoryLayout layout = layout();
         List<String> there = components(layout);
         if (component == null) {
             there.forEach(System.out::println);
             return 0;
         }
         if (!there.contains(component)) {
-            throw new Failure(
+            throw new UserErrorException(
                     "no log of \"" + component + "\" in " + layout.logs() + "; there are " + String.join(", ", there));
         }
         Path log = layout.log(component);
@@ -55,7 +55,7 @@ final class LogsCommand extends ClusterCommand {
         return 0;
     }
 
-    private static List<String> components(Layout layout) throws IOException {
+    private static List<String> components(DataDirectoryLayout layout) throws IOException {
         if (!Files.isDirectory(layout.logs())) {
             return List.of();
         }

@@ -3,8 +3,8 @@ package org.nakhoda.dist.command;
 import java.nio.file.Path;
 import java.util.concurrent.Callable;
 import org.nakhoda.api.settings.Setting;
-import org.nakhoda.client.host.Failure;
-import org.nakhoda.client.host.Layout;
+import org.nakhoda.client.host.DataDirectoryLayout;
+import org.nakhoda.client.host.UserErrorException;
 import org.nakhoda.dist.cluster.Distribution;
 import org.nakhoda.dist.cluster.LauncherWarmUp;
 import org.nakhoda.dist.cluster.Preparation;
@@ -33,7 +33,7 @@ final class PrepareCommand implements Callable<Integer> {
     @Override
     public Integer call() throws Exception {
         if (warmUp != null) {
-            LauncherWarmUp.run(new Layout(warmUp));
+            LauncherWarmUp.run(new DataDirectoryLayout(warmUp));
             return 0;
         }
         try (Progress progress = Progress.onStandardOutput()) {
@@ -50,7 +50,7 @@ final class PrepareCommand implements Callable<Integer> {
         try {
             RequiredPackages.ensure(true, Path.of(Setting.CNI_BIN_DIR.defaultValue()), progress);
             RequiredPackages.ensureForTests(progress);
-        } catch (Failure e) {
+        } catch (UserErrorException e) {
             progress.say(e.getMessage());
         }
     }

@@ -8,8 +8,8 @@ import org.nakhoda.api.backup.RestoreTarget;
 import org.nakhoda.api.encryption.EncryptionConfiguration;
 import org.nakhoda.api.encryption.EncryptionException;
 import org.nakhoda.api.settings.Settings;
-import org.nakhoda.client.host.Failure;
-import org.nakhoda.client.host.Layout;
+import org.nakhoda.client.host.DataDirectoryLayout;
+import org.nakhoda.client.host.UserErrorException;
 import org.nakhoda.dist.backup.Restore;
 import org.nakhoda.dist.cluster.Distribution;
 import org.nakhoda.dist.cluster.Start;
@@ -43,12 +43,14 @@ final class RestoreCommand extends ClusterCommand {
     public Integer call() throws Exception {
         Settings settings = settings();
         if (settings.worker()) {
-            throw new Failure("this machine is a worker, and the state is with the masters; restore it on one of them");
+            throw new UserErrorException(
+                    "this machine is a worker, and the state is with the masters; restore it on one of them");
         }
-        Layout layout = new Layout(settings.dataDir());
+        DataDirectoryLayout layout = new DataDirectoryLayout(settings.dataDir());
         if (replace && !settings.embeddedDatabase()) {
-            throw new Failure("--replace does not change an external database. Run `nakhoda down`, drop or rename the"
-                    + " schema nakhoda, and restore without --replace; volumes are kept");
+            throw new UserErrorException(
+                    "--replace does not change an external database. Run `nakhoda down`, drop or rename the"
+                            + " schema nakhoda, and restore without --replace; volumes are kept");
         }
         RestoreTarget asked = asked();
         Path formerDatabase =
@@ -73,34 +75,34 @@ final class RestoreCommand extends ClusterCommand {
         return 0;
     }
 
-    private static void stop(Layout layout, Progress progress) throws Exception {
+    private static void stop(DataDirectoryLayout layout, Progress progress) throws Exception {
         List<String> troubles = new Stop(layout, Distribution.current(), progress).run(false);
         if (!troubles.isEmpty()) {
-            throw new Failure(
+            throw new UserErrorException(
                     "nothing was restored, because the cluster did not stop:\n" + String.join("\n", troubles));
         }
     }
 
-    private static EncryptionConfiguration encryption(Settings settings) throws Failure {
+    private static EncryptionConfiguration encryption(Settings settings) throws UserErrorException {
         try {
             return EncryptionConfiguration.of(settings);
         } catch (EncryptionException e) {
-            throw new Failure(e.getMessage());
+            throw new UserErrorException(e.getMessage());
         }
     }
 
-    private RestoreTarget asked() throws Failure {
+    private RestoreTarget asked() throws UserErrorException {
         if (asOf == null) {
             return new RestoreTarget.Newest();
         }
         try {
             return RestoreTarget.parse(asOf);
         } catch (IllegalArgumentException e) {
-            throw new Failure("--as-of: " + e.getMessage());
+            throw new UserErrorException("--as-of: " + e.getMessage());
         }
     }
 
-    private static String summary(Restore.Placed placed, Layout layout) {
+    private static String summary(Restore.Placed placed, DataDirectoryLayout layout) {
         return """
 
                 The state is as of revision %s. %s

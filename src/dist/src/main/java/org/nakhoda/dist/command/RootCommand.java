@@ -5,8 +5,8 @@ import java.nio.file.AccessDeniedException;
 import java.nio.file.NoSuchFileException;
 import java.security.GeneralSecurityException;
 import org.nakhoda.api.settings.InvalidSettingsException;
-import org.nakhoda.client.host.Failure;
-import org.nakhoda.client.join.ServerVersion;
+import org.nakhoda.client.host.UserErrorException;
+import org.nakhoda.client.join.VersionCheck;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 
@@ -14,7 +14,7 @@ import picocli.CommandLine.Command;
 @Command(
         name = "nakhoda",
         mixinStandardHelpOptions = true,
-        version = "nakhoda " + ServerVersion.OURS,
+        version = "nakhoda " + VersionCheck.OURS,
         description = "A Kubernetes cluster on this machine.",
         footer = {
             "",
@@ -58,7 +58,7 @@ public final class RootCommand {
                 System.err.println(invalid.getMessage());
                 return MISUSED;
             }
-            if (failure instanceof Failure
+            if (failure instanceof UserErrorException
                     || failure instanceof GeneralSecurityException && failure.getMessage() != null) {
                 System.err.println(failure.getMessage());
             } else if (failure instanceof IOException fault) {

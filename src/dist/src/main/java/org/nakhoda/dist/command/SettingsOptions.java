@@ -9,9 +9,9 @@ import java.util.Map;
 import java.util.Optional;
 import org.nakhoda.api.settings.Setting;
 import org.nakhoda.api.settings.Settings;
-import org.nakhoda.client.host.Layout;
+import org.nakhoda.client.host.DataDirectoryLayout;
 import org.nakhoda.client.host.PidFile;
-import org.nakhoda.client.settings.Machine;
+import org.nakhoda.client.settings.HostDefaults;
 import org.nakhoda.client.settings.SettingsFile;
 import org.nakhoda.client.settings.SettingsResolver;
 import org.nakhoda.dist.supervise.Supervisor;
@@ -62,7 +62,7 @@ final class SettingsOptions {
 
     /** @param parsed the first that names an option counts */
     static Settings settings(List<ParseResult> parsed) {
-        SettingsResolver resolver = new SettingsResolver(System.getenv(), Machine.current());
+        SettingsResolver resolver = new SettingsResolver(System.getenv(), HostDefaults.current());
         resolver.unknownVariables()
                 .forEach(name -> System.err.println("warning: " + name + " is no setting and has no effect"));
         resolver.repeatedKeys(flags(parsed), file(parsed))
@@ -72,7 +72,7 @@ final class SettingsOptions {
                 .orElseGet(() -> resolver.resolveStopped(flags(parsed), file(parsed)));
     }
 
-    private static Optional<Settings> running(Layout layout) {
+    private static Optional<Settings> running(DataDirectoryLayout layout) {
         if (new PidFile(layout.run(), Supervisor.COMPONENT).running().isEmpty()) {
             return Optional.empty();
         }
@@ -84,9 +84,9 @@ final class SettingsOptions {
     }
 
     /** For commands that ask a cluster which is there: only its data folder matters. */
-    static Layout layout(List<ParseResult> parsed) {
-        return new Layout(
-                new SettingsResolver(System.getenv(), Machine.current()).dataDir(flags(parsed), file(parsed)));
+    static DataDirectoryLayout layout(List<ParseResult> parsed) {
+        return new DataDirectoryLayout(
+                new SettingsResolver(System.getenv(), HostDefaults.current()).dataDir(flags(parsed), file(parsed)));
     }
 
     private static Optional<Path> file(List<ParseResult> parsed) {

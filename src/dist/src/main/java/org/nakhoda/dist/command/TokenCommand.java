@@ -7,10 +7,10 @@ import java.time.Duration;
 import java.util.Optional;
 import org.nakhoda.api.settings.Settings;
 import org.nakhoda.api.x509.Pem;
-import org.nakhoda.client.host.Layout;
-import org.nakhoda.client.join.AuthorityHash;
+import org.nakhoda.client.host.DataDirectoryLayout;
 import org.nakhoda.client.join.BootstrapToken;
 import org.nakhoda.client.join.BootstrapToken.Joiner;
+import org.nakhoda.client.join.CaCertHash;
 import org.nakhoda.dist.cluster.ApiProbe;
 import org.nakhoda.dist.cluster.StartedMaster;
 import org.nakhoda.dist.masters.Tokens;
@@ -77,7 +77,7 @@ final class TokenCommand extends ClusterCommand {
     static final class Listing extends ClusterCommand {
         @Override
         public Integer call() throws Exception {
-            Layout layout = layout();
+            DataDirectoryLayout layout = layout();
             System.out.print(tokens(layout, StartedMaster.settings(layout)).table());
             return 0;
         }
@@ -94,7 +94,7 @@ final class TokenCommand extends ClusterCommand {
 
         @Override
         public Integer call() throws Exception {
-            Layout layout = layout();
+            DataDirectoryLayout layout = layout();
             tokens(layout, StartedMaster.settings(layout)).delete(id);
             System.out.println("The token is deleted.");
             return 0;
@@ -102,12 +102,13 @@ final class TokenCommand extends ClusterCommand {
     }
 
     private static Integer create(
-            Layout layout, boolean worker, Optional<String> nodeName, String ttl, String description) throws Exception {
+            DataDirectoryLayout layout, boolean worker, Optional<String> nodeName, String ttl, String description)
+            throws Exception {
         Duration lifetime = Tokens.lifetime(ttl);
         Settings settings = StartedMaster.settings(layout);
         Joiner joiner = worker ? Joiner.WORKER : Joiner.MASTER;
-        AuthorityHash hash =
-                AuthorityHash.of(Pem.certificate(Files.readString(layout.pki().resolve("ca.crt"))));
+        CaCertHash hash =
+                CaCertHash.of(Pem.certificate(Files.readString(layout.pki().resolve("ca.crt"))));
         BootstrapToken token = tokens(layout, settings).create(joiner, nodeName, lifetime, description);
         System.out.println("nakhoda join --token " + token + " --ca-hash " + hash + " " + settings.apiServerForOthers()
                 + (worker ? "" : " --control-plane")
@@ -117,7 +118,7 @@ final class TokenCommand extends ClusterCommand {
         return 0;
     }
 
-    private static Tokens tokens(Layout layout, Settings settings) throws Exception {
+    private static Tokens tokens(DataDirectoryLayout layout, Settings settings) throws Exception {
         URI server = ApiProbe.localServer(settings.apiAddress(), settings.apiPort());
         return new Tokens(server, layout.pki(), Clock.systemUTC());
     }

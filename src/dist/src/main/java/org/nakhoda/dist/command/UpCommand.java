@@ -2,7 +2,7 @@ package org.nakhoda.dist.command;
 
 import java.net.URI;
 import org.nakhoda.api.settings.Settings;
-import org.nakhoda.client.host.Layout;
+import org.nakhoda.client.host.DataDirectoryLayout;
 import org.nakhoda.dist.cluster.Distribution;
 import org.nakhoda.dist.cluster.Start;
 import org.nakhoda.dist.progress.Progress;
@@ -23,14 +23,14 @@ final class UpCommand extends ClusterCommand {
             progress.close();
             System.out.print(summary(settings, start.server(), fresh));
             if (!settings.worker()) {
-                System.out.println(ConsoleCommand.lastLine(new Layout(settings.dataDir())));
+                System.out.println(ConsoleCommand.lastLine(new DataDirectoryLayout(settings.dataDir())));
             }
         }
         return 0;
     }
 
     static String summary(Settings settings, URI server, boolean fresh) {
-        Layout layout = new Layout(settings.dataDir());
+        DataDirectoryLayout layout = new DataDirectoryLayout(settings.dataDir());
         if (settings.worker()) {
             return """
 

@@ -5,7 +5,7 @@ import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.nakhoda.api.json.Json;
-import org.nakhoda.client.host.Failure;
+import org.nakhoda.client.host.UserErrorException;
 import org.nakhoda.dist.why.Questions;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -41,14 +41,14 @@ final class WhatIfCommand extends ClusterCommand {
         return 0;
     }
 
-    private ObjectNode spec() throws Failure {
+    private ObjectNode spec() throws UserErrorException {
         ObjectNode spec = Json.object();
         if (words.size() == 2 && FIELDS.containsKey(words.get(0))) {
             return spec.put(FIELDS.get(words.get(0)), words.get(1));
         }
         Matcher scale = SCALE.matcher(String.join(" ", words));
         if (!scale.matches()) {
-            throw new Failure("\"" + String.join(" ", words) + "\" is none of: " + CHANGES);
+            throw new UserErrorException("\"" + String.join(" ", words) + "\" is none of: " + CHANGES);
         }
         spec.putObject("scale")
                 .put(

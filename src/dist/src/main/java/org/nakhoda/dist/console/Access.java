@@ -23,11 +23,11 @@ import javax.net.ssl.TrustManagerFactory;
 import org.nakhoda.api.json.Json;
 import org.nakhoda.api.settings.Settings;
 import org.nakhoda.api.x509.Pem;
-import org.nakhoda.client.connect.Connection;
-import org.nakhoda.client.host.Failure;
-import org.nakhoda.client.host.Layout;
-import org.nakhoda.client.join.ApiCalls;
-import org.nakhoda.client.join.GroupFile;
+import org.nakhoda.client.connect.ClientConfiguration;
+import org.nakhoda.client.host.DataDirectoryLayout;
+import org.nakhoda.client.host.UserErrorException;
+import org.nakhoda.client.join.JoinApiClient;
+import org.nakhoda.client.join.MasterGroupFile;
 import org.nakhoda.client.pki.ClientTls;
 import org.nakhoda.dist.cluster.StartedMaster;
 
@@ -36,7 +36,7 @@ public final class Access {
     private static final Duration LIMIT = Duration.ofSeconds(15);
     private static final int SERVER_FAULT = 500;
 
-    private final Map<URI, ApiCalls> callers = new ConcurrentHashMap<>();
+    private final Map<URI, JoinApiClient> callers = new ConcurrentHashMap<>();
     private final List<URI> known;
     private final URI shown;
     private final SSLContext own;
@@ -56,11 +56,12 @@ public final class Access {
         this.anonymous = anonymous;
     }
 
-    /** @throws Failure if no master was started in that folder */
-    public static Access asAdministrator(Layout layout) throws Failure, IOException, GeneralSecurityException {
+    /** @throws UserErrorException if no master was started in that folder */
+    public static Access asAdministrator(DataDirectoryLayout layout)
+            throws UserErrorException, IOException, GeneralSecurityException {
         Settings settings = StartedMaster.settings(layout);
         List<URI> servers = new ArrayList<>(List.of(settings.apiServer()));
-        GroupFile.of(layout).apiServers().forEach((name, server) -> {
+        MasterGroupFile.of(layout).apiServers().forEach((name, server) -> {
             if (!name.equals(settings.nodeName())) {
                 servers.add(server);
             }
@@ -88,24 +89,24 @@ public final class Access {
         return context;
     }
 
-    /** @throws Failure if it is no kubeconfig of a cluster that speaks TLS */
-    public static Access byKubeconfig(Path file) throws Failure, IOException, GeneralSecurityException {
+    /** @throws UserErrorException if it is no kubeconfig of a cluster that speaks TLS */
+    public static Access byKubeconfig(Path file) throws UserErrorException, IOException, GeneralSecurityException {
         if (!Files.isReadable(file)) {
-            throw new Failure("--kubeconfig " + file + ": there is no such file, or it may not be read");
+            throw new UserErrorException("--kubeconfig " + file + ": there is no such file, or it may not be read");
         }
         Config config;
         URI server;
-        try (KubernetesClient client = Connection.byKubeconfig(file).open()) {
+        try (KubernetesClient client = ClientConfiguration.byKubeconfig(file).open()) {
             config = client.getConfiguration();
             server = URI.create(config.getMasterUrl());
         } catch (RuntimeException e) {
-            throw new Failure("--kubeconfig " + file + ": cannot be used: "
+            throw new UserErrorException("--kubeconfig " + file + ": cannot be used: "
                     + (e.getCause() == null ? e : e.getCause()).getMessage());
         }
         if (!"https".equals(server.getScheme())
                 || server.getHost() == null
                 || server.getPath().length() > 1) {
-            throw new Failure(
+            throw new UserErrorException(
                     "--kubeconfig " + file + ": its server " + server + " is not a master's https://HOST:PORT");
         }
         URI root = URI.create("https://" + server.getRawAuthority());
@@ -118,13 +119,13 @@ public final class Access {
     }
 
     /** At the port of the first master that gives a ticket. */
-    public String link() throws Failure, InterruptedException {
+    public String link() throws UserErrorException, InterruptedException {
         Ticket ticket = ticket();
         return ticket.link(ticket.server().equals(known.get(0)) ? shown : ticket.server());
     }
 
     /** At another address that leads to the masters. */
-    public String link(URI address) throws Failure, InterruptedException {
+    public String link(URI address) throws UserErrorException, InterruptedException {
         return ticket().link(address);
     }
 
@@ -134,11 +135,11 @@ public final class Access {
         }
     }
 
-    private Ticket ticket() throws Failure, InterruptedException {
+    private Ticket ticket() throws UserErrorException, InterruptedException {
         List<String> troubles = new ArrayList<>();
         for (URI server : known) {
             try {
-                ApiCalls.Answer answer =
+                JoinApiClient.Answer answer =
                         calls(server).callAgain("POST", "/console/api/tickets", Optional.of(Json.object()), LIMIT);
                 String secret = answer.json()
                         .map(json -> json.path("ticket").asString(""))
@@ -147,14 +148,15 @@ public final class Access {
                     return new Ticket(server, secret);
                 }
                 if (answer.code() < SERVER_FAULT) {
-                    throw new Failure(server + " gives no ticket for the console: " + answer.message());
+                    throw new UserErrorException(server + " gives no ticket for the console: " + answer.message());
                 }
                 troubles.add(server + ": " + answer.message());
             } catch (IOException e) {
                 troubles.add(server + ": " + (e.getMessage() == null ? "cannot be reached" : e.getMessage()));
             }
         }
-        throw new Failure("no master answers; is one running (`nakhoda status`)?\n  " + String.join("\n  ", troubles));
+        throw new UserErrorException(
+                "no master answers; is one running (`nakhoda status`)?\n  " + String.join("\n  ", troubles));
     }
 
     /** Those that were known from the start. */
@@ -170,8 +172,8 @@ public final class Access {
                 .toList();
     }
 
-    private ApiCalls calls(URI server) {
-        return callers.computeIfAbsent(server, key -> new ApiCalls(server, own, token));
+    private JoinApiClient calls(URI server) {
+        return callers.computeIfAbsent(server, key -> new JoinApiClient(server, own, token));
     }
 
     SSLContext anonymous() {

@@ -14,7 +14,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
-import org.nakhoda.client.host.Failure;
+import org.nakhoda.client.host.UserErrorException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -49,15 +49,15 @@ public final class LocalConsole implements AutoCloseable {
 
     /**
      * @param port 0 for any; empty for the usual one, or any if that is taken
-     * @throws Failure if it cannot be had
+     * @throws UserErrorException if it cannot be had
      */
-    public static LocalConsole open(Optional<Integer> port, Access access) throws Failure, IOException {
+    public static LocalConsole open(Optional<Integer> port, Access access) throws UserErrorException, IOException {
         List<ServerSocket> ports;
         try {
             ports = listen(port.orElse(USUAL_PORT));
         } catch (BindException e) {
             if (port.orElse(0) != 0) {
-                throw new Failure("--port " + port.get() + " of localhost cannot be had: " + e.getMessage()
+                throw new UserErrorException("--port " + port.get() + " of localhost cannot be had: " + e.getMessage()
                         + "; name another, or 0 for any");
             }
             ports = listen(0);

@@ -20,9 +20,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import org.nakhoda.client.connect.Connection;
-import org.nakhoda.client.connect.Serialization;
-import org.nakhoda.client.host.Failure;
+import org.nakhoda.client.connect.ClientConfiguration;
+import org.nakhoda.client.connect.ClientSerialization;
+import org.nakhoda.client.host.UserErrorException;
 import org.nakhoda.dist.progress.Progress;
 
 /** Applies the demo and shows it answering. Can be run again at any time. */
@@ -57,7 +57,8 @@ public final class Demo {
     /** @param manifests the file to write them to, for reading and for kubectl */
     public Outcome run(Path manifests, String nodeAddress) throws Exception {
         Files.writeString(manifests, manifests());
-        try (KubernetesClient client = Connection.byKubeconfig(kubeconfig).open()) {
+        try (KubernetesClient client =
+                ClientConfiguration.byKubeconfig(kubeconfig).open()) {
             progress.begin("kubectl apply -f " + manifests);
             apply(client, manifests);
             progress.done("kubectl apply -f " + manifests, "applied");
@@ -79,7 +80,7 @@ public final class Demo {
 
     private static void apply(KubernetesClient client, Path manifests) throws IOException {
         for (Class<? extends HasMetadata> kind : List.of(Namespace.class, Deployment.class, Service.class)) {
-            Serialization.register(client, kind);
+            ClientSerialization.register(client, kind);
         }
         try (InputStream in = Files.newInputStream(manifests)) {
             for (HasMetadata resource : client.load(in).items()) {
@@ -95,7 +96,7 @@ public final class Demo {
         }
     }
 
-    private static String awaitReplicas(KubernetesClient client) throws InterruptedException, Failure {
+    private static String awaitReplicas(KubernetesClient client) throws InterruptedException, UserErrorException {
         long deadline = System.nanoTime() + PATIENCE.toNanos();
         while (System.nanoTime() < deadline) {
             Deployment deployment = client.apps()
@@ -112,12 +113,13 @@ public final class Demo {
             }
             Thread.sleep(100);
         }
-        throw new Failure("the demo's pods did not become ready within " + PATIENCE.toMinutes()
+        throw new UserErrorException("the demo's pods did not become ready within " + PATIENCE.toMinutes()
                 + " minutes; see `kubectl -n demo describe pods` and `nakhoda logs node`");
     }
 
     /** The service proxy follows the pods by a moment; until it has, a connection is refused. */
-    private static void ask(URI uri, int times, Map<String, Integer> answers) throws InterruptedException, Failure {
+    private static void ask(URI uri, int times, Map<String, Integer> answers)
+            throws InterruptedException, UserErrorException {
         long deadline = System.nanoTime() + Duration.ofSeconds(20).toNanos();
         String problem = "";
         int answered = 0;
@@ -142,7 +144,8 @@ public final class Demo {
                 problem = e.toString();
             }
             if (System.nanoTime() > deadline) {
-                throw new Failure(uri + " does not answer: " + problem + "; see `nft list table ip nakhoda`");
+                throw new UserErrorException(
+                        uri + " does not answer: " + problem + "; see `nft list table ip nakhoda`");
             }
             Thread.sleep(100);
         }

@@ -3,7 +3,7 @@ package org.nakhoda.dist.doctor;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
-import org.nakhoda.client.host.Failure;
+import org.nakhoda.client.host.UserErrorException;
 
 /** Something that has to hold, by its name. */
 public record Check(String name, Question question) {
@@ -27,7 +27,7 @@ public record Check(String name, Question question) {
             return question.faults();
         } catch (InterruptedException e) {
             throw e;
-        } catch (Failure e) {
+        } catch (UserErrorException e) {
             return List.of(e.getMessage());
         } catch (IOException e) {
             return List.of("this cannot be looked at: " + e);
@@ -36,15 +36,15 @@ public record Check(String name, Question question) {
         }
     }
 
-    /** @throws Failure with the faults of all that fail */
-    public static void require(List<Check> checks) throws Failure, InterruptedException {
+    /** @throws UserErrorException with the faults of all that fail */
+    public static void require(List<Check> checks) throws UserErrorException, InterruptedException {
         StringBuilder faults = new StringBuilder();
         for (Check check : checks) {
             check.faults().forEach(fault -> faults.append(faults.isEmpty() ? "" : "\n")
                     .append(fault));
         }
         if (!faults.isEmpty()) {
-            throw new Failure(faults.toString());
+            throw new UserErrorException(faults.toString());
         }
     }
 }

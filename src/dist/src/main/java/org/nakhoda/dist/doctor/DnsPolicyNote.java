@@ -9,8 +9,8 @@ import java.util.Optional;
 import org.nakhoda.api.networking.DnsPolicyMode;
 import org.nakhoda.api.settings.Setting;
 import org.nakhoda.api.settings.Settings;
-import org.nakhoda.client.connect.Connection;
-import org.nakhoda.client.host.Layout;
+import org.nakhoda.client.connect.ClientConfiguration;
+import org.nakhoda.client.host.DataDirectoryLayout;
 
 /** Tells administrators that egress NetworkPolicies do not apply to their cluster's DNS. That is a choice, not a failure. */
 final class DnsPolicyNote {
@@ -21,18 +21,18 @@ final class DnsPolicyNote {
         if (!settings.networkPolicies()) {
             return Optional.empty();
         }
-        Layout layout = new Layout(settings.dataDir());
+        DataDirectoryLayout layout = new DataDirectoryLayout(settings.dataDir());
         Path pki = layout.pki();
         if (!Files.isReadable(settings.worker() ? pki.resolve("kubelet-client.key") : layout.adminKubeconfig())) {
             return Optional.empty();
         }
-        Connection connection = settings.worker()
-                ? Connection.byCertificate(
+        ClientConfiguration connection = settings.worker()
+                ? ClientConfiguration.byCertificate(
                         settings.apiServer(),
                         pki.resolve("ca.crt"),
                         pki.resolve("kubelet-client.crt"),
                         pki.resolve("kubelet-client.key"))
-                : Connection.byKubeconfig(layout.adminKubeconfig());
+                : ClientConfiguration.byKubeconfig(layout.adminKubeconfig());
         try (KubernetesClient client = connection.open()) {
             // nodes may list namespaces, but not get one
             return client.namespaces().withField("metadata.name", DnsPolicyMode.NAMESPACE).list().getItems().stream()

@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Map;
 import org.nakhoda.api.settings.Setting;
 import org.nakhoda.api.settings.Settings;
-import org.nakhoda.client.host.Layout;
+import org.nakhoda.client.host.DataDirectoryLayout;
 import org.nakhoda.client.host.PidFile;
 import org.nakhoda.dist.cluster.Distribution;
 import org.nakhoda.dist.host.HostFirewall;
@@ -29,7 +29,7 @@ public final class Examination {
     /** @param master whether it is to be one of several masters, if it is not yet */
     public static Examination of(Settings settings, Distribution distribution, boolean master)
             throws IOException, InterruptedException {
-        Layout layout = new Layout(settings.dataDir());
+        DataDirectoryLayout layout = new DataDirectoryLayout(settings.dataDir());
         Examination all = new Examination();
         HostChecks host = new HostChecks(settings, distribution);
         all.checks.addAll(host.atOnce(master || Files.isDirectory(layout.masters())));

@@ -11,10 +11,10 @@ import org.nakhoda.api.schedulerconfig.SchedulerConfiguration;
 import org.nakhoda.api.settings.InvalidSettingsException;
 import org.nakhoda.api.settings.Setting;
 import org.nakhoda.api.settings.Settings;
-import org.nakhoda.client.host.DataFolder;
-import org.nakhoda.client.host.Layout;
+import org.nakhoda.client.host.DataDirectoryCheck;
+import org.nakhoda.client.host.DataDirectoryLayout;
 import org.nakhoda.client.host.PidFile;
-import org.nakhoda.client.host.Ports;
+import org.nakhoda.client.host.PortCheck;
 import org.nakhoda.client.settings.HostAddress;
 import org.nakhoda.client.settings.SettingsFile;
 import org.nakhoda.dist.cluster.ClusterProcesses;
@@ -34,12 +34,12 @@ public final class HostChecks {
 
     private final Settings settings;
     private final Distribution distribution;
-    private final Layout layout;
+    private final DataDirectoryLayout layout;
 
     public HostChecks(Settings settings, Distribution distribution) {
         this.settings = settings;
         this.distribution = distribution;
-        this.layout = new Layout(settings.dataDir());
+        this.layout = new DataDirectoryLayout(settings.dataDir());
     }
 
     /**
@@ -112,7 +112,7 @@ public final class HostChecks {
     /** Whether the data folder can hold a cluster. */
     public Check dataFolder() {
         return new Check("data folder", () -> {
-            List<String> faults = new ArrayList<>(new DataFolder(settings).faults());
+            List<String> faults = new ArrayList<>(new DataDirectoryCheck(settings).faults());
             if (!settings.controlPlaneOnly() && settings.criSocket().isEmpty()) {
                 new Containerd(layout).socketFault().ifPresent(faults::add);
             }
@@ -159,15 +159,16 @@ public final class HostChecks {
     private List<String> portFaults(boolean several) throws IOException {
         List<String> faults = new ArrayList<>();
         if (!settings.worker() && !masterRuns()) {
-            Ports.fault(settings.apiAddress(), settings.apiPort(), "api-port").ifPresent(faults::add);
+            PortCheck.fault(settings.apiAddress(), settings.apiPort(), "api-port")
+                    .ifPresent(faults::add);
             if (several) {
                 // a database that outlived its master is taken over with its port
-                faults.addAll(
-                        Ports.faultsOfSeveral(settings.masterPorts(), settings.embeddedDatabase() && !databaseRuns()));
+                faults.addAll(PortCheck.faultsOfSeveral(
+                        settings.masterPorts(), settings.embeddedDatabase() && !databaseRuns()));
             }
         }
         if (!settings.controlPlaneOnly() && !runs(ClusterProcesses.NODE)) {
-            Ports.fault(Ports.ANY_ADDRESS, settings.kubeletPort(), "kubelet-port")
+            PortCheck.fault(PortCheck.ANY_ADDRESS, settings.kubeletPort(), "kubelet-port")
                     .ifPresent(faults::add);
         }
         return faults;

@@ -9,12 +9,12 @@ import java.time.InstantSource;
 import java.util.Optional;
 import javax.net.ssl.SSLContext;
 import org.nakhoda.api.settings.Settings;
-import org.nakhoda.client.host.Failure;
-import org.nakhoda.client.join.ApiCalls;
-import org.nakhoda.client.join.AuthorityHash;
+import org.nakhoda.client.host.UserErrorException;
 import org.nakhoda.client.join.BootstrapToken;
-import org.nakhoda.client.join.Introduction;
-import org.nakhoda.client.join.ServerVersion;
+import org.nakhoda.client.join.CaCertHash;
+import org.nakhoda.client.join.ClusterCaDiscovery;
+import org.nakhoda.client.join.JoinApiClient;
+import org.nakhoda.client.join.VersionCheck;
 import org.nakhoda.dist.progress.Progress;
 import org.nakhoda.dist.worker.WorkerJoin;
 
@@ -29,25 +29,24 @@ public final class JoinCheck {
     private JoinCheck() {}
 
     /** @param settings with the master's URL if this is to be a worker */
-    public static Check of(
-            URI server, Settings settings, BootstrapToken token, AuthorityHash hash, InstantSource clock) {
+    public static Check of(URI server, Settings settings, BootstrapToken token, CaCertHash hash, InstantSource clock) {
         return Check.one("joining " + server, () -> {
-            SSLContext trusting = Introduction.trusting(new Introduction(server, clock).authority(hash));
-            ServerVersion.require(
-                    new ApiCalls(server, trusting, Optional.empty()), "all machines of a cluster have", clock);
-            ApiCalls api = new ApiCalls(server, trusting, Optional.of(token.toString()));
+            SSLContext trusting = ClusterCaDiscovery.trusting(new ClusterCaDiscovery(server, clock).authority(hash));
+            VersionCheck.require(
+                    new JoinApiClient(server, trusting, Optional.empty()), "all machines of a cluster have", clock);
+            JoinApiClient api = new JoinApiClient(server, trusting, Optional.of(token.toString()));
             if (settings.worker()) {
                 admitted(settings, api, clock);
             } else if (api.get("/version", LIMIT).code() == UNAUTHORIZED) {
-                throw new Failure(
+                throw new UserErrorException(
                         "the token is wrong or has expired; make a new command with `nakhoda token` on a master");
             }
             return Optional.empty();
         });
     }
 
-    private static void admitted(Settings settings, ApiCalls api, InstantSource clock)
-            throws Failure, InterruptedException {
+    private static void admitted(Settings settings, JoinApiClient api, InstantSource clock)
+            throws UserErrorException, InterruptedException {
         PrintStream nowhere = new PrintStream(OutputStream.nullOutputStream(), false, StandardCharsets.UTF_8);
         try (Progress unseen = new Progress(nowhere, false)) {
             new WorkerJoin(settings, unseen, clock).admitted(api);

@@ -13,8 +13,8 @@ import java.util.List;
 import java.util.Optional;
 import org.nakhoda.api.settings.Settings;
 import org.nakhoda.api.x509.Pem;
-import org.nakhoda.client.host.Layout;
-import org.nakhoda.client.join.Clocks;
+import org.nakhoda.client.host.DataDirectoryLayout;
+import org.nakhoda.client.join.ClockSkewCheck;
 import org.nakhoda.dist.cluster.Status;
 import org.nakhoda.dist.host.LostAddress;
 
@@ -26,14 +26,14 @@ final class RunningChecks {
     private RunningChecks() {}
 
     static List<Check> of(Settings settings, InstantSource clock) throws IOException, InterruptedException {
-        Layout layout = new Layout(settings.dataDir());
+        DataDirectoryLayout layout = new DataDirectoryLayout(settings.dataDir());
         List<Check> checks = new ArrayList<>();
         for (Status.Component component : Status.of(layout).components()) {
             checks.add(Check.one(component.name(), () -> fault(component)));
         }
         checks.add(Check.one("address", () -> LostAddress.problem(settings)));
         checks.add(new Check("certificates", () -> ending(layout.pki(), clock.instant())));
-        checks.add(new Check("clock", () -> Clocks.faults(settings, clock)));
+        checks.add(new Check("clock", () -> ClockSkewCheck.faults(settings, clock)));
         return checks;
     }
 

@@ -7,7 +7,7 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.nakhoda.api.settings.Settings;
-import org.nakhoda.client.host.Command;
+import org.nakhoda.client.host.HostCommand;
 
 /**
  * Finds out whether ufw or firewalld blocks the pods' traffic. It prints the commands and does not run them: they also open this machine's
@@ -30,10 +30,10 @@ public final class HostFirewall {
 
     /** Empty if the program is not installed, or fails, as it does for a firewall that is not running. */
     private static Optional<String> output(String... command) throws IOException, InterruptedException {
-        if (Command.find(command[0]).isEmpty()) {
+        if (HostCommand.find(command[0]).isEmpty()) {
             return Optional.empty();
         }
-        Command.Result result = Command.attempt(command);
+        HostCommand.Result result = HostCommand.attempt(command);
         return result.ok() ? Optional.of(result.output()) : Optional.empty();
     }
 

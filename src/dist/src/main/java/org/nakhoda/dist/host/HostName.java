@@ -6,7 +6,7 @@ import java.net.UnknownHostException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import org.nakhoda.client.host.Command;
+import org.nakhoda.client.host.HostCommand;
 
 /**
  * The application server gives up where the machine's name has no address, as on many a fresh one, although nothing here goes by
@@ -26,7 +26,7 @@ public final class HostName {
 
     /** Empty if the name has an address, or the remedy works. */
     public static Optional<String> fault() throws IOException, InterruptedException {
-        if (hasAddress() || Command.attempt(Duration.ofSeconds(30), RENAMED).ok()) {
+        if (hasAddress() || HostCommand.attempt(Duration.ofSeconds(30), RENAMED).ok()) {
             return Optional.empty();
         }
         return Optional.of(

@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
-import org.nakhoda.client.host.Command;
+import org.nakhoda.client.host.HostCommand;
 import org.nakhoda.dist.image.BundledImages;
 
 /** The host's packages that a node needs, named as Debian and Ubuntu name them. */
@@ -24,7 +24,8 @@ public final class HostPackages {
     /** A package and the command or file that shows it is there. */
     private record Need(String name, Predicate<Path> present, Path witness, boolean forOwnRuntime) {
         static Need command(String name, String command, boolean forOwnRuntime) {
-            return new Need(name, path -> Command.find(path.toString()).isPresent(), Path.of(command), forOwnRuntime);
+            return new Need(
+                    name, path -> HostCommand.find(path.toString()).isPresent(), Path.of(command), forOwnRuntime);
         }
 
         static Need file(String name, Path file) {
@@ -92,7 +93,7 @@ public final class HostPackages {
     public static boolean installable() throws IOException {
         return Files.exists(OS_RELEASE)
                 && ofDebianFamily(Files.readAllLines(OS_RELEASE))
-                && Command.find("apt-get").isPresent();
+                && HostCommand.find("apt-get").isPresent();
     }
 
     static boolean ofDebianFamily(List<String> osRelease) {
@@ -123,10 +124,10 @@ public final class HostPackages {
         command.addAll(packages);
         Optional<Path> policy = forbidServiceStarts();
         try {
-            Command.Result result = Command.attempt(Duration.ofMinutes(10), command);
+            HostCommand.Result result = HostCommand.attempt(Duration.ofMinutes(10), command);
             if (!result.ok()) {
-                Command.attempt(Duration.ofMinutes(5), List.of("apt-get", "update", "--quiet"));
-                result = Command.attempt(Duration.ofMinutes(10), command);
+                HostCommand.attempt(Duration.ofMinutes(5), List.of("apt-get", "update", "--quiet"));
+                result = HostCommand.attempt(Duration.ofMinutes(10), command);
             }
             if (!result.ok()) {
                 List<String> lines = result.lines();

@@ -6,7 +6,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import org.nakhoda.client.host.Command;
+import org.nakhoda.client.host.HostCommand;
 
 /**
  * What the kernel has for containers. Modules come when they are first used, and what a process may do depends on more than the
@@ -52,14 +52,15 @@ public final class Kernel {
     }
 
     static List<String> lacks(List<Feature> features) throws IOException, InterruptedException {
-        Command.Result allowed = Command.attempt("unshare", "--net", "--mount", "true");
+        HostCommand.Result allowed = HostCommand.attempt("unshare", "--net", "--mount", "true");
         if (!allowed.ok()) {
             return List.of("this process may not make namespaces, which containers live in (" + firstLine(allowed)
                     + "); run it on the machine itself, or in a privileged container");
         }
         List<String> faults = new ArrayList<>();
         for (Feature feature : features) {
-            Command.Result result = Command.attempt("unshare", "--net", "--mount", "sh", "-c", feature.attempt());
+            HostCommand.Result result =
+                    HostCommand.attempt("unshare", "--net", "--mount", "sh", "-c", feature.attempt());
             if (!result.ok()) {
                 faults.add("the kernel lacks " + feature.name() + ", or refuses it here (" + firstLine(result)
                         + "); load its module, or use a kernel that has it");
@@ -78,7 +79,7 @@ public final class Kernel {
         while (!Files.isDirectory(present)) {
             present = present.getParent();
         }
-        Command.Result result = Command.attempt("sh", "-c", LAYERS_IN_DIRECTORY, present.toString());
+        HostCommand.Result result = HostCommand.attempt("sh", "-c", LAYERS_IN_DIRECTORY, present.toString());
         return result.ok()
                 ? Optional.empty()
                 : Optional.of(
@@ -87,7 +88,7 @@ public final class Kernel {
                                 + "); choose a directory on ext4, XFS or Btrfs with --data-dir, or use another runtime with --cri-socket");
     }
 
-    private static String firstLine(Command.Result result) {
+    private static String firstLine(HostCommand.Result result) {
         return result.lines().stream().findFirst().orElse("exit code " + result.exitCode());
     }
 

@@ -7,7 +7,7 @@ import java.nio.file.Path;
 import java.util.Optional;
 import org.nakhoda.api.net.IpAddress;
 import org.nakhoda.api.settings.Settings;
-import org.nakhoda.client.host.Layout;
+import org.nakhoda.client.host.DataDirectoryLayout;
 
 /**
  * Notices that the machine no longer has the address with which its processes were started, as after a new DHCP lease. Behind NAT a
@@ -27,7 +27,7 @@ public final class LostAddress {
         if (!Files.isReadable(marker) || !Files.readString(marker).equals(address) || isLocal(address)) {
             return Optional.empty();
         }
-        String remedy = Files.isDirectory(new Layout(settings.dataDir()).masters())
+        String remedy = Files.isDirectory(new DataDirectoryLayout(settings.dataDir()).masters())
                 ? "remove this master with `nakhoda masters remove " + settings.nodeName() + "` and let it join again"
                 : "run `nakhoda down` and `nakhoda up`, with the new address in node-address if that is set";
         return Optional.of("this machine no longer has the address " + address
@@ -41,6 +41,6 @@ public final class LostAddress {
     }
 
     private static Path marker(Settings settings) {
-        return new Layout(settings.dataDir()).run().resolve("local-address");
+        return new DataDirectoryLayout(settings.dataDir()).run().resolve("local-address");
     }
 }

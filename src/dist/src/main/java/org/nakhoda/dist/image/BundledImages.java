@@ -10,7 +10,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Stream;
-import org.nakhoda.client.host.Command;
+import org.nakhoda.client.host.HostCommand;
 
 /** The images that every node has: pause, and the demo application in two versions. All are made of a static busybox. */
 public final class BundledImages {
@@ -58,7 +58,7 @@ public final class BundledImages {
     static Map<String, ImageSpec.Entry> base(Path busybox) throws IOException, InterruptedException {
         Map<String, ImageSpec.Entry> entries = new TreeMap<>();
         entries.put("bin/busybox", new ImageSpec.Entry.RegularFile(Files.readAllBytes(busybox), 0755));
-        for (String applet : Command.attempt(busybox.toString(), "--list").lines()) {
+        for (String applet : HostCommand.attempt(busybox.toString(), "--list").lines()) {
             if (!applet.equals("busybox")) {
                 entries.put("bin/" + applet, new ImageSpec.Entry.Link("busybox"));
             }

@@ -13,9 +13,9 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.nakhoda.api.settings.Settings;
-import org.nakhoda.client.host.Failure;
-import org.nakhoda.client.host.Layout;
-import org.nakhoda.client.join.GroupFile;
+import org.nakhoda.client.host.DataDirectoryLayout;
+import org.nakhoda.client.host.UserErrorException;
+import org.nakhoda.client.join.MasterGroupFile;
 import org.nakhoda.dist.cluster.ApiProbe;
 import org.nakhoda.dist.progress.Progress;
 
@@ -33,7 +33,7 @@ public final class Arrival {
     private static final Pattern NUMBERS = Pattern.compile("\\d+");
 
     private final Settings settings;
-    private final Layout layout;
+    private final DataDirectoryLayout layout;
     private final MastersApi masters;
     private final ApiProbe own;
     private final Progress progress;
@@ -58,9 +58,9 @@ public final class Arrival {
     /** @param server a master that was there before and can be asked */
     public static Arrival at(Settings settings, URI server, Progress progress)
             throws IOException, GeneralSecurityException {
-        Layout layout = new Layout(settings.dataDir());
+        DataDirectoryLayout layout = new DataDirectoryLayout(settings.dataDir());
         List<URI> servers = new ArrayList<>(List.of(server));
-        GroupFile.of(layout).apiServers().forEach((name, other) -> {
+        MasterGroupFile.of(layout).apiServers().forEach((name, other) -> {
             if (!name.equals(settings.nodeName())) {
                 servers.add(other);
             }
@@ -72,7 +72,7 @@ public final class Arrival {
 
     Arrival(Settings settings, MastersApi masters, ApiProbe own, Progress progress, Duration patience) {
         this.settings = settings;
-        this.layout = new Layout(settings.dataDir());
+        this.layout = new DataDirectoryLayout(settings.dataDir());
         this.masters = masters;
         this.own = own;
         this.progress = progress;
@@ -81,12 +81,12 @@ public final class Arrival {
 
     /** Whether the processes that should get there still run. */
     public interface Alive {
-        /** @throws Failure if there is nothing left to wait for */
-        void require() throws Failure, IOException;
+        /** @throws UserErrorException if there is nothing left to wait for */
+        void require() throws UserErrorException, IOException;
     }
 
-    /** @throws Failure if it came to a stop; what is there stays, and goes on where it was when it is started again */
-    public void await(Alive processes) throws Failure, IOException, InterruptedException {
+    /** @throws UserErrorException if it came to a stop; what is there stays, and goes on where it was when it is started again */
+    public void await(Alive processes) throws UserErrorException, IOException, InterruptedException {
         progress.begin(stage.text);
         String seen = "";
         String trouble = "";
@@ -98,7 +98,7 @@ public final class Arrival {
                         .filter(entry -> entry.name().equals(settings.nodeName()))
                         .findFirst();
                 trouble = self.map(MasterEntry::trouble).orElse("the other masters do not know this one");
-            } catch (Failure e) {
+            } catch (UserErrorException e) {
                 trouble = e.getMessage();
             }
             if (self.isPresent() && self.get().votes()) {
@@ -113,7 +113,7 @@ public final class Arrival {
             processes.require();
             requireNoLastingFault();
             if (System.nanoTime() - moved > patience.toNanos()) {
-                throw new Failure(stage.text + ": nothing has moved for " + patience.toMinutes() + " minutes"
+                throw new UserErrorException(stage.text + ": nothing has moved for " + patience.toMinutes() + " minutes"
                         + (trouble.isEmpty() ? "" : " (" + trouble + ")")
                         + ". This master goes on trying; look with `nakhoda masters` and `nakhoda logs master`, and"
                         + " see that the masters reach each other at the ports "
@@ -126,10 +126,10 @@ public final class Arrival {
     }
 
     /** Such as a missing encryption key, with which this master would never vote. */
-    private void requireNoLastingFault() throws Failure, InterruptedException {
+    private void requireNoLastingFault() throws UserErrorException, InterruptedException {
         ApiProbe.Answer answer = own.answer("/readyz");
         if (answer.lasting()) {
-            throw new Failure(answer.message().orElse(answer.body())
+            throw new UserErrorException(answer.message().orElse(answer.body())
                     + ". Run `nakhoda down`, mend that, and run `nakhoda join` again");
         }
     }

@@ -7,8 +7,8 @@ import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
-import org.nakhoda.client.host.Failure;
-import org.nakhoda.client.host.Layout;
+import org.nakhoda.client.host.DataDirectoryLayout;
+import org.nakhoda.client.host.UserErrorException;
 import org.nakhoda.dist.progress.Progress;
 
 /**
@@ -18,10 +18,10 @@ import org.nakhoda.dist.progress.Progress;
 public final class Departure {
     private static final Duration LIMIT = Duration.ofSeconds(15);
 
-    private final Layout layout;
+    private final DataDirectoryLayout layout;
     private final Progress progress;
 
-    public Departure(Layout layout, Progress progress) {
+    public Departure(DataDirectoryLayout layout, Progress progress) {
         this.layout = layout;
         this.progress = progress;
     }
@@ -33,12 +33,12 @@ public final class Departure {
         }
         try {
             run(self, MastersApi.of(layout));
-        } catch (Failure | IOException | GeneralSecurityException e) {
+        } catch (UserErrorException | IOException | GeneralSecurityException e) {
             progress.say("  leadership is not handed over: " + e.getMessage());
         }
     }
 
-    void run(String self, MastersApi api) throws Failure, InterruptedException {
+    void run(String self, MastersApi api) throws UserErrorException, InterruptedException {
         List<MasterEntry> masters = api.list();
         if (tooFewWithout(self, masters)) {
             progress.say(

@@ -18,11 +18,11 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import org.nakhoda.api.json.Json;
 import org.nakhoda.api.settings.Settings;
-import org.nakhoda.client.host.Failure;
-import org.nakhoda.client.host.Layout;
-import org.nakhoda.client.join.ApiCalls;
-import org.nakhoda.client.join.GroupFile;
-import org.nakhoda.client.join.Join;
+import org.nakhoda.client.host.DataDirectoryLayout;
+import org.nakhoda.client.host.UserErrorException;
+import org.nakhoda.client.join.JoinApiClient;
+import org.nakhoda.client.join.MasterGroupFile;
+import org.nakhoda.client.join.MasterJoiner;
 import org.nakhoda.dist.cluster.ApiProbe;
 import org.nakhoda.dist.cluster.StartedMaster;
 import org.slf4j.Logger;
@@ -36,46 +36,47 @@ import tools.jackson.databind.JsonNode;
 public final class MastersApi {
     private static final Logger LOG = LoggerFactory.getLogger(MastersApi.class);
 
-    static final String PATH = Join.MASTERS;
+    static final String PATH = MasterJoiner.MASTERS;
 
     private static final Duration READ_LIMIT = Duration.ofSeconds(5);
     private static final Duration CHANGE_LIMIT = Duration.ofSeconds(60);
     private static final int SERVER_FAULT = 500;
 
-    private final List<ApiCalls> servers = new ArrayList<>();
-    private final Optional<GroupFile> memory;
+    private final List<JoinApiClient> servers = new ArrayList<>();
+    private final Optional<MasterGroupFile> memory;
 
     /** @param pki the folder with the administrator's certificate */
     MastersApi(List<URI> servers, Path pki) throws IOException, GeneralSecurityException {
         this(servers, pki, Optional.empty());
     }
 
-    private MastersApi(List<URI> servers, Path pki, Optional<GroupFile> memory)
+    private MastersApi(List<URI> servers, Path pki, Optional<MasterGroupFile> memory)
             throws IOException, GeneralSecurityException {
         this.memory = memory;
         for (URI server : new LinkedHashSet<>(servers)) {
-            this.servers.add(ApiCalls.asAdministrator(server, pki));
+            this.servers.add(JoinApiClient.asAdministrator(server, pki));
         }
     }
 
     /**
-     * @throws Failure if there is no cluster
+     * @throws UserErrorException if there is no cluster
      */
-    public static MastersApi of(Layout layout) throws Failure, IOException, GeneralSecurityException {
+    public static MastersApi of(DataDirectoryLayout layout)
+            throws UserErrorException, IOException, GeneralSecurityException {
         Settings settings = StartedMaster.settings(layout);
         List<URI> servers = new ArrayList<>();
         servers.add(ApiProbe.localServer(settings.apiAddress(), settings.apiPort()));
-        GroupFile group = GroupFile.of(layout);
+        MasterGroupFile group = MasterGroupFile.of(layout);
         group.apiServers().forEach((name, server) -> {
             if (!name.equals(settings.nodeName())) {
                 servers.add(server);
             }
         });
-        return new MastersApi(servers, layout.pki(), Optional.of(group).filter(GroupFile::exists));
+        return new MastersApi(servers, layout.pki(), Optional.of(group).filter(MasterGroupFile::exists));
     }
 
-    /** @throws Failure if nobody answers, or what the API server says is wrong */
-    List<MasterEntry> list() throws Failure, InterruptedException {
+    /** @throws UserErrorException if nobody answers, or what the API server says is wrong */
+    List<MasterEntry> list() throws UserErrorException, InterruptedException {
         JsonNode list = ask("GET", PATH, READ_LIMIT);
         List<MasterEntry> masters = new ArrayList<>();
         list.path("items").forEach(item -> masters.add(MasterEntry.read(item)));
@@ -97,12 +98,12 @@ public final class MastersApi {
         }
     }
 
-    public String table() throws Failure, InterruptedException {
+    public String table() throws UserErrorException, InterruptedException {
         return MasterEntry.table(list());
     }
 
     /** The API server's URL of each master, by name. */
-    public SortedMap<String, String> servers() throws Failure, InterruptedException {
+    public SortedMap<String, String> servers() throws UserErrorException, InterruptedException {
         SortedMap<String, String> found = new TreeMap<>();
         for (MasterEntry master : list()) {
             found.put(master.name(), master.api().toString());
@@ -111,15 +112,15 @@ public final class MastersApi {
     }
 
     /** Another one leads; returns when it does. */
-    public void transfer(String name) throws Failure, InterruptedException {
+    public void transfer(String name) throws UserErrorException, InterruptedException {
         transfer(name, CHANGE_LIMIT);
     }
 
-    void transfer(String name, Duration limit) throws Failure, InterruptedException {
+    void transfer(String name, Duration limit) throws UserErrorException, InterruptedException {
         ask("POST", PATH + "/" + encoded(name) + "/transfer", limit);
     }
 
-    public void remove(String name) throws Failure, InterruptedException {
+    public void remove(String name) throws UserErrorException, InterruptedException {
         ask("DELETE", PATH + "/" + encoded(name), CHANGE_LIMIT);
     }
 
@@ -127,27 +128,28 @@ public final class MastersApi {
         return URLEncoder.encode(name, StandardCharsets.UTF_8);
     }
 
-    private JsonNode ask(String method, String path, Duration limit) throws Failure, InterruptedException {
+    private JsonNode ask(String method, String path, Duration limit) throws UserErrorException, InterruptedException {
         List<String> troubles = new ArrayList<>();
-        for (ApiCalls server : servers) {
+        for (JoinApiClient server : servers) {
             try {
-                ApiCalls.Answer answer = server.call(method, path, body(method), limit);
+                JoinApiClient.Answer answer = server.call(method, path, body(method), limit);
                 if (answer.ok()) {
                     return answer.json().orElseGet(Json::object);
                 }
                 if (answer.code() < SERVER_FAULT) {
-                    throw new Failure(answer.message());
+                    throw new UserErrorException(answer.message());
                 }
                 troubles.add(server.server() + ": " + answer.message());
             } catch (IOException e) {
                 troubles.add(server.server() + ": " + reason(e));
                 if (!method.equals("GET") && !neverConnected(e)) {
-                    throw new Failure("no answer from " + server.server()
+                    throw new UserErrorException("no answer from " + server.server()
                             + ": whether it was done is not known; look with `nakhoda masters`");
                 }
             }
         }
-        throw new Failure("no master answers; is one running (`nakhoda status`)?\n  " + String.join("\n  ", troubles));
+        throw new UserErrorException(
+                "no master answers; is one running (`nakhoda status`)?\n  " + String.join("\n  ", troubles));
     }
 
     private static Optional<JsonNode> body(String method) {

@@ -3,11 +3,11 @@ package org.nakhoda.dist.masters;
 import java.io.IOException;
 import java.nio.file.Files;
 import org.nakhoda.client.host.CommandLock;
-import org.nakhoda.client.host.Failure;
+import org.nakhoda.client.host.DataDirectoryLayout;
 import org.nakhoda.client.host.FileTree;
-import org.nakhoda.client.host.Layout;
 import org.nakhoda.client.host.PidFile;
-import org.nakhoda.client.join.GroupFile;
+import org.nakhoda.client.host.UserErrorException;
+import org.nakhoda.client.join.MasterGroupFile;
 import org.nakhoda.dist.supervise.Supervisor;
 
 /**
@@ -15,32 +15,32 @@ import org.nakhoda.dist.supervise.Supervisor;
  * group for a new one that it is the first of, with its database as it is. What only the others had is lost.
  */
 public final class Survivor {
-    private final Layout layout;
+    private final DataDirectoryLayout layout;
 
-    private Survivor(Layout layout) {
+    private Survivor(DataDirectoryLayout layout) {
         this.layout = layout;
     }
 
-    /** @throws Failure if this machine has no such master, or it runs */
-    public static Survivor in(Layout layout) throws Failure {
-        if (!GroupFile.of(layout).exists()) {
-            throw new Failure("no master in " + layout.data() + " is one of several");
+    /** @throws UserErrorException if this machine has no such master, or it runs */
+    public static Survivor in(DataDirectoryLayout layout) throws UserErrorException {
+        if (!MasterGroupFile.of(layout).exists()) {
+            throw new UserErrorException("no master in " + layout.data() + " is one of several");
         }
         if (Files.exists(layout.joining()) || Files.exists(layout.masters().resolve("incomplete"))) {
-            throw new Failure("the copy of the database in " + layout.data()
+            throw new UserErrorException("the copy of the database in " + layout.data()
                     + " is not complete: use another master that is left, or `nakhoda restore` a backup");
         }
         if (new PidFile(layout.run(), Supervisor.COMPONENT).running().isPresent()) {
-            throw new Failure("this master runs: stop it first with `nakhoda down`");
+            throw new UserErrorException("this master runs: stop it first with `nakhoda down`");
         }
         return new Survivor(layout);
     }
 
     /** May be repeated if it breaks off. */
-    public void leaveTheLost() throws Failure, IOException {
+    public void leaveTheLost() throws UserErrorException, IOException {
         try (CommandLock lock = CommandLock.take(layout)) {
             // what belongs to the group before is refused by a master of another one, until it is gone
-            GroupFile.of(layout).writeSurvivor();
+            MasterGroupFile.of(layout).writeSurvivor();
             FileTree.delete(layout.masters().resolve("raft"));
             Files.deleteIfExists(layout.masters().resolve("promise"));
         }

@@ -17,9 +17,9 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.nakhoda.api.validation.NameValidation;
-import org.nakhoda.client.host.Failure;
-import org.nakhoda.client.join.ApiCalls;
+import org.nakhoda.client.host.UserErrorException;
 import org.nakhoda.client.join.BootstrapToken;
+import org.nakhoda.client.join.JoinApiClient;
 import tools.jackson.databind.JsonNode;
 
 /** The tokens by which machines join, as Secrets of a running cluster. */
@@ -29,11 +29,11 @@ public final class Tokens {
     private static final Pattern LIFETIME =
             Pattern.compile("(?:(\\d{1,6})d)?(?:(\\d{1,6})h)?(?:(\\d{1,6})m)?(?:(\\d{1,6})s)?");
 
-    private final ApiCalls api;
+    private final JoinApiClient api;
     private final Clock clock;
 
     public Tokens(URI server, Path pki, Clock clock) throws IOException, GeneralSecurityException {
-        this.api = ApiCalls.asAdministrator(server, pki);
+        this.api = JoinApiClient.asAdministrator(server, pki);
         this.clock = clock;
     }
 
@@ -42,12 +42,12 @@ public final class Tokens {
 
     public BootstrapToken create(
             BootstrapToken.Joiner joiner, Optional<String> nodeName, Duration lifetime, String description)
-            throws Failure, IOException, InterruptedException {
+            throws UserErrorException, IOException, InterruptedException {
         if (nodeName.isPresent() && joiner != BootstrapToken.Joiner.WORKER) {
-            throw new Failure("--for-node needs --worker: a token for masters cannot be restricted");
+            throw new UserErrorException("--for-node needs --worker: a token for masters cannot be restricted");
         }
         if (nodeName.filter(name -> NameValidation.subdomain(name) != null).isPresent()) {
-            throw new Failure("--for-node " + nodeName.get() + " is not a valid node name");
+            throw new UserErrorException("--for-node " + nodeName.get() + " is not a valid node name");
         }
         BootstrapToken token = BootstrapToken.random();
         ask(
@@ -58,15 +58,15 @@ public final class Tokens {
     }
 
     /** @param id of a token, or the whole token */
-    public void delete(String id) throws Failure, IOException, InterruptedException {
+    public void delete(String id) throws UserErrorException, IOException, InterruptedException {
         String name = id.contains(".") ? id.substring(0, id.indexOf('.')) : id;
         if (!BootstrapToken.isId(name)) {
-            throw new Failure("\"" + id + "\" is not a token's id; `nakhoda token list` shows them");
+            throw new UserErrorException("\"" + id + "\" is not a token's id; `nakhoda token list` shows them");
         }
         ask("DELETE", SECRETS + "/" + BootstrapToken.NAME_PREFIX + name, Optional.empty());
     }
 
-    List<Entry> list() throws Failure, IOException, InterruptedException {
+    List<Entry> list() throws UserErrorException, IOException, InterruptedException {
         JsonNode secrets = ask(
                 "GET", SECRETS + "?fieldSelector=type%3D" + BootstrapToken.TYPE.replace("/", "%2F"), Optional.empty());
         List<Entry> entries = new ArrayList<>();
@@ -82,7 +82,7 @@ public final class Tokens {
     }
 
     /** A line for each token; never the secret part. */
-    public String table() throws Failure, IOException, InterruptedException {
+    public String table() throws UserErrorException, IOException, InterruptedException {
         List<Entry> entries = list();
         if (entries.isEmpty()) {
             return "There are no tokens.\n";
@@ -115,17 +115,18 @@ public final class Tokens {
     }
 
     private JsonNode ask(String method, String path, Optional<JsonNode> body)
-            throws Failure, IOException, InterruptedException {
-        ApiCalls.Answer answer;
+            throws UserErrorException, IOException, InterruptedException {
+        JoinApiClient.Answer answer;
         try {
             answer = api.callAgain(method, path, body, LIMIT);
         } catch (IOException e) {
-            throw new Failure("the API server at " + api.server() + " does not answer; start it with `nakhoda up`");
+            throw new UserErrorException(
+                    "the API server at " + api.server() + " does not answer; start it with `nakhoda up`");
         }
         if (!answer.ok()) {
-            throw new Failure(answer.message());
+            throw new UserErrorException(answer.message());
         }
-        return answer.json().orElseThrow(() -> new Failure(api.server() + " did not answer in JSON"));
+        return answer.json().orElseThrow(() -> new UserErrorException(api.server() + " did not answer in JSON"));
     }
 
     private static String decoded(JsonNode data, String key) {
@@ -141,7 +142,7 @@ public final class Tokens {
     }
 
     /** @param text such as {@code 1h} or {@code 1h30m} */
-    public static Duration lifetime(String text) throws Failure {
+    public static Duration lifetime(String text) throws UserErrorException {
         Matcher matcher = LIFETIME.matcher(text);
         Duration sum = matcher.matches()
                 ? Duration.ofDays(number(matcher, 1))
@@ -150,7 +151,7 @@ public final class Tokens {
                         .plusSeconds(number(matcher, 4))
                 : Duration.ZERO;
         if (sum.isZero()) {
-            throw new Failure("--ttl " + text + " is not a length of time such as 30m, 1h or 2d");
+            throw new UserErrorException("--ttl " + text + " is not a length of time such as 30m, 1h or 2d");
         }
         return sum;
     }

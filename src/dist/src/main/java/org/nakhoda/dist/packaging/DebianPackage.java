@@ -7,7 +7,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
-import org.nakhoda.client.join.ServerVersion;
+import org.nakhoda.client.join.VersionCheck;
 import org.nakhoda.dist.host.HostPackages;
 
 /**
@@ -34,7 +34,7 @@ record DebianPackage(Architecture architecture) {
     private static final List<String> SCRIPTS = List.of("postinst", "prerm", "postrm");
 
     String fileName() {
-        return "nakhoda_" + ServerVersion.OURS + "_" + architecture.text() + ".deb";
+        return "nakhoda_" + VersionCheck.OURS + "_" + architecture.text() + ".deb";
     }
 
     /**
@@ -89,7 +89,7 @@ record DebianPackage(Architecture architecture) {
                  API server, scheduler, controllers, node agent, service proxy and cluster DNS,
                  with their state in an embedded PostgreSQL. Unmodified clients of Kubernetes
                  work against it.
-                """.formatted(ServerVersion.OURS, architecture.text(), String.join(", ", HostPackages.names()));
+                """.formatted(VersionCheck.OURS, architecture.text(), String.join(", ", HostPackages.names()));
     }
 
     private static void link(Path link, String target) throws IOException {

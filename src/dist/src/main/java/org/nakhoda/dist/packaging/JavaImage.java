@@ -5,8 +5,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import org.nakhoda.client.host.Command;
-import org.nakhoda.client.host.Failure;
+import org.nakhoda.client.host.HostCommand;
+import org.nakhoda.client.host.UserErrorException;
 
 /** A Java runtime with no more than the cluster's processes use. */
 record JavaImage(Path jdk) {
@@ -40,14 +40,15 @@ record JavaImage(Path jdk) {
             "jdk.unsupported",
             "jdk.zipfs");
 
-    /** @throws Failure if this Java cannot make others */
-    void link(Path target) throws IOException, InterruptedException, Failure {
+    /** @throws UserErrorException if this Java cannot make others */
+    void link(Path target) throws IOException, InterruptedException, UserErrorException {
         Path jlink = jdk.resolve("bin/jlink");
         if (!Files.isExecutable(jlink)) {
-            throw new Failure(jdk + " has no jlink, which makes the package's Java; install a whole JDK and name it by"
-                    + " JAVA_HOME (the newest one that is found is taken)");
+            throw new UserErrorException(
+                    jdk + " has no jlink, which makes the package's Java; install a whole JDK and name it by"
+                            + " JAVA_HOME (the newest one that is found is taken)");
         }
-        Command.Result result = Command.attempt(
+        HostCommand.Result result = HostCommand.attempt(
                 Duration.ofMinutes(10),
                 List.of(
                         jlink.toString(),
@@ -62,7 +63,7 @@ record JavaImage(Path jdk) {
                         "--release-info",
                         jdk.resolve("release").toString()));
         if (!result.ok()) {
-            throw new Failure("jlink failed: " + result.output().strip());
+            throw new UserErrorException("jlink failed: " + result.output().strip());
         }
     }
 }

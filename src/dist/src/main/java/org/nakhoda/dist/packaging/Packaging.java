@@ -6,9 +6,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import org.nakhoda.client.host.Command;
 import org.nakhoda.client.host.FileTree;
-import org.nakhoda.client.join.ServerVersion;
+import org.nakhoda.client.host.HostCommand;
+import org.nakhoda.client.join.VersionCheck;
 import org.nakhoda.dist.cluster.Distribution;
 import org.nakhoda.dist.cluster.Preparation;
 import org.nakhoda.dist.payara.PayaraServer;
@@ -59,7 +59,7 @@ public final class Packaging {
             pack(content, archive);
             return size(archive);
         });
-        if (Command.find("dpkg-deb").isEmpty()) {
+        if (HostCommand.find("dpkg-deb").isEmpty()) {
             progress.say("no Debian package: this machine has no dpkg-deb");
         } else {
             progress.step("Debian package", () -> size(new DebianPackage(architecture).make(content, work, target)));
@@ -79,7 +79,7 @@ public final class Packaging {
 
     /** Also the name of the folder in the archive. */
     static String name(Architecture architecture) {
-        return "nakhoda-" + ServerVersion.OURS + "-linux-" + architecture.text();
+        return "nakhoda-" + VersionCheck.OURS + "-linux-" + architecture.text();
     }
 
     /** The launcher, and what the first start would otherwise have to unpack. */
@@ -147,7 +147,7 @@ public final class Packaging {
 
     /** @return what it printed */
     static String run(List<String> command) throws IOException, InterruptedException {
-        Command.Result result = Command.attempt(PATIENCE, command);
+        HostCommand.Result result = HostCommand.attempt(PATIENCE, command);
         if (!result.ok()) {
             throw new IOException(
                     String.join(" ", command) + " failed: " + result.output().strip());

@@ -14,7 +14,7 @@ import java.util.stream.Stream;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipInputStream;
 import org.nakhoda.api.json.Json;
-import org.nakhoda.client.join.ServerVersion;
+import org.nakhoda.client.join.VersionCheck;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -127,7 +127,7 @@ final class Sbom {
                 .putObject("component")
                 .put("type", "application")
                 .put("name", "nakhoda")
-                .put("version", ServerVersion.OURS);
+                .put("version", VersionCheck.OURS);
         bom.putArray("components").addAll(components.values());
         out.write(bom.toPrettyString().getBytes(StandardCharsets.UTF_8));
     }

@@ -8,7 +8,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
-import org.nakhoda.client.host.Command;
+import org.nakhoda.client.host.HostCommand;
 
 /**
  * The unpacked application server. Unpacked, its libraries are on the JVM's own class path: it starts in half the time,
@@ -50,7 +50,7 @@ public record PayaraServer(Path directory) {
     /** @param java the java command */
     public void unpack(String java, Path microJar) throws IOException, InterruptedException {
         Files.createDirectories(directory);
-        Command.Result result = Command.attempt(
+        HostCommand.Result result = HostCommand.attempt(
                 Duration.ofMinutes(2),
                 List.of(java, "-jar", microJar.toString(), "--rootdir", directory.toString(), "--outputlauncher"));
         if (!result.ok() || !unpacked()) {

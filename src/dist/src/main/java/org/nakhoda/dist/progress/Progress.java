@@ -9,13 +9,13 @@ import java.time.Duration;
 import java.util.Locale;
 import java.util.concurrent.Callable;
 import org.nakhoda.api.text.Printable;
-import org.nakhoda.client.join.Join;
+import org.nakhoda.client.join.MasterJoiner;
 
 /**
  * Steps with the time since the beginning. On a terminal the step under way is one live line; elsewhere a step is one line
  * when it is done, and one more for every ten seconds that it takes.
  */
-public final class Progress implements Join.Report, AutoCloseable {
+public final class Progress implements MasterJoiner.Report, AutoCloseable {
     private static final Duration REPEAT = Duration.ofSeconds(10);
 
     /** What is longer than a terminal is wide cannot be erased. */

@@ -13,10 +13,10 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.nakhoda.api.settings.Settings;
-import org.nakhoda.client.host.Command;
+import org.nakhoda.client.host.DataDirectoryLayout;
 import org.nakhoda.client.host.DataPermissions;
 import org.nakhoda.client.host.FileTree;
-import org.nakhoda.client.host.Layout;
+import org.nakhoda.client.host.HostCommand;
 import org.nakhoda.client.host.PrivateFiles;
 import org.nakhoda.client.host.ProcessRef;
 import org.nakhoda.dist.host.Capabilities;
@@ -33,10 +33,10 @@ public final class Containerd {
 
     private static final Pattern IMPORTED = Pattern.compile("(?m)^unpacking (\\S+) \\(");
 
-    private final Layout layout;
+    private final DataDirectoryLayout layout;
     private final RegistryAccess registries;
 
-    public Containerd(Layout layout) {
+    public Containerd(DataDirectoryLayout layout) {
         this.layout = layout;
         this.registries = new RegistryAccess(layout.containerd().resolve("registries"));
     }
@@ -212,7 +212,7 @@ public final class Containerd {
 
     /** The names of the images that are there. */
     public List<String> images() throws IOException, InterruptedException {
-        Command.Result result = ctr("images", "list", "--quiet");
+        HostCommand.Result result = ctr("images", "list", "--quiet");
         if (!result.ok()) {
             throw new IOException(
                     "containerd does not list its images: " + result.output().strip());
@@ -228,7 +228,7 @@ public final class Containerd {
             arguments.add("--local");
         }
         arguments.add(archive.toString());
-        Command.Result result = ctr(Duration.ofMinutes(30), arguments);
+        HostCommand.Result result = ctr(Duration.ofMinutes(30), arguments);
         if (!result.ok()) {
             throw new IOException(
                     archive + " cannot be imported: " + result.output().strip());
@@ -246,7 +246,7 @@ public final class Containerd {
 
     /** The ids of the containers and sandboxes that have a process, or an exit code that nobody has asked for yet. */
     List<String> tasks() throws IOException, InterruptedException {
-        Command.Result result = ctr("tasks", "list", "--quiet");
+        HostCommand.Result result = ctr("tasks", "list", "--quiet");
         if (!result.ok()) {
             throw new IOException(
                     "containerd does not list its tasks: " + result.output().strip());
@@ -284,14 +284,14 @@ public final class Containerd {
         return Files.exists(socket()) && ctr("version").ok();
     }
 
-    private Command.Result ctr(String... arguments) throws IOException, InterruptedException {
+    private HostCommand.Result ctr(String... arguments) throws IOException, InterruptedException {
         return ctr(Duration.ofMinutes(2), List.of(arguments));
     }
 
-    private Command.Result ctr(Duration limit, List<String> arguments) throws IOException, InterruptedException {
+    private HostCommand.Result ctr(Duration limit, List<String> arguments) throws IOException, InterruptedException {
         List<String> command =
                 new ArrayList<>(List.of("ctr", "--address", socket().toString(), "--namespace", NAMESPACE));
         command.addAll(arguments);
-        return Command.attempt(limit, command);
+        return HostCommand.attempt(limit, command);
     }
 }

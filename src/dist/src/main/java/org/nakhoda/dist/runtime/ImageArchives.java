@@ -14,14 +14,14 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 import java.util.zip.GZIPInputStream;
-import org.nakhoda.client.host.Layout;
+import org.nakhoda.client.host.DataDirectoryLayout;
 import org.nakhoda.client.host.PrivateFiles;
 
 /**
  * The folder of the setting {@code image-archives}. An archive is imported when it is new or changed, or when one of its images is
  * gone; the names of all of them are left where the agent finds that it must not remove them.
  */
-public record ImageArchives(Layout layout) {
+public record ImageArchives(DataDirectoryLayout layout) {
     /**
      * @return a warning for each file that looks like an archive and was skipped
      * @throws IOException naming the archive that cannot be imported

@@ -7,7 +7,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
 import org.nakhoda.api.settings.Settings;
-import org.nakhoda.client.host.Layout;
+import org.nakhoda.client.host.DataDirectoryLayout;
 
 /**
  * Where the runtime finds how pods are connected. The cluster's own network has its configuration in the data folder. The
@@ -21,7 +21,7 @@ record NetworkFolders(Path configuration, Path plugins) {
 
     static NetworkFolders of(Settings settings) {
         return settings.ownNetwork()
-                ? new NetworkFolders(new Layout(settings.dataDir()).cniConfig(), settings.cniBinDir())
+                ? new NetworkFolders(new DataDirectoryLayout(settings.dataDir()).cniConfig(), settings.cniBinDir())
                 : COMMON;
     }
 

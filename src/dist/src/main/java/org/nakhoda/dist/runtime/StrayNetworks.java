@@ -8,7 +8,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
-import org.nakhoda.client.host.Command;
+import org.nakhoda.client.host.HostCommand;
 import org.nakhoda.client.host.PidFile;
 import org.nakhoda.client.host.ProcessRef;
 import org.slf4j.Logger;
@@ -37,7 +37,8 @@ final class StrayNetworks {
 
     void look(Instant now) throws IOException, InterruptedException {
         for (String name : suspects) {
-            if (isEmpty(name) && Command.attempt("ip", "netns", "delete", name).ok()) {
+            if (isEmpty(name)
+                    && HostCommand.attempt("ip", "netns", "delete", name).ok()) {
                 LOG.info("removed the network namespace {}, which containerd had made as it died", name);
             }
         }
@@ -65,7 +66,7 @@ final class StrayNetworks {
     }
 
     private static boolean saysNothing(String... command) throws IOException, InterruptedException {
-        Command.Result result = Command.attempt(command);
+        HostCommand.Result result = HostCommand.attempt(command);
         return result.ok() && result.output().isBlank();
     }
 }

@@ -6,7 +6,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
-import org.nakhoda.client.host.Command;
+import org.nakhoda.client.host.HostCommand;
 import org.nakhoda.client.host.ProcessRef;
 
 /**
@@ -39,6 +39,6 @@ final class CompilerPriority {
             }
         }
         return command.size() > 4
-                && Command.attempt(java.time.Duration.ofSeconds(5), command).ok();
+                && HostCommand.attempt(java.time.Duration.ofSeconds(5), command).ok();
     }
 }

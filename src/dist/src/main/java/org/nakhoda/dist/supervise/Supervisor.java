@@ -13,7 +13,7 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Stream;
 import org.nakhoda.api.settings.Settings;
-import org.nakhoda.client.host.Layout;
+import org.nakhoda.client.host.DataDirectoryLayout;
 import org.nakhoda.client.host.PidFile;
 import org.nakhoda.client.host.PrivateFiles;
 import org.nakhoda.client.host.ProcessRef;
@@ -46,7 +46,7 @@ public final class Supervisor {
 
     public static void main(String[] args) throws IOException, InterruptedException {
         LogFormatter.install(java.util.logging.Logger.getLogger(""));
-        Layout layout = new Layout(Path.of(args[0]));
+        DataDirectoryLayout layout = new DataDirectoryLayout(Path.of(args[0]));
         Settings settings = SettingsFile.read(layout.settingsFile());
         try (Lock lock = Lock.take(layout.run().resolve("supervisor.lock"));
                 Lock node = settings.controlPlaneOnly() ? Lock.none() : Lock.take(nodeLock())) {
@@ -103,7 +103,7 @@ public final class Supervisor {
         return Path.of("/run/nakhoda-node-" + Files.getAttribute(Path.of("/proc/self/ns/net"), "unix:ino") + ".lock");
     }
 
-    private static void startMasterWatch(Layout layout, Settings settings)
+    private static void startMasterWatch(DataDirectoryLayout layout, Settings settings)
             throws IOException, GeneralSecurityException {
         AtomicReference<ApiProbe> probe = new AtomicReference<>(ApiProbe.of(settings, layout));
         Runnable reload = () -> {
@@ -126,7 +126,7 @@ public final class Supervisor {
         begin("certificates", renewal);
     }
 
-    private static void rotateLogs(Layout layout) throws InterruptedException {
+    private static void rotateLogs(DataDirectoryLayout layout) throws InterruptedException {
         var ending = new CountDownLatch(1);
         Runtime.getRuntime().addShutdownHook(new Thread(ending::countDown, "ending"));
         do {

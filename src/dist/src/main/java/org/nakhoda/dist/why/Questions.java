@@ -10,9 +10,9 @@ import org.nakhoda.api.catalogue.JsonTree;
 import org.nakhoda.api.json.Json;
 import org.nakhoda.api.scheduling.PodSchedulingKind;
 import org.nakhoda.api.scheduling.WhatIfKind;
-import org.nakhoda.client.host.Failure;
-import org.nakhoda.client.host.Layout;
-import org.nakhoda.client.join.ApiCalls;
+import org.nakhoda.client.host.DataDirectoryLayout;
+import org.nakhoda.client.host.UserErrorException;
+import org.nakhoda.client.join.JoinApiClient;
 import org.nakhoda.dist.cluster.StartedMaster;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
@@ -23,19 +23,20 @@ public final class Questions {
     private static final Duration PATIENCE = Duration.ofMinutes(2);
     private static final long PAUSE_MILLIS = 100;
 
-    private final ApiCalls api;
+    private final JoinApiClient api;
 
-    private Questions(ApiCalls api) {
+    private Questions(JoinApiClient api) {
         this.api = api;
     }
 
-    /** @throws Failure if this machine is no master */
-    public static Questions of(Layout layout) throws Failure, IOException, GeneralSecurityException {
+    /** @throws UserErrorException if this machine is no master */
+    public static Questions of(DataDirectoryLayout layout)
+            throws UserErrorException, IOException, GeneralSecurityException {
         return new Questions(
-                ApiCalls.asAdministrator(StartedMaster.settings(layout).apiServer(), layout.pki()));
+                JoinApiClient.asAdministrator(StartedMaster.settings(layout).apiServer(), layout.pki()));
     }
 
-    public String why(String namespace, String pod, boolean everyNode) throws Failure, InterruptedException {
+    public String why(String namespace, String pod, boolean everyNode) throws UserErrorException, InterruptedException {
         String path = "/api/v1/namespaces/" + encoded(namespace) + "/pods/" + encoded(pod);
         return new WhyText(
                         ask("GET", path, null), ask("GET", path + "/" + PodSchedulingKind.SUBRESOURCE, null), everyNode)
@@ -43,7 +44,7 @@ public final class Questions {
     }
 
     /** @param spec of a WhatIf */
-    public String whatIf(ObjectNode spec) throws Failure, InterruptedException {
+    public String whatIf(ObjectNode spec) throws UserErrorException, InterruptedException {
         ObjectNode question = Json.object().set("spec", spec);
         question.putObject("metadata").put("generateName", "asked-");
         String path = WhatIfKind.PATH + "/" + JsonTree.text(ask("POST", WhatIfKind.PATH, question), "metadata", "name");
@@ -52,29 +53,30 @@ public final class Questions {
             while (System.nanoTime() - begin < PATIENCE.toNanos()) {
                 JsonNode status = ask("GET", path, null).path("status");
                 if (JsonTree.text(status, "phase").equals(WhatIfKind.FAILED)) {
-                    throw new Failure(JsonTree.text(status, "message"));
+                    throw new UserErrorException(JsonTree.text(status, "message"));
                 }
                 if (JsonTree.text(status, "phase").equals(WhatIfKind.ANSWERED)) {
                     return WhatIfText.of(status);
                 }
                 Thread.sleep(PAUSE_MILLIS);
             }
-            throw new Failure("no scheduler has answered within " + PATIENCE.toMinutes()
+            throw new UserErrorException("no scheduler has answered within " + PATIENCE.toMinutes()
                     + " minutes; `nakhoda status` says whether one runs");
         } finally {
             ask("DELETE", path, null);
         }
     }
 
-    private JsonNode ask(String method, String path, JsonNode body) throws Failure, InterruptedException {
+    private JsonNode ask(String method, String path, JsonNode body) throws UserErrorException, InterruptedException {
         try {
-            ApiCalls.Answer answer = api.callAgain(method, path, Optional.ofNullable(body), LIMIT);
+            JoinApiClient.Answer answer = api.callAgain(method, path, Optional.ofNullable(body), LIMIT);
             if (!answer.ok()) {
-                throw new Failure(answer.message());
+                throw new UserErrorException(answer.message());
             }
             return answer.json().orElseGet(Json::object);
         } catch (IOException e) {
-            throw new Failure("the API server at " + api.server() + " does not answer (" + e.getMessage() + ")");
+            throw new UserErrorException(
+                    "the API server at " + api.server() + " does not answer (" + e.getMessage() + ")");
         }
     }
 

@@ -8,8 +8,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import org.nakhoda.api.json.Json;
-import org.nakhoda.client.host.Failure;
-import org.nakhoda.client.join.ApiCalls;
+import org.nakhoda.client.host.UserErrorException;
+import org.nakhoda.client.join.JoinApiClient;
 import org.nakhoda.dist.progress.Progress;
 import org.nakhoda.dist.worker.DrainPlan.PodName;
 import tools.jackson.databind.JsonNode;
@@ -36,10 +36,10 @@ final class Drain {
     }
 
     /** @param force whether pods may go that nothing makes anew */
-    void run(String node, boolean force) throws Failure, InterruptedException {
+    void run(String node, boolean force) throws UserErrorException, InterruptedException {
         DrainPlan plan = DrainPlan.of(nodes.pods(node));
         if (!plan.lost().isEmpty() && !force) {
-            throw new Failure("nothing would make these pods anew elsewhere: " + names(plan.lost())
+            throw new UserErrorException("nothing would make these pods anew elsewhere: " + names(plan.lost())
                     + ". Delete them yourself, or let them go with --force");
         }
         nodes.close(node);
@@ -53,7 +53,7 @@ final class Drain {
                         + (plan.staying().isEmpty() ? "" : ", " + plan.staying().size() + " belong to it and stay"));
     }
 
-    private void leave(List<PodName> pods) throws Failure, InterruptedException {
+    private void leave(List<PodName> pods) throws UserErrorException, InterruptedException {
         Map<PodName, String> refusals = new LinkedHashMap<>();
         pods.forEach(pod -> refusals.put(pod, ""));
         long moved = System.nanoTime();
@@ -75,7 +75,7 @@ final class Drain {
             }
             progress.update(refusals.size() + " pods are still there");
             if (System.nanoTime() - moved >= patience.toNanos()) {
-                throw new Failure("no pod has left for " + patience.toMinutes() + " minutes:\n  "
+                throw new UserErrorException("no pod has left for " + patience.toMinutes() + " minutes:\n  "
                         + refusals.entrySet().stream()
                                 .map(entry -> entry.getKey() + ": " + entry.getValue())
                                 .collect(Collectors.joining("\n  "))
@@ -86,7 +86,7 @@ final class Drain {
     }
 
     /** @return empty once it is gone, else why it is still there */
-    private Optional<String> evict(PodName pod) throws Failure, InterruptedException {
+    private Optional<String> evict(PodName pod) throws UserErrorException, InterruptedException {
         Optional<JsonNode> present = nodes.find(pod.path());
         if (present.isEmpty() || !PodName.of(present.get()).uid().equals(pod.uid())) {
             return Optional.empty();
@@ -97,7 +97,7 @@ final class Drain {
         ObjectNode eviction = Json.object().put("apiVersion", "policy/v1").put("kind", "Eviction");
         eviction.putObject("metadata").put("name", pod.name()).put("namespace", pod.namespace());
         eviction.putObject("deleteOptions").putObject("preconditions").put("uid", pod.uid());
-        ApiCalls.Answer answer = nodes.send("POST", pod.path() + "/eviction", Optional.of(eviction));
+        JoinApiClient.Answer answer = nodes.send("POST", pod.path() + "/eviction", Optional.of(eviction));
         if (answer.ok()) {
             return Optional.of("is ending");
         }
@@ -107,7 +107,7 @@ final class Drain {
         if (answer.code() == BUDGET) {
             return Optional.of(answer.message());
         }
-        throw new Failure(pod + " cannot be evicted: " + answer.message());
+        throw new UserErrorException(pod + " cannot be evicted: " + answer.message());
     }
 
     private static String names(List<PodName> pods) {

@@ -17,9 +17,9 @@ import org.nakhoda.api.revocation.Revocation;
 import org.nakhoda.api.settings.Settings;
 import org.nakhoda.api.text.Printable;
 import org.nakhoda.api.x509.Subject;
-import org.nakhoda.client.host.Failure;
-import org.nakhoda.client.host.Layout;
-import org.nakhoda.client.join.ApiCalls;
+import org.nakhoda.client.host.DataDirectoryLayout;
+import org.nakhoda.client.host.UserErrorException;
+import org.nakhoda.client.join.JoinApiClient;
 import org.nakhoda.dist.certificate.RevocationApi;
 import org.nakhoda.dist.cluster.ApiProbe;
 import org.nakhoda.dist.cluster.StartedMaster;
@@ -34,25 +34,26 @@ public final class Nodes {
     private static final String PATH = "/api/v1/nodes";
     private static final int NOT_FOUND = 404;
 
-    private final ApiCalls api;
+    private final JoinApiClient api;
     private final Set<String> masters;
 
     /** @param masters the names of those nodes that are masters, too */
-    Nodes(ApiCalls api, Set<String> masters) {
+    Nodes(JoinApiClient api, Set<String> masters) {
         this.api = api;
         this.masters = Set.copyOf(masters);
     }
 
-    /** @throws Failure if this machine is no master, or does not answer */
-    public static Nodes of(Layout layout) throws Failure, IOException, GeneralSecurityException, InterruptedException {
+    /** @throws UserErrorException if this machine is no master, or does not answer */
+    public static Nodes of(DataDirectoryLayout layout)
+            throws UserErrorException, IOException, GeneralSecurityException, InterruptedException {
         Settings settings = StartedMaster.settings(layout);
         return new Nodes(
-                ApiCalls.asAdministrator(settings.apiServer(), layout.pki()),
+                JoinApiClient.asAdministrator(settings.apiServer(), layout.pki()),
                 MastersApi.of(layout).servers().keySet());
     }
 
     /** A line for each node. */
-    public String table() throws Failure, InterruptedException {
+    public String table() throws UserErrorException, InterruptedException {
         Map<String, Integer> pods = new TreeMap<>();
         for (JsonNode pod : get("/api/v1/pods").path("items")) {
             pods.merge(pod.at("/spec/nodeName").asString(""), 1, Integer::sum);
@@ -82,7 +83,7 @@ public final class Nodes {
     }
 
     /** A line for each pod of a node, with its phase. */
-    public String podTable(String node) throws Failure, InterruptedException {
+    public String podTable(String node) throws UserErrorException, InterruptedException {
         require(node);
         List<String> lines = new ArrayList<>();
         for (JsonNode pod : pods(node).path("items")) {
@@ -96,15 +97,15 @@ public final class Nodes {
     }
 
     /** No pod comes to the node any more, and those that are there leave it. */
-    public void drain(String node, boolean force, Progress progress) throws Failure, InterruptedException {
+    public void drain(String node, boolean force, Progress progress) throws UserErrorException, InterruptedException {
         require(node);
         new Drain(this, progress, Drain.PATIENCE).run(node, force);
     }
 
     /** Takes a worker out for good and revokes its certificates, after its pods have left it; from one that is dead nobody can ask them to. */
-    public void remove(String node, boolean force, Progress progress) throws Failure, InterruptedException {
+    public void remove(String node, boolean force, Progress progress) throws UserErrorException, InterruptedException {
         if (masters.contains(node)) {
-            throw new Failure(
+            throw new UserErrorException(
                     node + " is a master: `nakhoda masters remove " + node + "` takes it out, and then this its node");
         }
         if (ApiProbe.isReadyNode(require(node))) {
@@ -119,55 +120,56 @@ public final class Nodes {
                     "  its certificate stays valid, because a master runs an earlier release; after the upgrade, run"
                             + " `nakhoda certificate revoke --user " + Subject.NODE_PREFIX + node + "`");
         }
-        ApiCalls.Answer answer = send("DELETE", PATH + "/" + encoded(node), Optional.empty());
+        JoinApiClient.Answer answer = send("DELETE", PATH + "/" + encoded(node), Optional.empty());
         if (!answer.ok() && answer.code() != NOT_FOUND) {
-            throw new Failure(node + " cannot be removed: " + answer.message());
+            throw new UserErrorException(node + " cannot be removed: " + answer.message());
         }
         progress.done(node, "is removed");
     }
 
-    private JsonNode require(String node) throws Failure, InterruptedException {
+    private JsonNode require(String node) throws UserErrorException, InterruptedException {
         return find(PATH + "/" + encoded(node))
-                .orElseThrow(() -> new Failure("there is no node " + node + "; `nakhoda nodes` shows them"));
+                .orElseThrow(() -> new UserErrorException("there is no node " + node + "; `nakhoda nodes` shows them"));
     }
 
-    JsonNode pods(String node) throws Failure, InterruptedException {
+    JsonNode pods(String node) throws UserErrorException, InterruptedException {
         return get("/api/v1/pods?fieldSelector=spec.nodeName%3D" + encoded(node));
     }
 
     /** The scheduler passes it over. */
-    void close(String node) throws Failure, InterruptedException {
+    void close(String node) throws UserErrorException, InterruptedException {
         ObjectNode present = require(node).asObject();
         present.withObject("/spec").put("unschedulable", true);
-        ApiCalls.Answer answer = send("PUT", PATH + "/" + encoded(node), Optional.of(present));
+        JoinApiClient.Answer answer = send("PUT", PATH + "/" + encoded(node), Optional.of(present));
         if (answer.code() == 409) {
             close(node); // its agent has written meanwhile
         } else if (!answer.ok()) {
-            throw new Failure(node + " cannot be closed: " + answer.message());
+            throw new UserErrorException(node + " cannot be closed: " + answer.message());
         }
     }
 
-    private JsonNode get(String path) throws Failure, InterruptedException {
+    private JsonNode get(String path) throws UserErrorException, InterruptedException {
         return find(path).orElseGet(Json::object);
     }
 
     /** @return empty if it is not there */
-    Optional<JsonNode> find(String path) throws Failure, InterruptedException {
-        ApiCalls.Answer answer = send("GET", path, Optional.empty());
+    Optional<JsonNode> find(String path) throws UserErrorException, InterruptedException {
+        JoinApiClient.Answer answer = send("GET", path, Optional.empty());
         if (answer.code() == NOT_FOUND) {
             return Optional.empty();
         }
         if (!answer.ok()) {
-            throw new Failure(answer.message());
+            throw new UserErrorException(answer.message());
         }
         return answer.json();
     }
 
-    ApiCalls.Answer send(String method, String path, Optional<JsonNode> body) throws Failure, InterruptedException {
+    JoinApiClient.Answer send(String method, String path, Optional<JsonNode> body)
+            throws UserErrorException, InterruptedException {
         try {
             return api.call(method, path, body, LIMIT);
         } catch (IOException e) {
-            throw new Failure("the API server at " + api.server() + " does not answer (" + e.getMessage()
+            throw new UserErrorException("the API server at " + api.server() + " does not answer (" + e.getMessage()
                     + "); run the same command again, or on another master");
         }
     }

@@ -4,20 +4,20 @@ import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
-import org.nakhoda.client.certificate.CertificateOrder;
-import org.nakhoda.client.join.ApiCalls;
+import org.nakhoda.client.certificate.CertificateRequestWithKey;
+import org.nakhoda.client.join.JoinApiClient;
 import org.nakhoda.client.meta.Timestamps;
 import tools.jackson.databind.JsonNode;
 
 /** Asks for a certificate with a bootstrap token, and learns from the answer what time it is in the cluster. */
-final class TokenRequests implements CertificateOrder.Requests {
+final class TokenRequests implements CertificateRequestWithKey.Requests {
     private static final Duration LIMIT = Duration.ofSeconds(30);
     private static final int NOT_FOUND = 404;
 
-    private final ApiCalls api;
+    private final JoinApiClient api;
     private Optional<Instant> made = Optional.empty();
 
-    TokenRequests(ApiCalls api) {
+    TokenRequests(JoinApiClient api) {
         this.api = api;
     }
 
@@ -28,18 +28,19 @@ final class TokenRequests implements CertificateOrder.Requests {
 
     @Override
     public JsonNode create(JsonNode request) throws IOException, InterruptedException {
-        JsonNode present = read(api.callAgain("POST", CertificateOrder.PATH, Optional.of(request), LIMIT));
+        JsonNode present = read(api.callAgain("POST", CertificateRequestWithKey.PATH, Optional.of(request), LIMIT));
         made = Timestamps.parse(present.at("/metadata/creationTimestamp").asString(""));
         return present;
     }
 
     @Override
     public Optional<JsonNode> get(String name) throws IOException, InterruptedException {
-        ApiCalls.Answer answer = api.callAgain("GET", CertificateOrder.PATH + "/" + name, Optional.empty(), LIMIT);
+        JoinApiClient.Answer answer =
+                api.callAgain("GET", CertificateRequestWithKey.PATH + "/" + name, Optional.empty(), LIMIT);
         return answer.code() == NOT_FOUND ? Optional.empty() : Optional.of(read(answer));
     }
 
-    private static JsonNode read(ApiCalls.Answer answer) throws IOException {
+    private static JsonNode read(JoinApiClient.Answer answer) throws IOException {
         if (!answer.ok()) {
             throw new IOException(answer.message());
         }

@@ -19,25 +19,25 @@ import org.nakhoda.api.settings.Setting;
 import org.nakhoda.api.settings.Settings;
 import org.nakhoda.api.settings.SharedSettings;
 import org.nakhoda.api.x509.Pem;
+import org.nakhoda.client.certificate.CertificateDeniedException;
 import org.nakhoda.client.certificate.CertificateFiles;
-import org.nakhoda.client.certificate.CertificateOrder;
+import org.nakhoda.client.certificate.CertificateRequestWithKey;
 import org.nakhoda.client.certificate.NodeCertificate;
 import org.nakhoda.client.certificate.NodeNameGroup;
-import org.nakhoda.client.certificate.RefusedCertificateException;
 import org.nakhoda.client.certificate.SignedKey;
 import org.nakhoda.client.host.CommandLock;
-import org.nakhoda.client.host.Failure;
-import org.nakhoda.client.host.Layout;
+import org.nakhoda.client.host.DataDirectoryLayout;
 import org.nakhoda.client.host.PidFile;
 import org.nakhoda.client.host.PrivateFiles;
 import org.nakhoda.client.host.ProcessRef;
-import org.nakhoda.client.join.ApiCalls;
-import org.nakhoda.client.join.AuthorityHash;
+import org.nakhoda.client.host.UserErrorException;
 import org.nakhoda.client.join.BootstrapToken;
-import org.nakhoda.client.join.Clocks;
-import org.nakhoda.client.join.Introduction;
-import org.nakhoda.client.join.Join;
-import org.nakhoda.client.join.ServerVersion;
+import org.nakhoda.client.join.CaCertHash;
+import org.nakhoda.client.join.ClockSkewCheck;
+import org.nakhoda.client.join.ClusterCaDiscovery;
+import org.nakhoda.client.join.JoinApiClient;
+import org.nakhoda.client.join.MasterJoiner;
+import org.nakhoda.client.join.VersionCheck;
 import org.nakhoda.client.settings.SettingsFile;
 import org.nakhoda.dist.cluster.ApiProbe;
 import org.nakhoda.dist.cluster.ClusterProcesses;
@@ -63,14 +63,14 @@ public final class WorkerJoin {
     private static final int NOT_FOUND = 404;
 
     private final Settings settings;
-    private final Layout layout;
+    private final DataDirectoryLayout layout;
     private final Progress progress;
     private final InstantSource clock;
 
     /** @param settings with the master's URL */
     public WorkerJoin(Settings settings, Progress progress, InstantSource clock) {
         this.settings = settings;
-        this.layout = new Layout(settings.dataDir());
+        this.layout = new DataDirectoryLayout(settings.dataDir());
         this.progress = progress;
         this.clock = clock;
     }
@@ -78,9 +78,9 @@ public final class WorkerJoin {
     /**
      * @param host asked before the token is used
      * @return the settings with which to start
-     * @throws Failure if the user has to do something; nothing was written then
+     * @throws UserErrorException if the user has to do something; nothing was written then
      */
-    public Settings run(BootstrapToken token, AuthorityHash hash, Join.HostCheck host) throws Exception {
+    public Settings run(BootstrapToken token, CaCertHash hash, MasterJoiner.HostCheck host) throws Exception {
         URI server = settings.masterUrl().orElseThrow();
         if (joined(hash)) {
             progress.done("joined", "before");
@@ -90,12 +90,12 @@ public final class WorkerJoin {
         requireNoMaster();
         requireReachable(server);
         progress.begin("joining");
-        X509Certificate authority = new Introduction(server, clock).authority(hash);
-        SSLContext trusting = Introduction.trusting(authority);
-        ServerVersion.require(
-                new ApiCalls(server, trusting, Optional.empty()), "all machines of a cluster have", clock);
+        X509Certificate authority = new ClusterCaDiscovery(server, clock).authority(hash);
+        SSLContext trusting = ClusterCaDiscovery.trusting(authority);
+        VersionCheck.require(
+                new JoinApiClient(server, trusting, Optional.empty()), "all machines of a cluster have", clock);
         host.run();
-        ApiCalls api = new ApiCalls(server, trusting, Optional.of(token.toString()));
+        JoinApiClient api = new JoinApiClient(server, trusting, Optional.of(token.toString()));
         Settings agreed = admitted(api);
         SignedKey identity = certified(api);
         try (CommandLock lock = CommandLock.take(layout)) {
@@ -118,16 +118,15 @@ public final class WorkerJoin {
     }
 
     /** Whether nothing is left to do. A worker that was away until its certificate ended, or was removed, has to join again. */
-    private boolean joined(AuthorityHash hash)
-            throws IOException, GeneralSecurityException, Failure, InterruptedException {
+    private boolean joined(CaCertHash hash)
+            throws IOException, GeneralSecurityException, UserErrorException, InterruptedException {
         if (SettingsFile.readChosen(layout.chosenSettings())
                 .get(Setting.MASTER_URL)
                 .isEmpty()) {
             return false;
         }
-        if (!AuthorityHash.of(Pem.certificate(Files.readString(authorityFile())))
-                .equals(hash)) {
-            throw new Failure(
+        if (!CaCertHash.of(Pem.certificate(Files.readString(authorityFile()))).equals(hash)) {
+            throw new UserErrorException(
                     "this machine is a worker of another cluster already; take it out there with `nakhoda remove "
                             + settings.nodeName() + "`, and forget it here with `nakhoda down --purge`");
         }
@@ -137,19 +136,19 @@ public final class WorkerJoin {
                 && ApiProbe.of(settings, layout).answer("/version").code() != UNAUTHORIZED;
     }
 
-    private void requireNoMaster() throws Failure {
+    private void requireNoMaster() throws UserErrorException {
         if (Files.exists(layout.database())
                 || Files.exists(layout.masters())
                 || Files.exists(layout.pki().resolve("ca.key"))) {
-            throw new Failure("there is a cluster already in " + layout.data()
+            throw new UserErrorException("there is a cluster already in " + layout.data()
                     + ", and its machine cannot be another's worker. Forget it with `nakhoda down --purge`, or choose"
                     + " another folder with --data-dir");
         }
     }
 
-    private void requireReachable(URI server) throws Failure {
+    private void requireReachable(URI server) throws UserErrorException {
         if (isLoopback(settings.nodeAddress()) && !isLoopback(server.getHost())) {
-            throw new Failure("the other machines cannot reach this one at " + settings.nodeAddress()
+            throw new UserErrorException("the other machines cannot reach this one at " + settings.nodeAddress()
                     + "; say with --node-address where they can");
         }
     }
@@ -163,24 +162,24 @@ public final class WorkerJoin {
      *
      * @param api with the token
      * @return the settings with those of the cluster
-     * @throws Failure if the token is not good for a worker, or the node's name is taken
+     * @throws UserErrorException if the token is not good for a worker, or the node's name is taken
      */
-    public Settings admitted(ApiCalls api) throws Failure, InterruptedException {
+    public Settings admitted(JoinApiClient api) throws UserErrorException, InterruptedException {
         Settings agreed = agreed(api);
         requireFreeName(api);
         return agreed;
     }
 
-    private Settings agreed(ApiCalls api) throws Failure, InterruptedException {
+    private Settings agreed(JoinApiClient api) throws UserErrorException, InterruptedException {
         JsonNode data = ask(api, CLUSTER_SETTINGS)
-                .orElseThrow(() -> new Failure("the cluster at " + api.server()
+                .orElseThrow(() -> new UserErrorException("the cluster at " + api.server()
                         + " does not say how workers join; its masters are of an earlier version"))
                 .path("data");
         Map<Setting, String> shared = new EnumMap<>(Setting.class);
         for (Setting setting : SharedSettings.ALL) {
             // a cluster without IPv6 addresses of pods does not say how it would divide them
             if (!data.has(setting.key()) && setting != Setting.NODE_CIDR_MASK_IPV6) {
-                throw new Failure("the cluster at " + api.server() + " does not say its " + setting.key()
+                throw new UserErrorException("the cluster at " + api.server() + " does not say its " + setting.key()
                         + "; its masters are of another version");
             }
             shared.put(setting, data.path(setting.key()).asString(setting.defaultValue()));
@@ -191,77 +190,81 @@ public final class WorkerJoin {
                     .forEach(line -> progress.say("  as in the whole cluster: " + line));
             return agreed;
         } catch (InvalidSettingsException e) {
-            throw new Failure("the cluster's settings are not understood here: " + e.getMessage());
+            throw new UserErrorException("the cluster's settings are not understood here: " + e.getMessage());
         }
     }
 
     /** Checks beforehand what the cluster enforces when it approves the certificate request. */
-    private void requireFreeName(ApiCalls api) throws Failure, InterruptedException {
+    private void requireFreeName(JoinApiClient api) throws UserErrorException, InterruptedException {
         String name = settings.nodeName();
         Optional<JsonNode> node = ask(api, "/api/v1/nodes/" + name);
         if (node.filter(ApiProbe::isReadyNode).isPresent()) {
-            throw new Failure("the cluster has a node " + name
+            throw new UserErrorException("the cluster has a node " + name
                     + " already, and it is ready; give this machine another name with --node-name");
         }
         if (node.isPresent() && !isTokenFor(api, name)) {
-            throw new Failure("the cluster has a node " + name
+            throw new UserErrorException("the cluster has a node " + name
                     + " already. If this machine replaces it, get a token with `nakhoda token --worker --for-node "
                     + name + "` on a master; otherwise give this machine another name with --node-name");
         }
     }
 
-    private static boolean isTokenFor(ApiCalls api, String nodeName) throws Failure, InterruptedException {
+    private static boolean isTokenFor(JoinApiClient api, String nodeName)
+            throws UserErrorException, InterruptedException {
         return ask(api, "POST", SELF_REVIEWS, Optional.of(Json.object())).stream()
                 .flatMap(review -> review.at("/status/userInfo/groups").valueStream())
                 .anyMatch(group -> group.asString("").equals(NodeNameGroup.of(nodeName)));
     }
 
-    private SignedKey certified(ApiCalls api) throws Failure, InterruptedException, GeneralSecurityException {
+    private SignedKey certified(JoinApiClient api)
+            throws UserErrorException, InterruptedException, GeneralSecurityException {
         TokenRequests requests = new TokenRequests(api);
         SignedKey signed;
         try {
-            signed = CertificateOrder.of(NodeCertificate.CLIENT, settings.nodeName(), List.of())
+            signed = CertificateRequestWithKey.of(NodeCertificate.CLIENT, settings.nodeName(), List.of())
                     .place(requests, LIMIT);
         } catch (IOException e) {
-            throw new Failure("no certificate from " + api.server() + ": " + e.getMessage());
-        } catch (RefusedCertificateException e) {
-            throw new Failure("the cluster gives this machine no certificate: " + e.getMessage()
-                    + (e.reason() == RefusedCertificateException.Reason.UNANSWERED
+            throw new UserErrorException("no certificate from " + api.server() + ": " + e.getMessage());
+        } catch (CertificateDeniedException e) {
+            throw new UserErrorException("the cluster gives this machine no certificate: " + e.getMessage()
+                    + (e.reason() == CertificateDeniedException.Reason.UNANSWERED
                             ? ". Its controllers do that; see `kubectl describe csr`, `nakhoda status` and `nakhoda logs master` there"
                             : ""));
         }
-        Optional<String> fault = requests.made().flatMap(there -> Clocks.fault(api.server(), clock.instant(), there));
+        Optional<String> fault =
+                requests.made().flatMap(there -> ClockSkewCheck.fault(api.server(), clock.instant(), there));
         if (fault.isPresent()) {
-            throw new Failure(fault.get());
+            throw new UserErrorException(fault.get());
         }
         return signed;
     }
 
     /** @return empty if it is not there */
-    private static Optional<JsonNode> ask(ApiCalls api, String path) throws Failure, InterruptedException {
+    private static Optional<JsonNode> ask(JoinApiClient api, String path)
+            throws UserErrorException, InterruptedException {
         return ask(api, "GET", path, Optional.empty());
     }
 
-    private static Optional<JsonNode> ask(ApiCalls api, String method, String path, Optional<JsonNode> body)
-            throws Failure, InterruptedException {
-        ApiCalls.Answer answer;
+    private static Optional<JsonNode> ask(JoinApiClient api, String method, String path, Optional<JsonNode> body)
+            throws UserErrorException, InterruptedException {
+        JoinApiClient.Answer answer;
         try {
             answer = api.callAgain(method, path, body, LIMIT);
         } catch (IOException e) {
-            throw new Failure(
+            throw new UserErrorException(
                     "no answer from " + api.server() + " (" + e.getMessage() + "); run the same command again");
         }
         return switch (answer.code()) {
             case UNAUTHORIZED ->
-                throw new Failure("the token is wrong or has expired (" + answer.message()
+                throw new UserErrorException("the token is wrong or has expired (" + answer.message()
                         + "); make a new command with `nakhoda token --worker` on a master");
             case FORBIDDEN ->
-                throw new Failure("this token does not allow to join as a worker (" + answer.message()
+                throw new UserErrorException("this token does not allow to join as a worker (" + answer.message()
                         + "); make one that does with `nakhoda token --worker` on a master");
             case NOT_FOUND -> Optional.empty();
             default -> {
                 if (!answer.ok()) {
-                    throw new Failure("the master does not admit this machine: " + answer.message());
+                    throw new UserErrorException("the master does not admit this machine: " + answer.message());
                 }
                 yield answer.json();
             }

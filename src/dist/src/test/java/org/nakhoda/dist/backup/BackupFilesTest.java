@@ -35,8 +35,8 @@ import org.nakhoda.api.encryption.KeyId;
 import org.nakhoda.api.meta.GroupResource;
 import org.nakhoda.api.meta.ResourceKey;
 import org.nakhoda.api.meta.Revision;
-import org.nakhoda.client.host.Failure;
-import org.nakhoda.client.host.Layout;
+import org.nakhoda.client.host.DataDirectoryLayout;
+import org.nakhoda.client.host.UserErrorException;
 
 /** A backup's way into a file and from there into a new data folder, without a cluster at either end. */
 class BackupFilesTest {
@@ -48,12 +48,12 @@ class BackupFilesTest {
     Path directory;
 
     private Path file;
-    private Layout layout;
+    private DataDirectoryLayout layout;
 
     @BeforeEach
     void choosePlaces() {
         file = directory.resolve("cluster.backup.gz");
-        layout = new Layout(directory.resolve("data"));
+        layout = new DataDirectoryLayout(directory.resolve("data"));
     }
 
     /** What a cluster sends: an object that was added at revision 6 and changed at 7. */
@@ -140,7 +140,7 @@ class BackupFilesTest {
         assertThat(files(layout.restore())).containsExactly("backup.gz");
         assertThat(layout.restore().resolve("backup.gz")).hasSameBinaryContentAs(file);
         assertThatThrownBy(() -> restore().place(file, new RestoreTarget.Newest()))
-                .isInstanceOf(Failure.class)
+                .isInstanceOf(UserErrorException.class)
                 .hasMessageContaining("has begun already");
     }
 
@@ -159,7 +159,7 @@ class BackupFilesTest {
         write(sent(new KeyId("aesgcm", "of: May", "0123")));
 
         assertThatThrownBy(() -> restore().place(file, new RestoreTarget.Newest()))
-                .isInstanceOf(Failure.class)
+                .isInstanceOf(UserErrorException.class)
                 .hasMessageContainingAll("the aesgcm key \"of: May\" (0123)", "--encryption-provider-config");
         assertThat(layout.data()).doesNotExist();
     }
@@ -179,7 +179,7 @@ class BackupFilesTest {
 
         for (String asked : List.of("2026-03-01T11:00:00Z", "2026-03-01T13:00:00Z", "8", "4")) {
             assertThatThrownBy(() -> restore().place(file, RestoreTarget.parse(asked)))
-                    .isInstanceOf(Failure.class)
+                    .isInstanceOf(UserErrorException.class)
                     .hasMessageContaining("can be restored as of revision 5 to 7, which is from 2026-03-01T11:59:56Z to"
                             + " 2026-03-01T12:00:00Z");
         }
@@ -197,7 +197,7 @@ class BackupFilesTest {
         Files.delete(layout.restore().resolve("backup.gz"));
         Files.writeString(layout.pki().resolve("ca.key"), "another");
         assertThatThrownBy(() -> restore().place(file, new RestoreTarget.Newest()))
-                .isInstanceOf(Failure.class)
+                .isInstanceOf(UserErrorException.class)
                 .hasMessageContaining("move that folder away");
     }
 
@@ -217,7 +217,7 @@ class BackupFilesTest {
         Files.createDirectories(layout.database());
 
         assertThatThrownBy(() -> restore().place(file, new RestoreTarget.Newest()))
-                .isInstanceOf(Failure.class)
+                .isInstanceOf(UserErrorException.class)
                 .hasMessageContaining("there is a cluster in")
                 .hasMessageContaining("--replace");
         assertThat(layout.restore()).doesNotExist();
@@ -233,7 +233,7 @@ class BackupFilesTest {
         Files.writeString(file, "no backup");
 
         assertThatThrownBy(() -> restore().replace(file, new RestoreTarget.Newest(), stops::incrementAndGet, former))
-                .isInstanceOf(Failure.class);
+                .isInstanceOf(UserErrorException.class);
         assertThat(stops).hasValue(0);
 
         write(sent());
@@ -253,7 +253,7 @@ class BackupFilesTest {
         Files.write(file, Arrays.copyOf(whole, whole.length - 30));
 
         assertThatThrownBy(() -> restore().place(file, new RestoreTarget.Newest()))
-                .isInstanceOf(Failure.class)
+                .isInstanceOf(UserErrorException.class)
                 .hasMessageContaining("cut off");
         assertThat(layout.data()).doesNotExist();
     }

@@ -10,7 +10,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.nakhoda.api.json.Json;
 import org.nakhoda.api.revocation.Revocation;
 import org.nakhoda.api.revocation.RevocationKind;
-import org.nakhoda.client.join.ApiCalls;
+import org.nakhoda.client.join.JoinApiClient;
 import org.nakhoda.dist.masters.SpeakingServer;
 
 class RevocationApiTest {
@@ -29,7 +29,7 @@ class RevocationApiTest {
                             Revocation.ofSerial("abc", Optional.of(FIRST_EXPIRY), "lost")
                                     .toString())
                     .says("PUT " + STORED, 200, "{}");
-            RevocationApi api = new RevocationApi(ApiCalls.asAdministrator(server.uri(), server.pki()));
+            RevocationApi api = new RevocationApi(JoinApiClient.asAdministrator(server.uri(), server.pki()));
 
             api.revoke(Revocation.ofSerial("abc", Optional.empty(), ""));
             api.revoke(Revocation.ofSerial("abc", Optional.of(FIRST_EXPIRY), ""));

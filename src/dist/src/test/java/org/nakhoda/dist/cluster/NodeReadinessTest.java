@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.nakhoda.api.settings.Settings;
-import org.nakhoda.client.host.Layout;
+import org.nakhoda.client.host.DataDirectoryLayout;
 import org.nakhoda.dist.cluster.Waiting.Sight;
 import org.nakhoda.dist.masters.SpeakingServer;
 
@@ -115,7 +115,7 @@ class NodeReadinessTest {
                 "127.0.0.1",
                 "master-url",
                 server.uri().toString()));
-        ApiProbe api = ApiProbe.of(settings, new Layout(folder));
+        ApiProbe api = ApiProbe.of(settings, new DataDirectoryLayout(folder));
         return new NodeReadiness(settings, api, api, begin);
     }
 

@@ -11,7 +11,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.nakhoda.client.host.Layout;
+import org.nakhoda.client.host.DataDirectoryLayout;
 import org.nakhoda.client.host.PidFile;
 import org.nakhoda.client.host.ProcessRef;
 import org.nakhoda.dist.progress.Progress;
@@ -23,14 +23,14 @@ class PredecessorTest {
 
     private final List<Process> processes = new ArrayList<>();
     private final Progress progress = new Progress(System.err, false);
-    private Layout layout;
+    private DataDirectoryLayout layout;
     private Process supervisor;
     private Process master;
     private Process containerd;
 
     @BeforeEach
     void startProcesses() throws IOException {
-        layout = new Layout(folder.resolve("data"));
+        layout = new DataDirectoryLayout(folder.resolve("data"));
         Files.createDirectories(layout.run());
         supervisor = start(Supervisor.COMPONENT);
         master = start(ClusterProcesses.MASTER);

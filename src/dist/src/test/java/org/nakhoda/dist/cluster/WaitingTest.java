@@ -19,10 +19,10 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
-import org.nakhoda.client.host.Failure;
-import org.nakhoda.client.host.Layout;
+import org.nakhoda.client.host.DataDirectoryLayout;
 import org.nakhoda.client.host.PidFile;
 import org.nakhoda.client.host.ProcessRef;
+import org.nakhoda.client.host.UserErrorException;
 import org.nakhoda.dist.cluster.Waiting.Sight;
 import org.nakhoda.dist.progress.Progress;
 import org.nakhoda.dist.supervise.Supervisor;
@@ -34,11 +34,11 @@ class WaitingTest {
 
     private final ByteArrayOutputStream shown = new ByteArrayOutputStream();
     private final Progress progress = new Progress(new PrintStream(shown, true, StandardCharsets.UTF_8), false);
-    private Layout layout;
+    private DataDirectoryLayout layout;
 
     @BeforeEach
     void aSupervisorThatRuns() throws IOException {
-        layout = new Layout(directory);
+        layout = new DataDirectoryLayout(directory);
         Files.createDirectories(layout.run());
         Files.createDirectories(layout.logs());
         new PidFile(layout.run(), Supervisor.COMPONENT)
@@ -66,7 +66,7 @@ class WaitingTest {
     void whatOnlyARepairHealsEndsTheWaitWithItsReasonAsTheLastLine() {
         assertThatThrownBy(() -> new Waiting(layout, progress, Duration.ZERO)
                         .await("API server", "master", () -> Sight.broken("the key ca.key is empty")))
-                .isInstanceOf(Failure.class)
+                .isInstanceOf(UserErrorException.class)
                 .satisfies(failure -> assertThat(failure.getMessage().lines().toList())
                         .hasSize(2)
                         .last()
@@ -84,7 +84,7 @@ class WaitingTest {
         Files.writeString(layout.run().resolve("master.ends"), end + end);
 
         assertThatThrownBy(() -> waiting.await("API server", "master", () -> Sight.waiting("")))
-                .isInstanceOf(Failure.class)
+                .isInstanceOf(UserErrorException.class)
                 .hasMessageEndingWith("\nUnrecognized VM option 'UseLuck'");
     }
 
@@ -102,7 +102,7 @@ class WaitingTest {
         Files.writeString(layout.log(Supervisor.COMPONENT), "the disk is full\n");
 
         assertThatThrownBy(() -> new Waiting(layout, progress, Duration.ofMinutes(1)).requireHope())
-                .isInstanceOf(Failure.class)
+                .isInstanceOf(UserErrorException.class)
                 .hasMessageContaining("the supervisor ended")
                 .hasMessageEndingWith("\nthe disk is full");
     }

@@ -20,8 +20,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.nakhoda.api.settings.Setting;
 import org.nakhoda.api.settings.Settings;
-import org.nakhoda.client.host.Failure;
-import org.nakhoda.client.join.Invitation;
+import org.nakhoda.client.host.UserErrorException;
+import org.nakhoda.client.join.JoinParameters;
 import org.nakhoda.client.settings.SettingsFile;
 
 class RootCommandTest {
@@ -130,10 +130,10 @@ class RootCommandTest {
 
     @Test
     void theUrlOfAMasterMayLeaveOutWhatIsUsual() throws Exception {
-        assertThat(Invitation.url("one")).hasToString("https://one:6443");
-        assertThat(Invitation.url("https://10.0.0.1:7443/")).hasToString("https://10.0.0.1:7443");
+        assertThat(JoinParameters.url("one")).hasToString("https://one:6443");
+        assertThat(JoinParameters.url("https://10.0.0.1:7443/")).hasToString("https://10.0.0.1:7443");
         for (String wrong : new String[] {"http://one:6443", "https://one/api", "not a host"}) {
-            assertThatThrownBy(() -> Invitation.url(wrong)).as(wrong).isInstanceOf(Failure.class);
+            assertThatThrownBy(() -> JoinParameters.url(wrong)).as(wrong).isInstanceOf(UserErrorException.class);
         }
     }
 

@@ -31,7 +31,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.nakhoda.api.settings.Settings;
-import org.nakhoda.client.host.Failure;
+import org.nakhoda.client.host.UserErrorException;
 import org.nakhoda.client.pki.ClusterPki;
 import org.nakhoda.client.pki.Kubeconfig;
 
@@ -292,10 +292,10 @@ class LocalConsoleTest {
         Path empty = Files.writeString(folder.resolve("empty"), "{}");
 
         assertThatThrownBy(() -> LocalConsole.open(Optional.of(console.address().getPort()), access))
-                .isInstanceOf(Failure.class)
+                .isInstanceOf(UserErrorException.class)
                 .hasMessageContaining("name another, or 0 for any");
         assertThatThrownBy(() -> Access.byKubeconfig(empty))
-                .isInstanceOf(Failure.class)
+                .isInstanceOf(UserErrorException.class)
                 .hasMessageContaining("--kubeconfig " + empty);
     }
 }

@@ -9,19 +9,21 @@ import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.nakhoda.client.host.Command;
+import org.nakhoda.client.host.HostCommand;
 
 class KernelTest {
     @Test
     void overlaysAreTriedOnTheDataDirectorysFileSystem(@TempDir Path disk) throws Exception {
         assumeTrue(
-                Command.attempt("mount", "-t", "tmpfs", "disk", disk.toString()).ok(), "needs root");
+                HostCommand.attempt("mount", "-t", "tmpfs", "disk", disk.toString())
+                        .ok(),
+                "needs root");
         try {
             assertThat(Kernel.layersFault(disk.resolve("data/containerd"))).isEmpty();
             assertThat(disk).isEmptyDirectory();
 
             // an overlay cannot be another's upper directory, as NFS cannot
-            Command.run(
+            HostCommand.run(
                     "sh",
                     "-c",
                     "cd \"$0\" && mkdir l u w m && mount -t overlay o -o lowerdir=l,upperdir=u,workdir=w m",
@@ -31,7 +33,7 @@ class KernelTest {
                     .asString()
                     .contains("--data-dir");
         } finally {
-            Command.run("umount", "--recursive", disk.toString());
+            HostCommand.run("umount", "--recursive", disk.toString());
         }
     }
 

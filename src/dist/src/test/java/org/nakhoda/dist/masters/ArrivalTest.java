@@ -15,7 +15,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.nakhoda.api.settings.Settings;
-import org.nakhoda.client.host.Failure;
+import org.nakhoda.client.host.UserErrorException;
 import org.nakhoda.dist.cluster.ApiProbe;
 import org.nakhoda.dist.progress.Progress;
 
@@ -69,7 +69,7 @@ class ArrivalTest {
         server.says(LIST, 200, two("{\"role\":\"Learner\",\"trouble\":\"10.0.0.2:7444 cannot be reached\"}"));
 
         assertThatThrownBy(() -> arrival(Duration.ZERO).await(() -> {}))
-                .isInstanceOf(Failure.class)
+                .isInstanceOf(UserErrorException.class)
                 .hasMessageContaining("10.0.0.2:7444 cannot be reached")
                 .hasMessageContaining("6444");
     }
@@ -81,7 +81,7 @@ class ArrivalTest {
                 """);
 
         assertThatThrownBy(() -> arrival(Duration.ZERO).await(() -> {}))
-                .isInstanceOf(Failure.class)
+                .isInstanceOf(UserErrorException.class)
                 .hasMessageContaining("a key is missing");
     }
 
@@ -90,9 +90,9 @@ class ArrivalTest {
         server.says(LIST, 200, two("{\"role\":\"Learner\"}"));
 
         assertThatThrownBy(() -> arrival(Duration.ofMinutes(1)).await(() -> {
-                    throw new Failure("the supervisor ended");
+                    throw new UserErrorException("the supervisor ended");
                 }))
-                .isInstanceOf(Failure.class)
+                .isInstanceOf(UserErrorException.class)
                 .hasMessageContaining("the supervisor ended");
     }
 

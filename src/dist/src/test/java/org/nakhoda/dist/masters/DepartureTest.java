@@ -14,7 +14,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.nakhoda.api.settings.Settings;
-import org.nakhoda.client.host.Layout;
+import org.nakhoda.client.host.DataDirectoryLayout;
 import org.nakhoda.client.host.PidFile;
 import org.nakhoda.client.host.ProcessRef;
 import org.nakhoda.client.settings.SettingsFile;
@@ -38,13 +38,13 @@ class DepartureTest {
     private final ByteArrayOutputStream said = new ByteArrayOutputStream();
     private final Progress progress = new Progress(new PrintStream(said, true, StandardCharsets.UTF_8), false);
     private SpeakingServer server;
-    private Layout layout;
+    private DataDirectoryLayout layout;
     private Process master;
 
     @BeforeEach
     void start() throws Exception {
         server = new SpeakingServer(directory);
-        layout = new Layout(directory);
+        layout = new DataDirectoryLayout(directory);
         master = new ProcessBuilder("sleep", "600").start();
     }
 

@@ -27,13 +27,13 @@ import org.nakhoda.api.json.Json;
 import org.nakhoda.api.settings.FreePorts;
 import org.nakhoda.api.settings.Setting;
 import org.nakhoda.api.settings.Settings;
-import org.nakhoda.client.host.Failure;
-import org.nakhoda.client.join.AuthorityHash;
+import org.nakhoda.client.host.UserErrorException;
 import org.nakhoda.client.join.BootstrapToken;
-import org.nakhoda.client.join.Join;
-import org.nakhoda.client.join.ServerVersion;
+import org.nakhoda.client.join.CaCertHash;
+import org.nakhoda.client.join.MasterJoiner;
+import org.nakhoda.client.join.VersionCheck;
 import org.nakhoda.client.pki.ClusterPki;
-import org.nakhoda.client.settings.Machine;
+import org.nakhoda.client.settings.HostDefaults;
 import org.nakhoda.client.settings.SettingsResolver;
 import org.nakhoda.dist.cluster.Distribution;
 import org.nakhoda.dist.cluster.Start;
@@ -98,7 +98,7 @@ class JoinTest {
         assertThat(asked.client()).isEmpty();
         assertThat(Json.parse(asked.body()).path("spec"))
                 .isEqualTo(Json.parse("{\"address\":\"127.0.0.1\",\"apiPort\":7443,\"peerPort\":7444,\"raftPort\":7445,"
-                        + "\"databasePort\":7446,\"version\":\"" + ServerVersion.OURS + "\"}"));
+                        + "\"databasePort\":7446,\"version\":\"" + VersionCheck.OURS + "\"}"));
     }
 
     @Test
@@ -120,7 +120,7 @@ class JoinTest {
 
         Settings agreed = join(server.uri(), server.hash());
 
-        var machine = new Machine(false, directory, "another-name", "10.9.9.9");
+        var machine = new HostDefaults(false, directory, "another-name", "10.9.9.9");
         assertThat(new SettingsResolver(Map.of(), machine)
                         .resolve(Map.of(Setting.DATA_DIR, data.toString()), Optional.empty()))
                 .isEqualTo(agreed);
@@ -142,7 +142,7 @@ class JoinTest {
         int closed = FreePorts.on("127.0.0.1");
 
         assertThatThrownBy(() -> join(URI.create("https://127.0.0.1:" + closed), server.hash()))
-                .isInstanceOf(Failure.class)
+                .isInstanceOf(UserErrorException.class)
                 .hasMessageContaining("nothing answers at https://127.0.0.1:" + closed);
         assertThat(data).doesNotExist();
     }
@@ -161,7 +161,7 @@ class JoinTest {
             greeter.start();
 
             assertThatThrownBy(() -> join(URI.create("https://127.0.0.1:" + plain.getLocalPort()), server.hash()))
-                    .isInstanceOf(Failure.class)
+                    .isInstanceOf(UserErrorException.class)
                     .hasMessageContaining("is not an API server");
             greeter.join();
         }
@@ -169,10 +169,10 @@ class JoinTest {
 
     @Test
     void aServerOfAnotherClusterIsSentNothing() throws Exception {
-        AuthorityHash another = AuthorityHash.parse("sha256:" + "0a".repeat(32));
+        CaCertHash another = CaCertHash.parse("sha256:" + "0a".repeat(32));
 
         assertThatThrownBy(() -> join(server.uri(), another))
-                .isInstanceOf(Failure.class)
+                .isInstanceOf(UserErrorException.class)
                 .hasMessageContaining("is not of the cluster that was meant")
                 .hasMessageContaining(server.hash().toString());
         assertThat(server.asked()).isEmpty();
@@ -183,7 +183,7 @@ class JoinTest {
     void aServerIsCalledByANameThatItsCertificateStates() throws Exception {
         try (SpeakingServer elsewhere = new SpeakingServer(directory.resolve("elsewhere"), "127.0.0.2")) {
             assertThatThrownBy(() -> join(elsewhere.uri(), elsewhere.hash()))
-                    .isInstanceOf(Failure.class)
+                    .isInstanceOf(UserErrorException.class)
                     .hasMessageContaining("not for the name 127.0.0.2")
                     .hasMessageContaining("127.0.0.1");
             assertThat(elsewhere.asked()).isEmpty();
@@ -195,7 +195,7 @@ class JoinTest {
         server.says(JOIN, 401, SpeakingServer.status("the token has expired"));
 
         assertThatThrownBy(() -> join(server.uri(), server.hash()))
-                .isInstanceOf(Failure.class)
+                .isInstanceOf(UserErrorException.class)
                 .hasMessageContaining("the token has expired")
                 .hasMessageContaining("nakhoda token");
         assertThat(data.resolve("masters")).doesNotExist();
@@ -207,7 +207,7 @@ class JoinTest {
         server.says(JOIN, 403, SpeakingServer.status("masters.nakhoda.org is forbidden"));
 
         assertThatThrownBy(() -> join(server.uri(), server.hash()))
-                .isInstanceOf(Failure.class)
+                .isInstanceOf(UserErrorException.class)
                 .hasMessageContaining("does not allow to join as a master")
                 .hasMessageContaining("masters.nakhoda.org is forbidden");
     }
@@ -217,7 +217,7 @@ class JoinTest {
         server.says(JOIN, 409, SpeakingServer.status("there is a master two at 10.0.0.9 already"));
 
         assertThatThrownBy(() -> join(server.uri(), server.hash()))
-                .isInstanceOf(Failure.class)
+                .isInstanceOf(UserErrorException.class)
                 .hasMessageContaining("there is a master two at 10.0.0.9 already");
     }
 
@@ -226,9 +226,9 @@ class JoinTest {
         server.saysInstead("GET /version", 200, "{\"gitVersion\":\"v1.36.0+nakhoda-9.9.9\"}");
 
         assertThatThrownBy(() -> join(server.uri(), server.hash()))
-                .isInstanceOf(Failure.class)
+                .isInstanceOf(UserErrorException.class)
                 .hasMessageContaining("9.9.9")
-                .hasMessageContaining(ServerVersion.OURS);
+                .hasMessageContaining(VersionCheck.OURS);
         assertThat(server.askedFor()).containsExactly("GET /version");
         assertThat(server.asked().get(0).token()).isEmpty();
     }
@@ -238,16 +238,17 @@ class JoinTest {
         Files.createDirectories(data.resolve("postgres/data"));
 
         assertThatThrownBy(() -> join(server.uri(), server.hash()))
-                .isInstanceOf(Failure.class)
+                .isInstanceOf(UserErrorException.class)
                 .hasMessageContaining("there is a cluster already in " + data);
         assertThat(server.asked()).isEmpty();
     }
 
     @Test
     void aMachineThatLacksSomethingIsNotAdmitted() {
-        assertThatThrownBy(() -> new Join(settings(Map.of()), progress).run(server.uri(), TOKEN, server.hash(), () -> {
-                    throw new Failure("the port is taken");
-                }))
+        assertThatThrownBy(() -> new MasterJoiner(settings(Map.of()), progress)
+                        .run(server.uri(), TOKEN, server.hash(), () -> {
+                            throw new UserErrorException("the port is taken");
+                        }))
                 .hasMessage("the port is taken");
         assertThat(server.askedFor()).containsExactly("GET /version");
         assertThat(data).doesNotExist();
@@ -256,16 +257,16 @@ class JoinTest {
     @Test
     void anAddressThatOnlyThisMachineReachesIsNotForOthers() throws Exception {
         assertThatThrownBy(() -> join(URI.create("https://10.0.0.5:6443"), server.hash()))
-                .isInstanceOf(Failure.class)
+                .isInstanceOf(UserErrorException.class)
                 .hasMessageContaining("--node-address");
     }
 
     @Test
     void anApiServerThatListensForThisMachineOnlyIsNotForOthers() {
-        assertThatThrownBy(() -> new Join(
+        assertThatThrownBy(() -> new MasterJoiner(
                                 settings(Map.of("node-address", "10.0.0.6", "api-address", "127.0.0.1")), progress)
                         .run(server.uri(), TOKEN, server.hash(), () -> {}))
-                .isInstanceOf(Failure.class)
+                .isInstanceOf(UserErrorException.class)
                 .hasMessageContaining("--api-address");
     }
 
@@ -276,7 +277,7 @@ class JoinTest {
         server.says(JOIN, 200, admission.toString());
 
         assertThatThrownBy(() -> join(server.uri(), server.hash()))
-                .isInstanceOf(Failure.class)
+                .isInstanceOf(UserErrorException.class)
                 .hasMessageContaining("../stray");
         assertThat(directory.resolve("stray")).doesNotExist();
         assertThat(data.resolve("pki")).doesNotExist();
@@ -290,7 +291,7 @@ class JoinTest {
         assertThatThrownBy(() -> join(server.uri(), server.hash())).hasMessageContaining("lacks pki/sa.key");
 
         assertThatThrownBy(() -> new Start(settings(Map.of()), new Distribution(directory, directory), progress).run())
-                .isInstanceOf(Failure.class)
+                .isInstanceOf(UserErrorException.class)
                 .hasMessageContaining("has not finished joining");
 
         server.saysInstead(JOIN, 200, server.admission("two", Map.of()).toString());
@@ -302,7 +303,7 @@ class JoinTest {
     @Test
     void aRefusalOfASecondAttemptDoesNotMakeTheFolderStartable() throws Exception {
         server.says(JOIN, 200, "{}");
-        assertThatThrownBy(() -> join(server.uri(), server.hash())).isInstanceOf(Failure.class);
+        assertThatThrownBy(() -> join(server.uri(), server.hash())).isInstanceOf(UserErrorException.class);
         server.saysInstead(JOIN, 401, SpeakingServer.status("the token has expired"));
 
         assertThatThrownBy(() -> join(server.uri(), server.hash())).hasMessageContaining("the token has expired");
@@ -316,13 +317,13 @@ class JoinTest {
         join(server.uri(), server.hash());
         int asked = server.asked().size();
 
-        Settings again = new Join(settings(Map.of("cluster-domain", "other.local")), progress)
+        Settings again = new MasterJoiner(settings(Map.of("cluster-domain", "other.local")), progress)
                 .run(server.uri(), TOKEN, server.hash(), () -> {});
 
         assertThat(again.clusterDomain()).isEqualTo("cluster.local");
         assertThat(server.asked()).hasSize(asked);
-        assertThatThrownBy(() -> join(server.uri(), AuthorityHash.parse("0a".repeat(32))))
-                .isInstanceOf(Failure.class)
+        assertThatThrownBy(() -> join(server.uri(), CaCertHash.parse("0a".repeat(32))))
+                .isInstanceOf(UserErrorException.class)
                 .hasMessageContaining("there is a cluster already");
     }
 
@@ -335,14 +336,14 @@ class JoinTest {
             Start start = new Start(settings, new Distribution(directory, directory), progress);
 
             assertThatThrownBy(() -> start.checkHost(true))
-                    .isInstanceOf(Failure.class)
+                    .isInstanceOf(UserErrorException.class)
                     .hasMessageContaining("--peer-port");
             start.checkHost(false);
         }
     }
 
-    private Settings join(URI uri, AuthorityHash hash) throws Exception {
-        return new Join(settings(Map.of()), progress).run(uri, TOKEN, hash, () -> {});
+    private Settings join(URI uri, CaCertHash hash) throws Exception {
+        return new MasterJoiner(settings(Map.of()), progress).run(uri, TOKEN, hash, () -> {});
     }
 
     private Settings settings(Map<String, String> more) throws IOException {

@@ -13,10 +13,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.nakhoda.api.settings.FreePorts;
 import org.nakhoda.api.settings.Settings;
-import org.nakhoda.client.host.Failure;
-import org.nakhoda.client.host.Layout;
-import org.nakhoda.client.join.GroupFile;
+import org.nakhoda.client.host.DataDirectoryLayout;
+import org.nakhoda.client.host.UserErrorException;
 import org.nakhoda.client.join.MasterAddress;
+import org.nakhoda.client.join.MasterGroupFile;
 import org.nakhoda.client.settings.SettingsFile;
 
 class MastersApiTest {
@@ -36,12 +36,12 @@ class MastersApiTest {
     Path directory;
 
     private SpeakingServer server;
-    private Layout layout;
+    private DataDirectoryLayout layout;
 
     @BeforeEach
     void start() throws Exception {
         server = new SpeakingServer(directory);
-        layout = new Layout(directory);
+        layout = new DataDirectoryLayout(directory);
         ownServerAt(server.uri().getPort());
     }
 
@@ -71,7 +71,7 @@ class MastersApiTest {
         server.says("GET " + MASTERS, 200, LIST);
         ownServerAt(FreePorts.on("127.0.0.1"));
         Files.createDirectory(layout.masters());
-        GroupFile.of(layout)
+        MasterGroupFile.of(layout)
                 .write(
                         SpeakingServer.GROUP,
                         List.of(
@@ -96,7 +96,7 @@ class MastersApiTest {
         MastersApi.of(layout).list();
         ownServerAt(FreePorts.on("127.0.0.1"));
 
-        assertThat(GroupFile.of(layout).apiServers()).containsEntry("two", server.uri());
+        assertThat(MasterGroupFile.of(layout).apiServers()).containsEntry("two", server.uri());
         assertThat(layout.masters().resolve("group.properties")).content().contains("founder=true");
     }
 
@@ -119,7 +119,7 @@ class MastersApiTest {
         ownServerAt(closed);
 
         assertThatThrownBy(() -> MastersApi.of(layout).list())
-                .isInstanceOf(Failure.class)
+                .isInstanceOf(UserErrorException.class)
                 .hasMessageContaining("no master answers")
                 .hasMessageContaining("https://127.0.0.1:" + closed + ": cannot be reached");
     }
@@ -147,14 +147,14 @@ class MastersApiTest {
         server.says("DELETE " + MASTERS + "/two", 409, SpeakingServer.status("too few would be left alive"));
 
         assertThatThrownBy(() -> MastersApi.of(layout).remove("two"))
-                .isInstanceOf(Failure.class)
+                .isInstanceOf(UserErrorException.class)
                 .hasMessage("too few would be left alive");
     }
 
     @Test
     void aFolderWithoutAClusterHasNoMasters() {
-        assertThatThrownBy(() -> MastersApi.of(new Layout(directory.resolve("empty"))))
-                .isInstanceOf(Failure.class)
+        assertThatThrownBy(() -> MastersApi.of(new DataDirectoryLayout(directory.resolve("empty"))))
+                .isInstanceOf(UserErrorException.class)
                 .hasMessageContaining("nakhoda up");
     }
 

@@ -28,8 +28,8 @@ import javax.net.ssl.TrustManagerFactory;
 import org.nakhoda.api.json.Json;
 import org.nakhoda.api.settings.Settings;
 import org.nakhoda.api.x509.Pem;
-import org.nakhoda.client.join.AuthorityHash;
-import org.nakhoda.client.join.ServerVersion;
+import org.nakhoda.client.join.CaCertHash;
+import org.nakhoda.client.join.VersionCheck;
 import org.nakhoda.client.pki.ClusterPki;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -70,7 +70,7 @@ public final class SpeakingServer implements AutoCloseable {
         });
         server.createContext("/", this::answer);
         server.start();
-        says("GET /version", 200, "{\"gitVersion\":\"v1.36.0+nakhoda-" + ServerVersion.OURS + "\"}");
+        says("GET /version", 200, "{\"gitVersion\":\"v1.36.0+nakhoda-" + VersionCheck.OURS + "\"}");
     }
 
     private SSLContext context() throws Exception {
@@ -182,8 +182,8 @@ public final class SpeakingServer implements AutoCloseable {
         return folder.resolve("pki");
     }
 
-    public AuthorityHash hash() throws Exception {
-        return AuthorityHash.of(Pem.certificate(Files.readString(pki().resolve("ca.crt"))));
+    public CaCertHash hash() throws Exception {
+        return CaCertHash.of(Pem.certificate(Files.readString(pki().resolve("ca.crt"))));
     }
 
     public List<Asked> asked() {

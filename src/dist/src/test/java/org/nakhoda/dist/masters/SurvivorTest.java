@@ -9,12 +9,12 @@ import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.nakhoda.client.host.Failure;
-import org.nakhoda.client.host.Layout;
+import org.nakhoda.client.host.DataDirectoryLayout;
 import org.nakhoda.client.host.PidFile;
 import org.nakhoda.client.host.ProcessRef;
-import org.nakhoda.client.join.GroupFile;
+import org.nakhoda.client.host.UserErrorException;
 import org.nakhoda.client.join.MasterAddress;
+import org.nakhoda.client.join.MasterGroupFile;
 import org.nakhoda.dist.supervise.Supervisor;
 
 class SurvivorTest {
@@ -23,19 +23,19 @@ class SurvivorTest {
     @TempDir
     Path directory;
 
-    private Layout layout;
+    private DataDirectoryLayout layout;
 
     @BeforeEach
     void oneOfThree() throws Exception {
-        layout = new Layout(directory);
+        layout = new DataDirectoryLayout(directory);
         Files.createDirectories(layout.masters().resolve("raft").resolve(BEFORE));
         Files.writeString(layout.masters().resolve("promise"), "7");
-        GroupFile.of(layout).write(BEFORE, List.of(new MasterAddress("two", "10.0.0.2", 6443, 6444, 6445, 6446)));
+        MasterGroupFile.of(layout).write(BEFORE, List.of(new MasterAddress("two", "10.0.0.2", 6443, 6444, 6445, 6446)));
     }
 
     private void isRefused(String why) {
         assertThatThrownBy(() -> Survivor.in(layout))
-                .isInstanceOf(Failure.class)
+                .isInstanceOf(UserErrorException.class)
                 .hasMessageContaining(why);
         assertThat(layout.masters().resolve("promise")).exists();
     }
@@ -50,7 +50,7 @@ class SurvivorTest {
                 .doesNotContain(BEFORE, "two");
         assertThat(layout.masters().resolve("raft")).doesNotExist();
         assertThat(layout.masters().resolve("promise")).doesNotExist();
-        assertThat(GroupFile.of(layout).apiServers()).isEmpty();
+        assertThat(MasterGroupFile.of(layout).apiServers()).isEmpty();
     }
 
     @Test
@@ -71,8 +71,8 @@ class SurvivorTest {
 
     @Test
     void a_master_that_has_always_been_alone_has_lost_nobody() {
-        assertThatThrownBy(() -> Survivor.in(new Layout(directory.resolve("other"))))
-                .isInstanceOf(Failure.class)
+        assertThatThrownBy(() -> Survivor.in(new DataDirectoryLayout(directory.resolve("other"))))
+                .isInstanceOf(UserErrorException.class)
                 .hasMessageContaining("one of several");
     }
 }

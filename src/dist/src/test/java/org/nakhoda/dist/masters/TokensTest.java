@@ -16,7 +16,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.nakhoda.api.json.Json;
-import org.nakhoda.client.host.Failure;
+import org.nakhoda.client.host.UserErrorException;
 import org.nakhoda.client.join.BootstrapToken;
 import org.nakhoda.client.join.BootstrapToken.Joiner;
 import tools.jackson.databind.JsonNode;
@@ -121,7 +121,7 @@ class TokensTest {
         tokens.delete("aaaaaa.0123456789abcdef");
 
         assertThat(server.askedFor()).hasSize(2);
-        assertThatThrownBy(() -> tokens.delete("../x")).isInstanceOf(Failure.class);
+        assertThatThrownBy(() -> tokens.delete("../x")).isInstanceOf(UserErrorException.class);
         assertThat(server.askedFor()).hasSize(2);
     }
 
@@ -130,14 +130,14 @@ class TokensTest {
         assertThat(Tokens.lifetime("1h30m")).isEqualTo(Duration.ofMinutes(90));
         assertThat(Tokens.lifetime("2d")).isEqualTo(Duration.ofDays(2));
         for (String wrong : new String[] {"", "0", "0h", "-1h", "1 h", "soon"}) {
-            assertThatThrownBy(() -> Tokens.lifetime(wrong)).as(wrong).isInstanceOf(Failure.class);
+            assertThatThrownBy(() -> Tokens.lifetime(wrong)).as(wrong).isInstanceOf(UserErrorException.class);
         }
     }
 
     @Test
     void aTokenOfTheWrongFormIsRefusedWithoutRepeatingIt() {
         assertThatThrownBy(() -> BootstrapToken.parse("secret-in-the-wrong-form"))
-                .isInstanceOf(Failure.class)
+                .isInstanceOf(UserErrorException.class)
                 .hasMessageNotContaining("secret-in");
     }
 

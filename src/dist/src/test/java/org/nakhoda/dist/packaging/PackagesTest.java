@@ -17,8 +17,8 @@ import org.apache.commons.compress.archivers.tar.TarArchiveInputStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.nakhoda.client.host.Command;
-import org.nakhoda.client.host.Layout;
+import org.nakhoda.client.host.DataDirectoryLayout;
+import org.nakhoda.client.host.HostCommand;
 import org.nakhoda.client.host.PidFile;
 import org.nakhoda.client.host.ProcessRef;
 import org.nakhoda.dist.host.HostPackages;
@@ -58,7 +58,7 @@ class PackagesTest {
         Path home = content.toRealPath();
         Path link = Files.createSymbolicLink(folder.resolve("link"), content.resolve("nakhoda"));
 
-        Command.Result result = Command.attempt(link.toString(), "up", "--api-port", "7443");
+        HostCommand.Result result = HostCommand.attempt(link.toString(), "up", "--api-port", "7443");
 
         assertThat(result.output())
                 .startsWith(home.resolve("runtime/bin/java") + " ")
@@ -95,15 +95,16 @@ class PackagesTest {
 
     @Test
     void the_debian_package_asks_for_what_a_node_needs_of_its_machine() throws Exception {
-        assumeTrue(Command.find("dpkg-deb").isPresent(), "packages of Debian are made on Debian");
+        assumeTrue(HostCommand.find("dpkg-deb").isPresent(), "packages of Debian are made on Debian");
 
         Path made = DEBIAN.make(content, folder.resolve("work"), folder);
 
         assertThat(made).hasFileName("nakhoda_0.1.0_amd64.deb");
-        assertThat(Command.attempt("dpkg-deb", "--field", made.toString(), "Architecture", "Depends")
+        assertThat(HostCommand.attempt("dpkg-deb", "--field", made.toString(), "Architecture", "Depends")
                         .lines())
                 .containsExactly("Architecture: amd64", "Depends: libc6, " + String.join(", ", HostPackages.names()));
-        assertThat(Command.attempt("dpkg-deb", "--contents", made.toString()).lines())
+        assertThat(HostCommand.attempt("dpkg-deb", "--contents", made.toString())
+                        .lines())
                 .anyMatch(line -> line.matches("-rwxr-xr-x root/root .* ./usr/lib/nakhoda/nakhoda"))
                 .anyMatch(line -> line.matches("l.* ./usr/bin/nakhoda -> ../lib/nakhoda/nakhoda"))
                 .anyMatch(line -> line.matches("l.* ./usr/bin/kubectl-history -> ../lib/nakhoda/kubectl-history"))
@@ -124,7 +125,7 @@ class PackagesTest {
         DEBIAN.lay(content, folder.resolve("root"));
         List<String> unit = Files.readAllLines(folder.resolve("root").resolve(DebianPackage.UNIT));
 
-        Path run = new Layout(Path.of("/var/lib/nakhoda")).run();
+        Path run = new DataDirectoryLayout(Path.of("/var/lib/nakhoda")).run();
         assertThat(unit)
                 .contains(
                         "Type=forking",

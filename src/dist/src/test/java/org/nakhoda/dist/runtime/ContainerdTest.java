@@ -19,8 +19,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.nakhoda.api.settings.Setting;
 import org.nakhoda.api.settings.Settings;
-import org.nakhoda.client.host.Command;
-import org.nakhoda.client.host.Layout;
+import org.nakhoda.client.host.DataDirectoryLayout;
+import org.nakhoda.client.host.HostCommand;
 import org.nakhoda.client.settings.SettingsFile;
 
 class ContainerdTest {
@@ -28,7 +28,7 @@ class ContainerdTest {
     void everythingOfItsOwnIsUnderTheDataFolder() {
         Settings settings = settings("/data");
 
-        String config = new Containerd(new Layout(Path.of("/data"))).render(settings, false, false);
+        String config = new Containerd(new DataDirectoryLayout(Path.of("/data"))).render(settings, false, false);
 
         assertThat(config)
                 .contains("root = \"/data/containerd/root\"")
@@ -41,7 +41,7 @@ class ContainerdTest {
 
     @Test
     void aPluginThatFailedToLoadIsReportedWithItsRemedy() {
-        Containerd containerd = new Containerd(new Layout(Path.of("/data")));
+        Containerd containerd = new Containerd(new DataDirectoryLayout(Path.of("/data")));
         String healthy = "Type:          io.containerd.metadata.v1\nID:            bolt\n";
         String failed = healthy + "Error:        \n       Code:        Unknown\n       Message:     ";
 
@@ -59,7 +59,8 @@ class ContainerdTest {
 
     @Test
     void theRestartMonitorIsDisabled() {
-        String config = new Containerd(new Layout(Path.of("/data"))).render(settings("/data"), false, false);
+        String config =
+                new Containerd(new DataDirectoryLayout(Path.of("/data"))).render(settings("/data"), false, false);
 
         assertThat(config.substring(config.indexOf("disabled_plugins"), config.indexOf("[grpc]")))
                 .contains("\"io.containerd.internal.v1.restart\"", "\"io.containerd.monitor.container.v1.restart\"");
@@ -67,7 +68,7 @@ class ContainerdTest {
 
     @Test
     void aHostWithSystemdGetsItsControlGroupsFromThere() {
-        String config = new Containerd(new Layout(Path.of("/data"))).render(settings("/data"), true, true);
+        String config = new Containerd(new DataDirectoryLayout(Path.of("/data"))).render(settings("/data"), true, true);
 
         assertThat(config).contains("SystemdCgroup = true").contains("restrict_oom_score_adj = false");
     }
@@ -77,7 +78,7 @@ class ContainerdTest {
         String deep = "/tmp/" + "d".repeat(100);
 
         assertThatIOException()
-                .isThrownBy(() -> new Containerd(new Layout(Path.of(deep))).configure(settings(deep)))
+                .isThrownBy(() -> new Containerd(new DataDirectoryLayout(Path.of(deep))).configure(settings(deep)))
                 .withMessageContaining("--data-dir");
     }
 
@@ -85,7 +86,7 @@ class ContainerdTest {
     void anotherNetworkIsReadFromWhereItsDaemonsWriteIt() {
         Settings settings = SettingsFile.with(settings("/data"), Map.of(Setting.NETWORK, "none"));
 
-        String config = new Containerd(new Layout(Path.of("/data"))).render(settings, false, false);
+        String config = new Containerd(new DataDirectoryLayout(Path.of("/data"))).render(settings, false, false);
 
         assertThat(config).contains("conf_dir = \"/etc/cni/net.d\"").contains("bin_dir = \"/opt/cni/bin\"");
     }
@@ -111,7 +112,7 @@ class ContainerdTest {
 
     @Test
     void whatWasSetForRegistriesGoesWithItsSetting(@TempDir Path data) throws IOException {
-        Containerd containerd = new Containerd(new Layout(data));
+        Containerd containerd = new Containerd(new DataDirectoryLayout(data));
         Settings plain = settings(data.toString());
         Settings proxied = SettingsFile.with(plain, Map.of(Setting.REGISTRY_PROXY, "http://a:hunter2@proxy.test"));
         containerd.configure(proxied);
@@ -131,7 +132,7 @@ class ContainerdTest {
                 SettingsFile.with(settings(data.toString()), Map.of(Setting.REGISTRY_CA_FILE, file.toString()));
 
         assertThatIOException()
-                .isThrownBy(() -> new Containerd(new Layout(data)).configure(settings))
+                .isThrownBy(() -> new Containerd(new DataDirectoryLayout(data)).configure(settings))
                 .withMessageContainingAll("registry-ca-file", "no certificate");
     }
 
@@ -151,10 +152,10 @@ class ContainerdTest {
         Settings settings =
                 SettingsFile.with(settings(data.toString()), Map.of(Setting.CONTAINERD_CONFIG_DIR, dropIns.toString()));
 
-        new Containerd(new Layout(data)).configure(settings);
+        new Containerd(new DataDirectoryLayout(data)).configure(settings);
 
-        assumeTrue(Command.find("containerd").isPresent(), "containerd is not installed");
-        String dump = Command.run(
+        assumeTrue(HostCommand.find("containerd").isPresent(), "containerd is not installed");
+        String dump = HostCommand.run(
                 "containerd", "--config", data.resolve("containerd/config.toml").toString(), "config", "dump");
         assertThat(dump.replace('\'', '"'))
                 .contains("default_runtime_name = \"nvidia\"", "BinaryName = \"/usr/bin/nvidia-container-runtime\"")
@@ -174,7 +175,9 @@ class ContainerdTest {
         Settings settings =
                 SettingsFile.with(settings(data.toString()), Map.of(Setting.CONTAINERD_CONFIG_DIR, data.toString()));
 
-        assertThat(new Containerd(new Layout(data)).configurationFault(settings).orElseThrow())
+        assertThat(new Containerd(new DataDirectoryLayout(data))
+                        .configurationFault(settings)
+                        .orElseThrow())
                 .contains(file + " " + message);
     }
 
@@ -185,7 +188,7 @@ class ContainerdTest {
     @Test
     void noDataDirectoryCanEndAStringOrALineOfTheConfiguration() {
         Random random = new Random(1);
-        long lines = new Containerd(new Layout(Path.of("/data")))
+        long lines = new Containerd(new DataDirectoryLayout(Path.of("/data")))
                 .render(settings("/data"), false, false)
                 .lines()
                 .count();
@@ -194,7 +197,7 @@ class ContainerdTest {
                     .mapToObj(i -> "\"\\\n\r\t'[]=#%a".substring(i, i + 1))
                     .collect(Collectors.joining("", "/d", "d"));
 
-            String config = new Containerd(new Layout(Path.of(data))).render(settings(data), false, false);
+            String config = new Containerd(new DataDirectoryLayout(Path.of(data))).render(settings(data), false, false);
 
             assertThat(config.lines()).hasSize((int) lines);
             Matcher root = Pattern.compile("(?m)^root = \"((?:[^\"\\\\]|\\\\u\\p{XDigit}{4})*)\"$")

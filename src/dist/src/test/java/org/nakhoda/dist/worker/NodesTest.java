@@ -15,8 +15,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.nakhoda.api.json.Json;
 import org.nakhoda.api.revocation.RevocationKind;
-import org.nakhoda.client.host.Failure;
-import org.nakhoda.client.join.ApiCalls;
+import org.nakhoda.client.host.UserErrorException;
+import org.nakhoda.client.join.JoinApiClient;
 import org.nakhoda.dist.masters.SpeakingServer;
 import org.nakhoda.dist.progress.Progress;
 
@@ -36,7 +36,7 @@ class NodesTest {
     @BeforeEach
     void aMasterAndAWorker() throws Exception {
         server = new SpeakingServer(directory);
-        nodes = new Nodes(ApiCalls.asAdministrator(server.uri(), server.pki()), Set.of("m1"));
+        nodes = new Nodes(JoinApiClient.asAdministrator(server.uri(), server.pki()), Set.of("m1"));
         String w1 = node("w1", READY);
         server.says("GET /api/v1/nodes", 200, "{\"items\": [" + node("m1", READY) + "," + w1 + "]}")
                 .says("GET /api/v1/nodes/w1", 200, w1)
@@ -108,7 +108,7 @@ class NodesTest {
                 .says("POST " + WEB + "/eviction", 429, SpeakingServer.status("the budget shop/web needs 2 pods"));
 
         assertThatThrownBy(() -> new Drain(nodes, progress, Duration.ZERO).run("w1", false))
-                .isInstanceOf(Failure.class)
+                .isInstanceOf(UserErrorException.class)
                 .hasMessageContaining("shop/web: the budget shop/web needs 2 pods");
     }
 
@@ -117,7 +117,7 @@ class NodesTest {
         server.saysInstead(PODS_OF_W1, 200, pods(web(""))).says("GET " + WEB, 404, SpeakingServer.status("gone"));
 
         assertThatThrownBy(() -> nodes.drain("w1", false, progress))
-                .isInstanceOf(Failure.class)
+                .isInstanceOf(UserErrorException.class)
                 .hasMessageContaining("shop/web")
                 .hasMessageContaining("--force");
         assertThat(server.askedFor()).noneMatch(asked -> asked.startsWith("PUT"));
@@ -148,7 +148,7 @@ class NodesTest {
     @Test
     void aMasterIsNotRemovedAsIfItWereAWorker() {
         assertThatThrownBy(() -> nodes.remove("m1", true, progress))
-                .isInstanceOf(Failure.class)
+                .isInstanceOf(UserErrorException.class)
                 .hasMessageContaining("nakhoda masters remove m1");
         assertThat(server.askedFor()).isEmpty();
     }

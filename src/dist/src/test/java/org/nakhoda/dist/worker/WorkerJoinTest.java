@@ -24,11 +24,11 @@ import org.nakhoda.api.json.Json;
 import org.nakhoda.api.settings.FreePorts;
 import org.nakhoda.api.settings.Setting;
 import org.nakhoda.api.settings.Settings;
-import org.nakhoda.client.host.Failure;
-import org.nakhoda.client.join.AuthorityHash;
+import org.nakhoda.client.host.UserErrorException;
 import org.nakhoda.client.join.BootstrapToken;
-import org.nakhoda.client.join.ServerVersion;
-import org.nakhoda.client.settings.Machine;
+import org.nakhoda.client.join.CaCertHash;
+import org.nakhoda.client.join.VersionCheck;
+import org.nakhoda.client.settings.HostDefaults;
 import org.nakhoda.client.settings.SettingsResolver;
 import org.nakhoda.dist.masters.SpeakingServer;
 import org.nakhoda.dist.progress.Progress;
@@ -96,7 +96,7 @@ class WorkerJoinTest {
                 Files.readString(server.pki().resolve("kubelet-client.key")));
     }
 
-    private Settings join(AuthorityHash hash) throws Exception {
+    private Settings join(CaCertHash hash) throws Exception {
         return new WorkerJoin(settings(Map.of()), progress, () -> now).run(TOKEN, hash, () -> {});
     }
 
@@ -112,7 +112,7 @@ class WorkerJoinTest {
                 .isDirectoryContaining("glob:**/kubelet-client.key")
                 .isDirectoryContaining("glob:**/ca.crt")
                 .isDirectoryNotContaining("glob:**/ca.key");
-        var machine = new Machine(false, directory, "another-name", "10.9.9.9");
+        var machine = new HostDefaults(false, directory, "another-name", "10.9.9.9");
         assertThat(new SettingsResolver(Map.of(), machine)
                         .resolve(Map.of(Setting.DATA_DIR, data.toString()), Optional.empty()))
                 .isEqualTo(agreed);
@@ -162,8 +162,8 @@ class WorkerJoinTest {
         join(server.hash());
         assertThat(server.askedFor().subList(asked, server.asked().size())).containsExactly("GET /version");
         assertThat(agreed.worker()).isTrue();
-        assertThatThrownBy(() -> join(AuthorityHash.parse("0a".repeat(32))))
-                .isInstanceOf(Failure.class)
+        assertThatThrownBy(() -> join(CaCertHash.parse("0a".repeat(32))))
+                .isInstanceOf(UserErrorException.class)
                 .hasMessageContaining("worker of another cluster");
 
         now = now.plus(Duration.ofDays(400));
@@ -176,7 +176,7 @@ class WorkerJoinTest {
         matchKey();
         String key = Files.readString(data.resolve("pki/kubelet-client.key"));
         server.saysInstead("GET /version", 401, SpeakingServer.status("Unauthorized"))
-                .says("GET /version", 200, "{\"gitVersion\":\"v1.36.0+nakhoda-" + ServerVersion.OURS + "\"}");
+                .says("GET /version", 200, "{\"gitVersion\":\"v1.36.0+nakhoda-" + VersionCheck.OURS + "\"}");
 
         join(server.hash());
 
@@ -188,7 +188,7 @@ class WorkerJoinTest {
         now = Instant.parse("2001-01-01T00:00:00Z");
 
         assertThatThrownBy(() -> join(server.hash()))
-                .isInstanceOf(Failure.class)
+                .isInstanceOf(UserErrorException.class)
                 .hasMessageContaining("this machine's clock says 2001-01-01T00:00:00Z");
         assertThat(server.asked()).isEmpty();
     }
@@ -198,7 +198,7 @@ class WorkerJoinTest {
         now = Instant.now().plus(Duration.ofMinutes(10));
 
         assertThatThrownBy(() -> join(server.hash()))
-                .isInstanceOf(Failure.class)
+                .isInstanceOf(UserErrorException.class)
                 .hasMessageContaining("this machine's clock says")
                 .hasMessageContaining("and the cluster's");
         assertThat(server.asked()).allSatisfy(asked -> assertThat(asked.token()).isEmpty());
@@ -213,7 +213,7 @@ class WorkerJoinTest {
                         + now.minus(Duration.ofMinutes(6)).truncatedTo(ChronoUnit.SECONDS) + "\"}}");
 
         assertThatThrownBy(() -> join(server.hash()))
-                .isInstanceOf(Failure.class)
+                .isInstanceOf(UserErrorException.class)
                 .hasMessageContaining("this machine's clock says")
                 .hasMessageContaining("and the cluster's");
         assertThat(data).doesNotExist();
@@ -223,13 +223,13 @@ class WorkerJoinTest {
     void aTokenThatIsOverOrForMastersLeavesNothingBehind() {
         server.saysInstead(CLUSTER, 401, SpeakingServer.status("the bootstrap token abcdef has expired"));
         assertThatThrownBy(() -> join(server.hash()))
-                .isInstanceOf(Failure.class)
+                .isInstanceOf(UserErrorException.class)
                 .hasMessageContaining("has expired")
                 .hasMessageContaining("nakhoda token --worker");
 
         server.saysInstead(CLUSTER, 403, SpeakingServer.status("configmaps is forbidden"));
         assertThatThrownBy(() -> join(server.hash()))
-                .isInstanceOf(Failure.class)
+                .isInstanceOf(UserErrorException.class)
                 .hasMessageContaining("does not allow to join as a worker");
         assertThat(data).doesNotExist();
     }
@@ -242,7 +242,7 @@ class WorkerJoinTest {
                 "{\"status\": {\"conditions\": [{\"type\": \"Ready\", \"status\": \"True\"}]}}");
 
         assertThatThrownBy(() -> join(server.hash()))
-                .isInstanceOf(Failure.class)
+                .isInstanceOf(UserErrorException.class)
                 .hasMessageContaining("--node-name");
         assertThat(server.askedFor()).doesNotContain("POST " + REQUESTS);
     }
@@ -253,7 +253,7 @@ class WorkerJoinTest {
         String groups = "{\"status\": {\"userInfo\": {\"groups\": [\"system:bootstrappers:nakhoda:%s\"]}}}";
         server.says("GET /api/v1/nodes/w1", 200, "{}").says(review, 201, groups.formatted("workers"));
         assertThatThrownBy(() -> join(server.hash()))
-                .isInstanceOf(Failure.class)
+                .isInstanceOf(UserErrorException.class)
                 .hasMessageContaining("nakhoda token --worker --for-node w1");
 
         server.saysInstead(review, 201, groups.formatted("node:w1"));
@@ -269,7 +269,7 @@ class WorkerJoinTest {
                         + " \"message\": \"not this one\"}]}}");
 
         assertThatThrownBy(() -> join(server.hash()))
-                .isInstanceOf(Failure.class)
+                .isInstanceOf(UserErrorException.class)
                 .hasMessageContaining("csr-1 is denied: not this one");
         assertThat(data).doesNotExist();
     }
@@ -280,7 +280,7 @@ class WorkerJoinTest {
         Settings nowhere = settings(Map.of("master-url", "https://127.0.0.1:" + closed));
 
         assertThatThrownBy(() -> new WorkerJoin(nowhere, progress, () -> now).run(TOKEN, server.hash(), () -> {}))
-                .isInstanceOf(Failure.class)
+                .isInstanceOf(UserErrorException.class)
                 .hasMessageContaining("nothing answers at https://127.0.0.1:" + closed);
     }
 
@@ -290,7 +290,7 @@ class WorkerJoinTest {
         Files.writeString(data.resolve("pki/ca.key"), "of another cluster");
 
         assertThatThrownBy(() -> join(server.hash()))
-                .isInstanceOf(Failure.class)
+                .isInstanceOf(UserErrorException.class)
                 .hasMessageContaining("there is a cluster already in " + data);
         assertThat(server.asked()).isEmpty();
     }

@@ -11,7 +11,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
-import org.nakhoda.client.connect.Connection;
+import org.nakhoda.client.connect.ClientConfiguration;
 import org.nakhoda.it.clients.Client.Target;
 import org.nakhoda.it.cluster.ControlPlaneCluster;
 import org.nakhoda.it.cluster.Kubectl;
@@ -69,7 +69,7 @@ public final class RunClients {
 
     private static List<String> run(Path kubeconfig, List<Candidate> candidates, int requests)
             throws IOException, InterruptedException {
-        String pem = Connection.byKubeconfig(kubeconfig)
+        String pem = ClientConfiguration.byKubeconfig(kubeconfig)
                 .certificateAuthority()
                 .orElseThrow(() -> new IOException("KUBECONFIG needs the cluster's certificate-authority"));
         Path authority = Files.writeString(Files.createTempFile("authority", ".crt"), pem);

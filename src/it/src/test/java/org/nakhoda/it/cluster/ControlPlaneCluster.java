@@ -19,7 +19,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import org.nakhoda.api.settings.FreePorts;
-import org.nakhoda.client.connect.Connection;
+import org.nakhoda.client.connect.ClientConfiguration;
 import org.nakhoda.client.connect.HttpsControlPlane;
 import org.nakhoda.it.cluster.Shell.Result;
 
@@ -128,7 +128,7 @@ public final class ControlPlaneCluster implements AutoCloseable {
     /** For a component that runs elsewhere, with the certificate of these files. */
     public HttpsControlPlane controlPlane(String files, String component) {
         return new HttpsControlPlane(
-                Connection.byCertificate(
+                ClientConfiguration.byCertificate(
                         server(),
                         pki().resolve("ca.crt"),
                         pki().resolve(files + ".crt"),
@@ -143,7 +143,7 @@ public final class ControlPlaneCluster implements AutoCloseable {
 
     /** A client with the administrator's rights. */
     public KubernetesClient client() {
-        return Connection.byKubeconfig(kubeconfig()).open();
+        return ClientConfiguration.byKubeconfig(kubeconfig()).open();
     }
 
     /** Sends bytes as they are, with the administrator's certificate. */

@@ -18,7 +18,7 @@ import org.nakhoda.api.json.Yaml;
 import org.nakhoda.api.protobuf.ProtobufDecoder;
 import org.nakhoda.api.protobuf.ProtobufEncoder;
 import org.nakhoda.api.status.ApiException;
-import org.nakhoda.client.connect.Connection;
+import org.nakhoda.client.connect.ClientConfiguration;
 import org.nakhoda.it.cluster.Eventually;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JsonNode;
@@ -39,7 +39,7 @@ final class LiveServer implements Peer, AutoCloseable {
     private final KubernetesClient client;
 
     LiveServer(Path kubeconfig) {
-        this.client = Connection.byKubeconfig(kubeconfig).open();
+        this.client = ClientConfiguration.byKubeconfig(kubeconfig).open();
         // every claim would get the class that a new cluster has here
         ask(Question.of("", "", "", "", "DELETE", "/apis/storage.k8s.io/v1/storageclasses/standard"));
         // pods are admitted only with their service account, which controllers make, and those may not run

@@ -1,0 +1,17 @@
+package org.nakhoda.client.component;
+
+import java.util.Optional;
+import org.nakhoda.api.settings.Settings;
+import org.nakhoda.client.ControlPlane;
+
+/** The WAR around a component; an EJB module that is deployed in another application has none. */
+public interface ComponentHost {
+    /** Empty until they are resolved and the data folder is prepared: servers start EJBs before that. */
+    Optional<Settings> settings();
+
+    /** The master in this process. */
+    ControlPlane controlPlane();
+
+    /** Servers differ in what they stop first; this is run while the master still answers. */
+    void beforeStop(Runnable ending);
+}

@@ -1,0 +1,56 @@
+package org.nakhoda.client.component;
+
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import org.nakhoda.api.settings.InvalidSettingsException;
+import org.nakhoda.api.settings.Setting;
+import org.nakhoda.api.settings.Settings;
+import org.nakhoda.client.connect.ClientConfiguration;
+import org.nakhoda.client.settings.SettingsFile;
+
+/** A part of the control plane that can run apart from the API server. */
+public enum ControlPlaneComponent {
+    SCHEDULER("scheduler", Setting.SCHEDULER_KUBECONFIG),
+    CONTROLLERS("controller-manager", Setting.CONTROLLERS_KUBECONFIG);
+
+    private final String certificate;
+    private final Setting kubeconfig;
+
+    ControlPlaneComponent(String certificate, Setting kubeconfig) {
+        this.certificate = certificate;
+        this.kubeconfig = kubeconfig;
+    }
+
+    /** The base name of its files among the cluster's keys. */
+    public String certificate() {
+        return certificate;
+    }
+
+    /** As Kubernetes calls it, and its Lease. */
+    public String component() {
+        return "kube-" + certificate;
+    }
+
+    /**
+     * @return empty unless the settings have a kubeconfig for this part
+     * @throws InvalidSettingsException if that is of no use
+     */
+    public Optional<ClientConfiguration> connection(Settings settings) {
+        String file = SettingsFile.value(kubeconfig, settings);
+        if (file.isEmpty()) {
+            return Optional.empty();
+        }
+        try {
+            ClientConfiguration connection = ClientConfiguration.byKubeconfig(Path.of(file));
+            return Optional.of(settings.masterUrl().map(connection::at).orElse(connection));
+        } catch (RuntimeException e) {
+            // a parser's message would quote the file, keys and all
+            throw new InvalidSettingsException(List.of(kubeconfig.key() + ": " + file
+                    + (Files.isReadable(Path.of(file)) ? " is no kubeconfig with a current context" : " cannot be read")
+                    + "; `nakhoda kubeconfig --for " + name().toLowerCase(Locale.ROOT) + "` on a master prints one"));
+        }
+    }
+}

@@ -1,0 +1,86 @@
+package org.nakhoda.client.component;
+
+import java.time.Duration;
+import java.util.Arrays;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executor;
+import java.util.concurrent.SynchronousQueue;
+import java.util.concurrent.ThreadFactory;
+import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * A pool of threads from an application server's factory. Such a factory lists each thread, and with it the application's classes, until
+ * the thread has run to its end. A pool that is shut down while it grows drops its newest thread without starting it, which would be
+ * listed for good: closing this one lets those run, too.
+ */
+final class ManagedThreadPool implements Executor, AutoCloseable {
+    private static final Logger LOG = LoggerFactory.getLogger(ManagedThreadPool.class);
+    private static final int MOST = 200;
+    private static final Duration LINGER = Duration.ofSeconds(30);
+    private static final Duration ENDING = Duration.ofSeconds(15);
+
+    private final String name;
+    private final ThreadFactory server;
+    private final Set<Thread> made = ConcurrentHashMap.newKeySet();
+    private final ThreadPoolExecutor pool = new ThreadPoolExecutor(
+            0, MOST, LINGER.toSeconds(), TimeUnit.SECONDS, new SynchronousQueue<>(), this::newThread);
+
+    /** From then on a thread that starts does nothing: the pool has given it up, and refused its task. */
+    private volatile boolean over;
+
+    ManagedThreadPool(String name, ThreadFactory server) {
+        this.name = name;
+        this.server = server;
+    }
+
+    private Thread newThread(Runnable worker) {
+        made.removeIf(thread -> thread.getState() == Thread.State.TERMINATED);
+        Thread thread = server.newThread(() -> {
+            if (!over) {
+                worker.run();
+            }
+        });
+        thread.setName(name + "-" + thread.getId());
+        made.add(thread);
+        return thread;
+    }
+
+    @Override
+    public void execute(Runnable task) {
+        pool.execute(task);
+    }
+
+    /** @return whether it has been closed, and its tasks have ended */
+    boolean awaitEnd(Duration longest) throws InterruptedException {
+        return pool.awaitTermination(longest.toNanos(), TimeUnit.NANOSECONDS);
+    }
+
+    /** Interrupts the tasks and waits for them, for a server gives no more classes to an application that has stopped. Idempotent, for one caller at a time. */
+    @Override
+    public void close() {
+        if (pool.isShutdown()) {
+            return;
+        }
+        pool.shutdownNow();
+        try {
+            boolean ended = awaitEnd(ENDING);
+            over = true;
+            for (Thread thread : made) {
+                if (thread.getState() == Thread.State.NEW) {
+                    LOG.debug("{} was made, and is started only to end", thread.getName());
+                    thread.start();
+                } else if (!ended && thread.isAlive()) {
+                    LOG.warn("{} has not ended, at {}", thread.getName(), Arrays.toString(thread.getStackTrace()));
+                    continue;
+                }
+                thread.join(ENDING.toMillis());
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+    }
+}

@@ -9,18 +9,18 @@ import java.util.concurrent.CompletableFuture;
 import org.hibernate.HibernateException;
 import org.nakhoda.api.encryption.EncryptionConfiguration;
 import org.nakhoda.api.settings.Settings;
-import org.nakhoda.db.backup.Restoration;
-import org.nakhoda.db.masters.GroupFiles;
-import org.nakhoda.db.masters.Replica;
+import org.nakhoda.db.backup.PendingRestore;
+import org.nakhoda.db.ha.GroupFiles;
+import org.nakhoda.db.ha.Replica;
 import org.nakhoda.db.postgres.DatabaseServer;
 import org.nakhoda.db.postgres.EmbeddedPostgres;
 import org.nakhoda.db.postgres.ExternalPostgres;
 import org.nakhoda.db.postgres.PooledPostgres;
-import org.nakhoda.db.postgres.SwitchedServer;
-import org.nakhoda.db.schema.Database;
+import org.nakhoda.db.postgres.ReplaceableDatabaseServer;
+import org.nakhoda.db.schema.DatabaseCompatibilityCheck;
 import org.nakhoda.db.schema.DatabaseErrors;
+import org.nakhoda.db.schema.HibernateDatabase;
 import org.nakhoda.db.schema.SchemaMigration;
-import org.nakhoda.db.schema.Trial;
 import org.nakhoda.db.store.ClusterStore;
 import org.nakhoda.db.store.ObjectIndexer;
 import org.nakhoda.db.store.StoreException;
@@ -59,7 +59,7 @@ public final class ClusterStores {
         DatabaseServer server =
                 external.map(ClusterStores::tried).orElseGet(() -> embedded(settings.dataDir(), options));
         PostgresClusterStore store = openOver(
-                Restoration.into(server, settings.dataDir(), options.partitionWidth(), options.encryption()),
+                PendingRestore.into(server, settings.dataDir(), options.partitionWidth(), options.encryption()),
                 indexer,
                 options);
         store.with(new StoreMasters(store, place));
@@ -92,9 +92,9 @@ public final class ClusterStores {
     static PostgresClusterStore openGrouped(StoreMasters.Place place, UUID group, ObjectIndexer indexer)
             throws IOException {
         Replica replica = place.replica();
-        SwitchedServer server = new SwitchedServer(replica);
+        ReplaceableDatabaseServer server = new ReplaceableDatabaseServer(replica);
         PostgresClusterStore store =
-                new PostgresClusterStore(server, Database.of(server.dataSource()), indexer, place.options());
+                new PostgresClusterStore(server, HibernateDatabase.of(server.dataSource()), indexer, place.options());
         StoreMasters masters = new StoreMasters(store, place);
         store.with(masters);
         try {
@@ -114,7 +114,8 @@ public final class ClusterStores {
     /** @param dataDir the server's files are in {@code postgres/} below it, its log in {@code logs/} */
     public static ClusterStore openEmbedded(Path dataDir, ObjectIndexer indexer, StoreOptions options) {
         return openOver(
-                Restoration.into(embedded(dataDir, options), dataDir, options.partitionWidth(), options.encryption()),
+                PendingRestore.into(
+                        embedded(dataDir, options), dataDir, options.partitionWidth(), options.encryption()),
                 indexer,
                 options);
     }
@@ -128,7 +129,7 @@ public final class ClusterStores {
             Settings.Database database, Path dataDir, ObjectIndexer indexer, StoreOptions options) {
         DatabaseServer server = external(database, options);
         return openOver(
-                Restoration.into(server, dataDir, options.partitionWidth(), options.encryption()), indexer, options);
+                PendingRestore.into(server, dataDir, options.partitionWidth(), options.encryption()), indexer, options);
     }
 
     /** @throws StoreException if it cannot be reached, or lacks something, before anything is written to it */
@@ -137,9 +138,9 @@ public final class ClusterStores {
     }
 
     private static DatabaseServer tried(DatabaseServer server) {
-        Trial.Findings findings;
+        DatabaseCompatibilityCheck.Findings findings;
         try {
-            findings = Trial.of(server.dataSource());
+            findings = DatabaseCompatibilityCheck.of(server.dataSource());
         } catch (SQLException e) {
             throw abandon(server, null, e);
         }
@@ -160,10 +161,10 @@ public final class ClusterStores {
     static PostgresClusterStore openOver(DatabaseServer server, ObjectIndexer indexer, StoreOptions options) {
         PostgresClusterStore store = null;
         try {
-            SwitchedServer switched = new SwitchedServer(server);
+            ReplaceableDatabaseServer switched = new ReplaceableDatabaseServer(server);
             // beside the migration, on a thread that inherits the caller's class loader
-            CompletableFuture<Database> booting = CompletableFuture.supplyAsync(
-                    () -> Database.of(switched.dataSource()), boot -> new Thread(boot, "store-boot").start());
+            CompletableFuture<HibernateDatabase> booting = CompletableFuture.supplyAsync(
+                    () -> HibernateDatabase.of(switched.dataSource()), boot -> new Thread(boot, "store-boot").start());
             SchemaMigration.run(server.dataSource());
             store = new PostgresClusterStore(switched, booting.join(), indexer, options);
             store.leadAlone(holder());

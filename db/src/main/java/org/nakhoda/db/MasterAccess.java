@@ -1,10 +1,10 @@
 package org.nakhoda.db;
 
-import org.nakhoda.db.masters.Masters;
+import org.nakhoda.db.ha.MasterAdministration;
 
 /** What the store asks of the masters that it is one of. */
 interface MasterAccess extends AutoCloseable {
-    Masters masters();
+    MasterAdministration masters();
 
     void awaitCurrent();
 

@@ -18,42 +18,42 @@ import org.nakhoda.api.meta.ResourceKey;
 import org.nakhoda.api.meta.Revision;
 import org.nakhoda.db.backup.BackupSource;
 import org.nakhoda.db.encryption.MasterKeys;
-import org.nakhoda.db.history.Compactor;
+import org.nakhoda.db.ha.DaemonThreadFactory;
+import org.nakhoda.db.ha.MasterAdministration;
+import org.nakhoda.db.ha.RoleSwitchableStore;
 import org.nakhoda.db.history.EventPartitions;
 import org.nakhoda.db.history.EventReader;
+import org.nakhoda.db.history.HistoryCompactor;
+import org.nakhoda.db.history.HistoryReaderPool;
 import org.nakhoda.db.history.ObjectRange;
-import org.nakhoda.db.history.PastReaders;
 import org.nakhoda.db.history.RangeHash;
-import org.nakhoda.db.history.ReplayedHistory;
+import org.nakhoda.db.history.StandbyHistory;
 import org.nakhoda.db.history.StateLoader;
-import org.nakhoda.db.masters.Daemons;
-import org.nakhoda.db.masters.Masters;
-import org.nakhoda.db.masters.SwitchedStore;
 import org.nakhoda.db.memory.ClusterState;
-import org.nakhoda.db.postgres.SwitchedServer;
-import org.nakhoda.db.schema.Database;
+import org.nakhoda.db.postgres.ReplaceableDatabaseServer;
+import org.nakhoda.db.schema.HibernateDatabase;
 import org.nakhoda.db.schema.SchemaMigration;
 import org.nakhoda.db.store.ClusterStore;
 import org.nakhoda.db.store.CommitObserver;
 import org.nakhoda.db.store.CompactedException;
-import org.nakhoda.db.store.KeyStatus;
-import org.nakhoda.db.store.Listing;
-import org.nakhoda.db.store.LogFsyncs;
+import org.nakhoda.db.store.DatabaseRollback;
+import org.nakhoda.db.store.EncryptionKeyStatus;
+import org.nakhoda.db.store.HistoryReader;
+import org.nakhoda.db.store.ListResult;
 import org.nakhoda.db.store.ObjectIndexer;
-import org.nakhoda.db.store.Outcome;
-import org.nakhoda.db.store.Past;
-import org.nakhoda.db.store.Rollback;
-import org.nakhoda.db.store.StoreFigures;
+import org.nakhoda.db.store.StoreStats;
 import org.nakhoda.db.store.StoreUsage;
 import org.nakhoda.db.store.StoredObject;
+import org.nakhoda.db.store.WalFsyncCount;
 import org.nakhoda.db.store.WatchStream;
 import org.nakhoda.db.store.Write;
-import org.nakhoda.db.watch.Feed;
-import org.nakhoda.db.writer.Capacity;
+import org.nakhoda.db.store.WriteOutcome;
+import org.nakhoda.db.watch.WatchCache;
+import org.nakhoda.db.writer.CapacityGuard;
 import org.nakhoda.db.writer.DatabaseReconciler;
-import org.nakhoda.db.writer.Journal;
+import org.nakhoda.db.writer.GroupCommitWriter;
 import org.nakhoda.db.writer.LeadershipRow;
-import org.nakhoda.db.writer.Writer;
+import org.nakhoda.db.writer.WriterConnection;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -61,31 +61,31 @@ import org.slf4j.LoggerFactory;
  * The parts, put together: memory and its watchers stay, a writer comes and goes with leadership. While another master leads,
  * the masters' group writes to memory what has been committed there.
  */
-final class PostgresClusterStore implements ClusterStore, SwitchedStore {
+final class PostgresClusterStore implements ClusterStore, RoleSwitchableStore {
     private static final Logger LOG = LoggerFactory.getLogger(PostgresClusterStore.class);
     private static final int HISTORY_THREADS = 2;
 
-    private final SwitchedServer server;
-    private final Database database;
+    private final ReplaceableDatabaseServer server;
+    private final HibernateDatabase database;
     private final ObjectIndexer indexer;
     private final StoreOptions options;
     private final EventReader reader;
-    private final ReplayedHistory replayed;
-    private final Feed feed;
+    private final StandbyHistory replayed;
+    private final WatchCache feed;
     private final List<CommitObserver> observers = new CopyOnWriteArrayList<>();
     private final ExecutorService history =
-            Executors.newFixedThreadPool(HISTORY_THREADS, Daemons.named("store-history"));
-    private final ExecutorService probes = Executors.newCachedThreadPool(Daemons.named("store-probe"));
-    private final FsyncQuestion fsyncs;
+            Executors.newFixedThreadPool(HISTORY_THREADS, DaemonThreadFactory.named("store-history"));
+    private final ExecutorService probes = Executors.newCachedThreadPool(DaemonThreadFactory.named("store-probe"));
+    private final FsyncCountQuery fsyncs;
     private final DatabaseProbe probe;
     private final MasterKeys keys;
-    private final RecentLists recentLists;
-    private final PastReaders pastReaders;
+    private final ListSnapshotCache recentLists;
+    private final HistoryReaderPool pastReaders;
     private final RollbackReporter rollbacks = new RollbackReporter();
     private final AtomicBoolean closed = new AtomicBoolean();
 
     /** With which this store would begin to lead: a session costs more than what it is for. */
-    private final AtomicReference<Journal> prepared = new AtomicReference<>();
+    private final AtomicReference<WriterConnection> prepared = new AtomicReference<>();
 
     /** Set while there may be revisions that are not here; told when they have been passed over. */
     private final AtomicReference<Runnable> leap = new AtomicReference<>();
@@ -94,23 +94,24 @@ final class PostgresClusterStore implements ClusterStore, SwitchedStore {
     private volatile boolean migrated;
 
     /** Null before it leads for the first time; a deposed one stays, and refuses. */
-    private volatile Writer writer;
+    private volatile GroupCommitWriter writer;
 
     /** Set while there are others, or may be. */
     private volatile Optional<MasterAccess> masters = Optional.empty();
 
     /** Knows nothing yet, and takes no writes: {@link #lead} or the masters' group is to follow. */
-    PostgresClusterStore(SwitchedServer server, Database database, ObjectIndexer indexer, StoreOptions options) {
+    PostgresClusterStore(
+            ReplaceableDatabaseServer server, HibernateDatabase database, ObjectIndexer indexer, StoreOptions options) {
         this.server = server;
         this.database = database;
         this.indexer = indexer;
         this.options = options;
         this.reader = new EventReader(database, indexer, options.encryption());
-        this.replayed = new ReplayedHistory(reader, server.dataSource());
+        this.replayed = new StandbyHistory(reader, server.dataSource());
         this.keys = new MasterKeys(options.encryption().configuration());
         this.probe = new DatabaseProbe(server, probes, options.probeDeadline(), this::leads);
-        this.fsyncs = new FsyncQuestion(server.dataSource(), probes);
-        this.feed = new Feed(
+        this.fsyncs = new FsyncCountQuery(server.dataSource(), probes);
+        this.feed = new WatchCache(
                 ClusterState.of(Revision.NONE, List.of()),
                 Revision.NONE,
                 replayed,
@@ -118,8 +119,8 @@ final class PostgresClusterStore implements ClusterStore, SwitchedStore {
                 options.ringEvents(),
                 options.ringBytes(),
                 options.watchBuffer());
-        this.recentLists = new RecentLists(feed);
-        this.pastReaders = new PastReaders(server.dataSource(), indexer, options.encryption());
+        this.recentLists = new ListSnapshotCache(feed);
+        this.pastReaders = new HistoryReaderPool(server.dataSource(), indexer, options.encryption());
     }
 
     void with(MasterAccess access) {
@@ -132,11 +133,11 @@ final class PostgresClusterStore implements ClusterStore, SwitchedStore {
 
     @Override
     public void followerDiverged(String follower, Revision revision) {
-        Optional.ofNullable(writer).ifPresent(Writer::skipAhead);
-        rollbacks.report(Rollback.diverged("master " + follower, revision));
+        Optional.ofNullable(writer).ifPresent(GroupCommitWriter::skipAhead);
+        rollbacks.report(DatabaseRollback.diverged("master " + follower, revision));
     }
 
-    SwitchedServer server() {
+    ReplaceableDatabaseServer server() {
         return server;
     }
 
@@ -177,11 +178,11 @@ final class PostgresClusterStore implements ClusterStore, SwitchedStore {
 
     /** How an epoch begins; tells which. */
     private interface Beginning {
-        long in(Journal journal) throws SQLException;
+        long in(WriterConnection journal) throws SQLException;
     }
 
-    private Journal newJournal() {
-        return new Journal(
+    private WriterConnection newJournal() {
+        return new WriterConnection(
                 server,
                 database,
                 reader,
@@ -193,7 +194,7 @@ final class PostgresClusterStore implements ClusterStore, SwitchedStore {
 
     private void lead(String holder, Beginning beginning) throws SQLException {
         long begin = System.nanoTime();
-        Journal journal = Optional.ofNullable(prepared.getAndSet(null)).orElseGet(this::newJournal);
+        WriterConnection journal = Optional.ofNullable(prepared.getAndSet(null)).orElseGet(this::newJournal);
         try {
             journal.connect();
             long connected = System.nanoTime();
@@ -204,7 +205,7 @@ final class PostgresClusterStore implements ClusterStore, SwitchedStore {
                     journal, feed, epoch, () -> new StateLoader(indexer, options.encryption()), rollbacks::report);
             reconciler.atTakeover();
             journal.prepareFor(feed.state().revision().next());
-            Writer next = new Writer(
+            GroupCommitWriter next = new GroupCommitWriter(
                     feed,
                     journal,
                     reconciler,
@@ -212,7 +213,7 @@ final class PostgresClusterStore implements ClusterStore, SwitchedStore {
                     holder,
                     options.batchMax(),
                     options.queueMax(),
-                    new Capacity(server::directory, options.objectBytes()),
+                    new CapacityGuard(server::directory, options.objectBytes()),
                     this::committed);
             writer = next;
             next.start();
@@ -233,12 +234,12 @@ final class PostgresClusterStore implements ClusterStore, SwitchedStore {
 
     @Override
     public void warmUp() throws SQLException {
-        Journal journal = newJournal();
+        WriterConnection journal = newJournal();
         try {
             journal.reconnect();
             journal.warmUp(feed.state());
             migrated = SchemaMigration.upToDate(server.dataSource());
-            Journal old = prepared.getAndSet(journal);
+            WriterConnection old = prepared.getAndSet(journal);
             if (old != null) {
                 old.close();
             }
@@ -249,7 +250,7 @@ final class PostgresClusterStore implements ClusterStore, SwitchedStore {
     }
 
     private void dropPrepared() {
-        Journal journal = prepared.getAndSet(null);
+        WriterConnection journal = prepared.getAndSet(null);
         if (journal != null) {
             journal.close();
         }
@@ -277,16 +278,16 @@ final class PostgresClusterStore implements ClusterStore, SwitchedStore {
 
     @Override
     public void depose() {
-        Optional.ofNullable(writer).ifPresent(Writer::depose);
+        Optional.ofNullable(writer).ifPresent(GroupCommitWriter::depose);
     }
 
     @Override
     public void settle() {
-        Optional.ofNullable(writer).ifPresent(Writer::close);
+        Optional.ofNullable(writer).ifPresent(GroupCommitWriter::close);
     }
 
     @Override
-    public Feed feed() {
+    public WatchCache feed() {
         return feed;
     }
 
@@ -296,7 +297,7 @@ final class PostgresClusterStore implements ClusterStore, SwitchedStore {
     }
 
     @Override
-    public KeyStatus keyStatus() {
+    public EncryptionKeyStatus keyStatus() {
         return keys.status();
     }
 
@@ -316,7 +317,7 @@ final class PostgresClusterStore implements ClusterStore, SwitchedStore {
     }
 
     @Override
-    public Optional<Masters> masters() {
+    public Optional<MasterAdministration> masters() {
         return masters.map(MasterAccess::masters);
     }
 
@@ -331,20 +332,22 @@ final class PostgresClusterStore implements ClusterStore, SwitchedStore {
     }
 
     @Override
-    public Listing list(GroupResource resource, String namespace) {
+    public ListResult list(GroupResource resource, String namespace) {
         ClusterState state = feed.state();
-        return new Listing(state.revision(), state.list(resource, namespace));
+        return new ListResult(state.revision(), state.list(resource, namespace));
     }
 
     @Override
-    public Optional<Listing> listAt(GroupResource resource, String namespace, Revision revision) {
-        return recentLists.at(resource, revision).map(state -> new Listing(revision, state.list(resource, namespace)));
+    public Optional<ListResult> listAt(GroupResource resource, String namespace, Revision revision) {
+        return recentLists
+                .at(resource, revision)
+                .map(state -> new ListResult(revision, state.list(resource, namespace)));
     }
 
     @Override
-    public CompletableFuture<Outcome> commit(Write write) {
-        Writer current = writer;
-        return current == null ? Writer.refusal() : current.submit(write);
+    public CompletableFuture<WriteOutcome> commit(Write write) {
+        GroupCommitWriter current = writer;
+        return current == null ? GroupCommitWriter.refusal() : current.submit(write);
     }
 
     @Override
@@ -353,7 +356,7 @@ final class PostgresClusterStore implements ClusterStore, SwitchedStore {
     }
 
     @Override
-    public Past past() {
+    public HistoryReader past() {
         return pastReaders.open(feed.state());
     }
 
@@ -365,23 +368,24 @@ final class PostgresClusterStore implements ClusterStore, SwitchedStore {
 
     @Override
     public Optional<Long> epoch() {
-        Writer current = writer;
+        GroupCommitWriter current = writer;
         return current == null ? Optional.empty() : current.epoch();
     }
 
     @Override
-    public StoreFigures figures() {
-        Writer current = writer;
-        return new StoreFigures(
+    public StoreStats figures() {
+        GroupCommitWriter current = writer;
+        return new StoreStats(
                 current == null ? 0 : current.waiting(), feed.state().sizes());
     }
 
     @Override
     public StoreUsage usage() {
-        Optional<Writer> leading =
+        Optional<GroupCommitWriter> leading =
                 Optional.ofNullable(writer).filter(current -> current.epoch().isPresent());
-        Capacity.Usage capacity = leading.map(Writer::usage).orElse(Capacity.Usage.NONE);
-        Compactor.Usage kept = leading.map(Writer::historyUsage).orElse(Compactor.Usage.NONE);
+        CapacityGuard.Usage capacity = leading.map(GroupCommitWriter::usage).orElse(CapacityGuard.Usage.NONE);
+        HistoryCompactor.Usage kept =
+                leading.map(GroupCommitWriter::historyUsage).orElse(HistoryCompactor.Usage.NONE);
         return new StoreUsage(
                 capacity.objectBytes(),
                 options.objectBytes(),
@@ -396,7 +400,7 @@ final class PostgresClusterStore implements ClusterStore, SwitchedStore {
     }
 
     @Override
-    public Optional<LogFsyncs> logFsyncs() {
+    public Optional<WalFsyncCount> logFsyncs() {
         return fsyncs.ask();
     }
 
@@ -411,7 +415,7 @@ final class PostgresClusterStore implements ClusterStore, SwitchedStore {
 
     @Override
     public Optional<String> probe() {
-        Writer current = writer;
+        GroupCommitWriter current = writer;
         if (current == null || masters.isPresent() && current.epoch().isEmpty()) {
             probe.release();
             // what a follower's readers see does not depend on its database

@@ -17,28 +17,28 @@ import org.nakhoda.api.revocation.CertificateId;
 import org.nakhoda.api.revocation.Revocation;
 import org.nakhoda.api.revocation.RevocationKind;
 import org.nakhoda.api.settings.Settings;
+import org.nakhoda.db.ha.Consensus;
+import org.nakhoda.db.ha.ForwardedRequestHandler;
+import org.nakhoda.db.ha.ForwardingResult;
+import org.nakhoda.db.ha.GroupFiles;
+import org.nakhoda.db.ha.MasterAdministration;
+import org.nakhoda.db.ha.MasterAdministration.Happening;
+import org.nakhoda.db.ha.MasterGroup;
+import org.nakhoda.db.ha.MasterStatus;
+import org.nakhoda.db.ha.MastersException;
+import org.nakhoda.db.ha.MastersException.Reason;
+import org.nakhoda.db.ha.Member;
+import org.nakhoda.db.ha.PostgresReplica;
+import org.nakhoda.db.ha.Replica;
+import org.nakhoda.db.ha.SharedDatabase;
 import org.nakhoda.db.identity.MasterIdentity;
-import org.nakhoda.db.masters.Consensus;
-import org.nakhoda.db.masters.Delegate;
-import org.nakhoda.db.masters.Delegated;
-import org.nakhoda.db.masters.GroupFiles;
-import org.nakhoda.db.masters.MasterGroup;
-import org.nakhoda.db.masters.MasterStatus;
-import org.nakhoda.db.masters.Masters;
-import org.nakhoda.db.masters.Masters.Happening;
-import org.nakhoda.db.masters.MastersException;
-import org.nakhoda.db.masters.MastersException.Reason;
-import org.nakhoda.db.masters.Member;
-import org.nakhoda.db.masters.PostgresReplica;
-import org.nakhoda.db.masters.Replica;
-import org.nakhoda.db.masters.SharedDatabase;
 import org.nakhoda.db.postgres.DatabaseServer;
 import org.nakhoda.db.postgres.ReplicaSettings;
 import org.nakhoda.db.postgres.ReplicatedPostgres;
 import org.nakhoda.db.raft.ElectionWarmUp;
 import org.nakhoda.db.raft.RaftTls;
 import org.nakhoda.db.raft.RatisConsensus;
-import org.nakhoda.db.store.Rollback;
+import org.nakhoda.db.store.DatabaseRollback;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -62,14 +62,14 @@ final class StoreMasters implements MasterAccess {
     private final Place place;
     private final GroupFiles files;
     private final Member self;
-    private final List<Consumer<Masters.Happening>> observers = new CopyOnWriteArrayList<>();
+    private final List<Consumer<MasterAdministration.Happening>> observers = new CopyOnWriteArrayList<>();
     private final Object lock = new Object();
 
     @GuardedBy("lock")
     private boolean closed;
 
     /** Null while nobody does what other masters send here. */
-    private volatile Delegate delegate;
+    private volatile ForwardedRequestHandler delegate;
 
     private volatile MasterGroup group;
 
@@ -111,8 +111,9 @@ final class StoreMasters implements MasterAccess {
         store.rollbacks().listen(this::report);
     }
 
-    private void report(Rollback rollback) {
-        Masters.Happening happening = new Masters.Happening(rollback.reason(), rollback.message(), self.name(), true);
+    private void report(DatabaseRollback rollback) {
+        MasterAdministration.Happening happening =
+                new MasterAdministration.Happening(rollback.reason(), rollback.message(), self.name(), true);
         MasterGroup grouped = group;
         if (grouped == null) {
             observers.forEach(observer -> observer.accept(happening));
@@ -184,7 +185,7 @@ final class StoreMasters implements MasterAccess {
     }
 
     @Override
-    public Masters masters() {
+    public MasterAdministration masters() {
         MasterGroup grouped = group;
         return grouped == null ? new Alone() : grouped.masters();
     }
@@ -255,7 +256,7 @@ final class StoreMasters implements MasterAccess {
     }
 
     /** As people see a master that is alone. */
-    private final class Alone implements Masters {
+    private final class Alone implements MasterAdministration {
         @Override
         public Member self() {
             return self;
@@ -304,13 +305,13 @@ final class StoreMasters implements MasterAccess {
         }
 
         @Override
-        public void perform(Delegate what) {
+        public void perform(ForwardedRequestHandler what) {
             delegate = what;
         }
 
         @Override
-        public Delegated delegate(Member member, byte[] work, BooleanSupplier wanted) {
-            return new Delegated.NotTaken("there is no other master");
+        public ForwardingResult delegate(Member member, byte[] work, BooleanSupplier wanted) {
+            return new ForwardingResult.NotTaken("there is no other master");
         }
 
         @Override

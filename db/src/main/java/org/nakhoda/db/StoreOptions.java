@@ -2,8 +2,8 @@ package org.nakhoda.db;
 
 import java.time.Duration;
 import org.nakhoda.api.encryption.EncryptionConfiguration;
-import org.nakhoda.db.encryption.Encryption;
-import org.nakhoda.db.history.Retention;
+import org.nakhoda.db.encryption.DocumentEncryption;
+import org.nakhoda.db.history.HistoryRetention;
 
 /**
  * How a store is dimensioned. The defaults serve a cluster of some hundred nodes; tests make things small.
@@ -31,13 +31,13 @@ public record StoreOptions(
         long ringBytes,
         int watchBuffer,
         long objectBytes,
-        Retention retention,
+        HistoryRetention retention,
         long partitionWidth,
         Duration socketTimeout,
         Duration probeDeadline,
         Duration patience,
         Duration comparing,
-        Encryption encryption) {
+        DocumentEncryption encryption) {
 
     public static StoreOptions defaults() {
         return new StoreOptions(
@@ -47,13 +47,13 @@ public record StoreOptions(
                 64L << 20,
                 10_000,
                 Runtime.getRuntime().maxMemory() / 2,
-                new Retention(Duration.ofDays(7), 100_000, 2L << 30),
+                new HistoryRetention(Duration.ofDays(7), 100_000, 2L << 30),
                 50_000,
                 Duration.ofSeconds(30),
                 Duration.ofSeconds(3),
                 Duration.ofMillis(650),
                 Duration.ofSeconds(20),
-                Encryption.NONE);
+                DocumentEncryption.NONE);
     }
 
     public StoreOptions withRing(int events, long bytes) {
@@ -108,14 +108,14 @@ public record StoreOptions(
     }
 
     public StoreOptions withHistory(Duration age, long events, long newPartitionWidth) {
-        return withHistory(new Retention(age, events, retention.bytes()), newPartitionWidth);
+        return withHistory(new HistoryRetention(age, events, retention.bytes()), newPartitionWidth);
     }
 
     public StoreOptions withHistoryUpTo(Duration age, long bytes) {
-        return withHistory(new Retention(age, retention.events(), bytes), partitionWidth);
+        return withHistory(new HistoryRetention(age, retention.events(), bytes), partitionWidth);
     }
 
-    private StoreOptions withHistory(Retention newRetention, long newPartitionWidth) {
+    private StoreOptions withHistory(HistoryRetention newRetention, long newPartitionWidth) {
         return new StoreOptions(
                 batchMax,
                 queueMax,
@@ -164,6 +164,6 @@ public record StoreOptions(
                 probeDeadline,
                 patience,
                 comparing,
-                new Encryption(configuration));
+                new DocumentEncryption(configuration));
     }
 }

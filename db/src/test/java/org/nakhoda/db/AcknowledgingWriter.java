@@ -7,8 +7,8 @@ import static org.nakhoda.db.Samples.update;
 import java.io.IOException;
 import java.nio.file.Path;
 import org.nakhoda.db.store.ClusterStore;
-import org.nakhoda.db.store.Outcome;
 import org.nakhoda.db.store.StoredObject;
+import org.nakhoda.db.store.WriteOutcome;
 
 /**
  * A process to be killed: it creates and updates objects from several threads, and prints each acknowledged write as
@@ -38,8 +38,8 @@ final class AcknowledgingWriter {
         }
     }
 
-    private static StoredObject acknowledged(Outcome outcome) {
-        StoredObject object = ((Outcome.Committed) outcome).object();
+    private static StoredObject acknowledged(WriteOutcome outcome) {
+        StoredObject object = ((WriteOutcome.Committed) outcome).object();
         say(object.key().name() + " " + object.revision() + " " + Samples.data(object));
         return object;
     }

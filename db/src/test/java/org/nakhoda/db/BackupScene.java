@@ -34,15 +34,15 @@ import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.Timeout;
 import org.nakhoda.api.backup.BackupException;
 import org.nakhoda.api.meta.ResourceKey;
-import org.nakhoda.db.backup.Restoration;
+import org.nakhoda.db.backup.PendingRestore;
 import org.nakhoda.db.postgres.DatabaseServer;
 import org.nakhoda.db.postgres.EmbeddedPostgres;
 import org.nakhoda.db.postgres.NewDatabase;
 import org.nakhoda.db.store.ClusterStore;
-import org.nakhoda.db.store.Outcome;
 import org.nakhoda.db.store.StoreException;
 import org.nakhoda.db.store.StoredObject;
 import org.nakhoda.db.store.Write;
+import org.nakhoda.db.store.WriteOutcome;
 
 /** A store that is lost, and a data folder in which a backup waits for its next start. */
 @Timeout(value = 90, unit = TimeUnit.SECONDS)
@@ -88,14 +88,14 @@ abstract class BackupScene {
 
     ClusterStore open(StoreOptions options) {
         DatabaseServer shared =
-                Restoration.into(TestServers.shared(server), data, options.partitionWidth(), options.encryption());
+                PendingRestore.into(TestServers.shared(server), data, options.partitionWidth(), options.encryption());
         ClusterStore fresh = ClusterStores.openOver(shared, Samples.INDEXER, options);
         opened.add(fresh);
         return fresh;
     }
 
     StoredObject committed(Write write) {
-        return ((Outcome.Committed) store.commit(write).join()).object();
+        return ((WriteOutcome.Committed) store.commit(write).join()).object();
     }
 
     byte[] backup() throws IOException {
@@ -162,7 +162,7 @@ abstract class BackupScene {
     }
 
     void fill(int writes) {
-        List<CompletableFuture<Outcome>> all = new ArrayList<>();
+        List<CompletableFuture<WriteOutcome>> all = new ArrayList<>();
         for (int i = 0; i < writes; i++) {
             ResourceKey key = key(PODS, "fill", "p" + store.revision() + "-" + i);
             all.add(store.commit(create(key, "")));

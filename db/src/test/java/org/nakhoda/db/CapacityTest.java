@@ -20,10 +20,10 @@ import org.nakhoda.api.backup.WriteOrigin;
 import org.nakhoda.db.postgres.EmbeddedPostgres;
 import org.nakhoda.db.postgres.NewDatabase;
 import org.nakhoda.db.store.ClusterStore;
-import org.nakhoda.db.store.Outcome;
 import org.nakhoda.db.store.StoreException;
 import org.nakhoda.db.store.StoredObject;
 import org.nakhoda.db.store.Write;
+import org.nakhoda.db.store.WriteOutcome;
 
 /** A store that is short of disk or memory rejects growth, accepts what frees room, and recovers by itself. */
 @Timeout(120)
@@ -32,7 +32,7 @@ class CapacityTest {
     private ClusterStore store;
 
     private StoredObject committed(Write write) {
-        return ((Outcome.Committed) store.commit(write).join()).object();
+        return ((WriteOutcome.Committed) store.commit(write).join()).object();
     }
 
     private void assertFull(Write write, String... words) {
@@ -74,7 +74,7 @@ class CapacityTest {
 
         assertFull(create(key("b"), "one"), "disk", "Free space", "history-size");
         assertFull(update(object, "two"), "disk");
-        assertThat(store.commit(create(key("a"), "again")).join()).isInstanceOf(Outcome.AlreadyExists.class);
+        assertThat(store.commit(create(key("a"), "again")).join()).isInstanceOf(WriteOutcome.AlreadyExists.class);
         object = committed(change(object, "renewed", Write.Priority.ESSENTIAL));
         committed(delete(committed(change(object, "marked", Write.Priority.DELETION))));
         assertThat(store.probe()).isEmpty();

@@ -34,17 +34,17 @@ import org.nakhoda.api.meta.ResourceKey;
 import org.nakhoda.api.meta.Revision;
 import org.nakhoda.db.postgres.DatabaseServer;
 import org.nakhoda.db.schema.CurrentObject;
-import org.nakhoda.db.schema.Database;
 import org.nakhoda.db.schema.Event;
+import org.nakhoda.db.schema.HibernateDatabase;
 import org.nakhoda.db.store.ClusterStore;
 import org.nakhoda.db.store.CompactedException;
-import org.nakhoda.db.store.Listing;
-import org.nakhoda.db.store.Outcome;
+import org.nakhoda.db.store.ListResult;
 import org.nakhoda.db.store.StoreEvent;
 import org.nakhoda.db.store.StoreException;
 import org.nakhoda.db.store.StoredObject;
 import org.nakhoda.db.store.WatchStream;
 import org.nakhoda.db.store.Write;
+import org.nakhoda.db.store.WriteOutcome;
 
 /** What every store promises, whichever PostgreSQL stands behind it. */
 @Timeout(value = 60, unit = TimeUnit.SECONDS)
@@ -77,7 +77,7 @@ abstract class ClusterStoreContract {
     }
 
     private StoredObject committed(Write write) {
-        return ((Outcome.Committed) store.commit(write).join()).object();
+        return ((WriteOutcome.Committed) store.commit(write).join()).object();
     }
 
     @Test
@@ -99,9 +99,9 @@ abstract class ClusterStoreContract {
     void aKeyThatIsTakenIsNotCreatedAgain() {
         StoredObject first = committed(create(key("a"), "one"));
 
-        Outcome second = store.commit(create(key("a"), "two")).join();
+        WriteOutcome second = store.commit(create(key("a"), "two")).join();
 
-        assertThat(second).isEqualTo(new Outcome.AlreadyExists(first));
+        assertThat(second).isEqualTo(new WriteOutcome.AlreadyExists(first));
         assertThat(store.revision()).isEqualTo(first.revision());
     }
 
@@ -110,8 +110,8 @@ abstract class ClusterStoreContract {
         StoredObject old = committed(create(key("a"), "one"));
         StoredObject current = committed(update(old, "two"));
 
-        assertThat(store.commit(update(old, "three")).join()).isEqualTo(new Outcome.Conflict(current));
-        assertThat(store.commit(delete(old)).join()).isEqualTo(new Outcome.Conflict(current));
+        assertThat(store.commit(update(old, "three")).join()).isEqualTo(new WriteOutcome.Conflict(current));
+        assertThat(store.commit(delete(old)).join()).isEqualTo(new WriteOutcome.Conflict(current));
         assertThat(data(store.get(key("a")).orElseThrow())).isEqualTo("two");
     }
 
@@ -121,9 +121,9 @@ abstract class ClusterStoreContract {
         Revision any = new Revision(7);
 
         assertThat(store.commit(new Write.Update(key, any, document(key, "x"))).join())
-                .isEqualTo(new Outcome.NotFound());
+                .isEqualTo(new WriteOutcome.NotFound());
         assertThat(store.commit(new Write.Delete(key, any, document(key, "x"))).join())
-                .isEqualTo(new Outcome.NotFound());
+                .isEqualTo(new WriteOutcome.NotFound());
     }
 
     @Test
@@ -189,7 +189,7 @@ abstract class ClusterStoreContract {
     void aListIsContinuedAsItWas() {
         StoredObject a = committed(create(key("a"), "1"));
         StoredObject b = committed(create(key("b"), "1"));
-        Listing first = store.list(CONFIG_MAPS, "default");
+        ListResult first = store.list(CONFIG_MAPS, "default");
 
         committed(create(key("aa"), "1"));
         committed(update(a, "2"));
@@ -239,7 +239,7 @@ abstract class ClusterStoreContract {
         for (int done = 0; done < times; ) {
             StoredObject current = store.get(key("counter")).orElseThrow();
             String more = Integer.toString(Integer.parseInt(data(current)) + 1);
-            if (store.commit(update(current, more)).join() instanceof Outcome.Committed) {
+            if (store.commit(update(current, more)).join() instanceof WriteOutcome.Committed) {
                 done++;
             } else {
                 lost++;
@@ -250,7 +250,7 @@ abstract class ClusterStoreContract {
 
     @Test
     void revisionsAreGivenInTheOrderOfSubmissionAndWritesOfOneBatchChain() {
-        List<CompletableFuture<Outcome>> outcomes = new ArrayList<>();
+        List<CompletableFuture<WriteOutcome>> outcomes = new ArrayList<>();
         for (int i = 0; i < 500; i++) {
             outcomes.add(store.commit(create(key("a" + i), "x")));
             outcomes.add(store.commit(create(key("a" + i), "again")));
@@ -258,13 +258,13 @@ abstract class ClusterStoreContract {
 
         Revision last = Revision.NONE;
         for (int i = 0; i < outcomes.size(); i++) {
-            Outcome outcome = outcomes.get(i).join();
+            WriteOutcome outcome = outcomes.get(i).join();
             if (i % 2 == 0) {
-                StoredObject object = ((Outcome.Committed) outcome).object();
+                StoredObject object = ((WriteOutcome.Committed) outcome).object();
                 assertThat(object.revision()).isGreaterThan(last);
                 last = object.revision();
             } else {
-                assertThat(outcome).isInstanceOf(Outcome.AlreadyExists.class);
+                assertThat(outcome).isInstanceOf(WriteOutcome.AlreadyExists.class);
             }
         }
         assertThat(store.list(CONFIG_MAPS, "").objects()).hasSize(500);
@@ -272,8 +272,8 @@ abstract class ClusterStoreContract {
 
     @Test
     void whatTheDatabaseRefusesHarmsNoOtherWriteOfItsBatch() {
-        List<CompletableFuture<Outcome>> good = new ArrayList<>();
-        CompletableFuture<Outcome> bad = null;
+        List<CompletableFuture<WriteOutcome>> good = new ArrayList<>();
+        CompletableFuture<WriteOutcome> bad = null;
         for (int i = 0; i < 50; i++) {
             good.add(store.commit(create(key("good" + i), "x")));
             if (i == 25) {
@@ -281,7 +281,7 @@ abstract class ClusterStoreContract {
             }
         }
 
-        assertThat(good).allSatisfy(future -> assertThat(future.join()).isInstanceOf(Outcome.Committed.class));
+        assertThat(good).allSatisfy(future -> assertThat(future.join()).isInstanceOf(WriteOutcome.Committed.class));
         assertThatThrownBy(bad::join).satisfies(e -> assertReason(e, StoreException.Reason.UNAVAILABLE));
         assertThat(store.list(CONFIG_MAPS, "").objects()).hasSize(50);
     }
@@ -469,7 +469,7 @@ abstract class ClusterStoreContract {
         assertThat(second.get(key("a")).map(Samples::data)).contains("1");
         assertThat(second.commit(update(second.get(key("a")).orElseThrow(), "3"))
                         .join())
-                .isInstanceOf(Outcome.Committed.class);
+                .isInstanceOf(WriteOutcome.Committed.class);
     }
 
     @Test
@@ -482,7 +482,7 @@ abstract class ClusterStoreContract {
 
         Eventually.holds(() -> {
             StoredObject current = store.get(key("a")).orElseThrow();
-            return store.commit(update(current, "2")).join() instanceof Outcome.Committed;
+            return store.commit(update(current, "2")).join() instanceof WriteOutcome.Committed;
         });
 
         Revision acknowledged = store.revision();
@@ -501,7 +501,7 @@ abstract class ClusterStoreContract {
         Collector watcher = new Collector(store, CONFIG_MAPS, before.revision());
 
         line.severNextAnswer();
-        CompletableFuture<Outcome> unknown = store.commit(update(before, "2"));
+        CompletableFuture<WriteOutcome> unknown = store.commit(update(before, "2"));
 
         assertThatThrownBy(unknown::join).satisfies(e -> assertReason(e, StoreException.Reason.UNKNOWN_OUTCOME));
         Eventually.holds(() -> data(store.get(key("a")).orElseThrow()).equals("2"));
@@ -550,7 +550,7 @@ abstract class ClusterStoreContract {
         StoredObject first = committed(create(key("a"), "1"));
         StoredObject second = committed(update(first, "2"));
 
-        try (Database database = Database.of(server().dataSource());
+        try (HibernateDatabase database = HibernateDatabase.of(server().dataSource());
                 StatelessSession session = database.open()) {
             CurrentObject row = session.createSelectionQuery("from CurrentObject", CurrentObject.class)
                     .getSingleResult();
@@ -583,7 +583,7 @@ abstract class ClusterStoreContract {
         }
     }
 
-    private static List<String> names(Listing listing) {
+    private static List<String> names(ListResult listing) {
         return listing.objects().stream()
                 .map(object -> object.key().namespace() + "/" + object.key().name())
                 .toList();

@@ -35,10 +35,10 @@ import org.nakhoda.api.meta.Revision;
 import org.nakhoda.db.postgres.EmbeddedPostgres;
 import org.nakhoda.db.postgres.NewDatabase;
 import org.nakhoda.db.store.ClusterStore;
-import org.nakhoda.db.store.Outcome;
 import org.nakhoda.db.store.StoreEvent;
 import org.nakhoda.db.store.StoreException;
 import org.nakhoda.db.store.StoredObject;
+import org.nakhoda.db.store.WriteOutcome;
 
 /** What is left after a process was killed without warning. */
 @Order(1)
@@ -196,12 +196,12 @@ class CrashTest {
             Map<String, StoredObject> acknowledged,
             ConcurrentLinkedQueue<Long> revisions) {
         try {
-            Outcome outcome = store.get(key(name))
+            WriteOutcome outcome = store.get(key(name))
                     .map(current ->
                             store.commit(update(current, Integer.toString(Integer.parseInt(data(current)) + 1))))
                     .orElseGet(() -> store.commit(create(key(name), "0")))
                     .join();
-            if (outcome instanceof Outcome.Committed committed) {
+            if (outcome instanceof WriteOutcome.Committed committed) {
                 acknowledged.put(name, committed.object());
                 revisions.add(committed.object().revision().value());
             }

@@ -19,12 +19,12 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.nakhoda.db.ha.MasterAdministration.Happening;
+import org.nakhoda.db.ha.MasterStatus;
 import org.nakhoda.db.history.ObjectRange;
-import org.nakhoda.db.masters.MasterStatus;
-import org.nakhoda.db.masters.Masters.Happening;
-import org.nakhoda.db.store.Outcome;
 import org.nakhoda.db.store.StoredObject;
 import org.nakhoda.db.store.Write;
+import org.nakhoda.db.store.WriteOutcome;
 
 /** What is on a master's disk is not what was written: it is noticed, said, and made good from the others. */
 @Order(1)
@@ -135,7 +135,7 @@ class DamagedDatabaseTest {
     }
 
     private static StoredObject committed(PostgresClusterStore store, Write write) {
-        return ((Outcome.Committed) store.commit(write).join()).object();
+        return ((WriteOutcome.Committed) store.commit(write).join()).object();
     }
 
     /** It has been said, all is well again, and what is on the disks is the same. */

@@ -22,17 +22,17 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.nakhoda.api.meta.Revision;
-import org.nakhoda.db.masters.MasterStatus;
-import org.nakhoda.db.masters.Masters.Happening;
+import org.nakhoda.db.ha.MasterAdministration.Happening;
+import org.nakhoda.db.ha.MasterStatus;
 import org.nakhoda.db.postgres.ExternalPostgres;
 import org.nakhoda.db.store.ClusterStore;
 import org.nakhoda.db.store.CompactedException;
 import org.nakhoda.db.store.Document;
-import org.nakhoda.db.store.Outcome;
 import org.nakhoda.db.store.StoreEvent;
 import org.nakhoda.db.store.StoredObject;
 import org.nakhoda.db.store.WatchStream;
 import org.nakhoda.db.store.Write;
+import org.nakhoda.db.store.WriteOutcome;
 
 /** An external database fails over to an asynchronous standby that lacks acknowledged changes. */
 @Tag("long")
@@ -262,7 +262,7 @@ class DatabaseFailoverTest {
     }
 
     private static StoredObject committed(ClusterStore store, Write write) {
-        return ((Outcome.Committed) store.commit(write).join()).object();
+        return ((WriteOutcome.Committed) store.commit(write).join()).object();
     }
 
     private static Revision createEventually(ClusterStore store, String name) throws Exception {

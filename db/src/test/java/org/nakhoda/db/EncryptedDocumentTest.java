@@ -17,7 +17,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.nakhoda.api.encryption.EncryptionException;
 import org.nakhoda.api.json.Json;
-import org.nakhoda.db.encryption.Encryption;
+import org.nakhoda.db.encryption.DocumentEncryption;
 
 /** The stored form of one document. */
 class EncryptedDocumentTest {
@@ -33,7 +33,7 @@ class EncryptedDocumentTest {
     })
     void whatAnotherImplementationEncryptedOpens(String provider, String message) {
         String stored = "\"enc:v1:" + provider + ":k:902bde22be1f7b8f:" + message + "\"";
-        Encryption encryption = new Encryption(secrets(provider(provider, "k")));
+        DocumentEncryption encryption = new DocumentEncryption(secrets(provider(provider, "k")));
 
         assertThat(encryption.decrypt(secret("a"), stored.getBytes(StandardCharsets.UTF_8)))
                 .isEqualTo(JSON);
@@ -42,7 +42,7 @@ class EncryptedDocumentTest {
     @ParameterizedTest
     @ValueSource(strings = {"aescbc", "aesgcm", "secretbox"})
     void itIsAnotherJsonStringEachTimeWhateverTheKeyIsCalled(String provider) {
-        Encryption encryption = new Encryption(secrets(provider(provider, "k: \"\\ü")));
+        DocumentEncryption encryption = new DocumentEncryption(secrets(provider(provider, "k: \"\\ü")));
 
         byte[] stored = encryption.encrypt(secret("a"), JSON);
 
@@ -54,7 +54,7 @@ class EncryptedDocumentTest {
     @ParameterizedTest
     @ValueSource(strings = {"aesgcm", "secretbox"})
     void oneThatIsChangedOrCutOffAnywhereIsRefused(String provider) {
-        Encryption encryption = new Encryption(secrets(provider(provider, "k")));
+        DocumentEncryption encryption = new DocumentEncryption(secrets(provider(provider, "k")));
         byte[] stored = encryption.encrypt(secret("a"), JSON);
 
         // base64 ends with bits that say nothing
@@ -72,7 +72,7 @@ class EncryptedDocumentTest {
 
     @Test
     void aesgcmDoesNotOpenUnderAnotherName() {
-        Encryption encryption = new Encryption(secrets(NEW));
+        DocumentEncryption encryption = new DocumentEncryption(secrets(NEW));
         byte[] stored = encryption.encrypt(secret("a"), JSON);
 
         assertThatThrownBy(() -> encryption.decrypt(secret("b"), stored)).hasMessageContaining("secrets/default/b");
@@ -80,7 +80,7 @@ class EncryptedDocumentTest {
 
     @Test
     void whatIsNotEncryptedIsNotEvenCopied() {
-        assertThat(Encryption.NONE.encrypt(secret("a"), JSON)).isSameAs(JSON);
-        assertThat(new Encryption(secrets(NEW)).encrypt(key("a"), JSON)).isSameAs(JSON);
+        assertThat(DocumentEncryption.NONE.encrypt(secret("a"), JSON)).isSameAs(JSON);
+        assertThat(new DocumentEncryption(secrets(NEW)).encrypt(key("a"), JSON)).isSameAs(JSON);
     }
 }

@@ -22,16 +22,16 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.nakhoda.api.encryption.EncryptionConfiguration;
 import org.nakhoda.api.encryption.EncryptionException;
-import org.nakhoda.db.encryption.Encryption;
+import org.nakhoda.db.encryption.DocumentEncryption;
 import org.nakhoda.db.encryption.MasterKeys;
-import org.nakhoda.db.encryption.Rewriting;
-import org.nakhoda.db.masters.MasterStatus;
-import org.nakhoda.db.store.KeyUse;
-import org.nakhoda.db.store.Outcome;
-import org.nakhoda.db.store.Past;
-import org.nakhoda.db.store.PastWrite;
+import org.nakhoda.db.encryption.ReencryptionTask;
+import org.nakhoda.db.ha.MasterStatus;
+import org.nakhoda.db.store.EncryptionKeyUsage;
+import org.nakhoda.db.store.HistoryEntry;
+import org.nakhoda.db.store.HistoryFilter;
+import org.nakhoda.db.store.HistoryReader;
 import org.nakhoda.db.store.StoredObject;
-import org.nakhoda.db.store.WriteFilter;
+import org.nakhoda.db.store.WriteOutcome;
 
 /** Masters whose encryption configurations differ, as they do while keys are rotated. One story, for masters are slow to start. */
 @Order(2)
@@ -73,21 +73,21 @@ class EncryptingMastersTest {
     }
 
     private void aFollowerReadsThePastFromItsOwnDatabase() {
-        StoredObject first = ((Outcome.Committed) masters.get("m1")
+        StoredObject first = ((WriteOutcome.Committed) masters.get("m1")
                         .commit(create(secret("gone"), "past treasure"))
                         .join())
                 .object();
         masters.get("m1").commit(Samples.delete(first)).join();
         masters.get("m2").awaitCurrent();
 
-        try (Past past = masters.get("m2").past()) {
+        try (HistoryReader past = masters.get("m2").past()) {
             assertThat(past.listAt(first.key().resource(), "", "", first.revision())
                             .orElseThrow()
                             .objects())
                     .extracting(Samples::data)
                     .containsExactly("treasure", "past treasure");
-            List<PastWrite> last = past.writes(
-                    new WriteFilter.Of(first.key()),
+            List<HistoryEntry> last = past.writes(
+                    new HistoryFilter.Of(first.key()),
                     first.revision(),
                     past.newest().next(),
                     9);
@@ -110,7 +110,8 @@ class EncryptingMastersTest {
     private void rewriteAtFirst(EncryptionConfiguration configuration) throws SQLException {
         PostgresClusterStore leader = masters.get("m1");
         long epoch = leader.epoch().orElseThrow();
-        Rewriting rewriting = new Rewriting(new Encryption(configuration), new MasterKeys(configuration));
+        ReencryptionTask rewriting =
+                new ReencryptionTask(new DocumentEncryption(configuration), new MasterKeys(configuration));
         try (Connection connection = leader.server().dataSource().getConnection()) {
             rewriting.begin(connection, epoch);
             while (rewriting.pause().isPresent()) {
@@ -141,7 +142,7 @@ class EncryptingMastersTest {
     private void electedAllTheSameItHandsOver() throws Exception {
         PostgresClusterStore leader = masters.get("m2");
         long epoch = leader.epoch().orElseThrow();
-        leader.keys().learn(KeyUse.NONE);
+        leader.keys().learn(EncryptionKeyUsage.NONE);
         Eventually.holds(() ->
                 status("m3").trouble().isEmpty() && status("m3").lagBytes().isPresent());
 
@@ -150,7 +151,7 @@ class EncryptingMastersTest {
         Eventually.holds(() ->
                 masters.leading().flatMap(name -> masters.get(name).epoch()).orElse(0L) > epoch);
         assertThat(masters.leading().orElseThrow()).isNotEqualTo("m3");
-        assertThat(masters.leader().commit(create(secret("b"), "")).join()).isInstanceOf(Outcome.Committed.class);
+        assertThat(masters.leader().commit(create(secret("b"), "")).join()).isInstanceOf(WriteOutcome.Committed.class);
     }
 
     private MasterStatus status(String name) {

@@ -26,13 +26,13 @@ import org.nakhoda.api.encryption.EncryptionConfiguration;
 import org.nakhoda.api.encryption.EncryptionException;
 import org.nakhoda.api.encryption.KeyId;
 import org.nakhoda.api.meta.Revision;
-import org.nakhoda.db.encryption.Encryption;
+import org.nakhoda.db.encryption.DocumentEncryption;
 import org.nakhoda.db.encryption.MasterKeys;
-import org.nakhoda.db.encryption.Rewriting;
+import org.nakhoda.db.encryption.ReencryptionTask;
 import org.nakhoda.db.history.RangeHash;
-import org.nakhoda.db.store.Outcome;
 import org.nakhoda.db.store.StoreEvent;
 import org.nakhoda.db.store.StoredObject;
+import org.nakhoda.db.store.WriteOutcome;
 
 /** What the tables and the backups of one master hold under an encryption configuration, and after it changes. */
 class EncryptionAtRestTest extends BackupScene {
@@ -127,7 +127,7 @@ class EncryptionAtRestTest extends BackupScene {
                     .hasNoCause()
                     .hasMessageContaining("the aescbc key \"old\"");
         }
-        assertThat(store.commit(create(secret("b"), "")).join()).isInstanceOf(Outcome.Committed.class);
+        assertThat(store.commit(create(secret("b"), "")).join()).isInstanceOf(WriteOutcome.Committed.class);
     }
 
     @Test
@@ -136,7 +136,8 @@ class EncryptionAtRestTest extends BackupScene {
         committed(create(secret("a"), "treasure"));
         long epoch = store.epoch().orElseThrow();
         store.close();
-        Rewriting rewriting = new Rewriting(new Encryption(secrets(NEW, OLD)), new MasterKeys(secrets(NEW, OLD)));
+        ReencryptionTask rewriting =
+                new ReencryptionTask(new DocumentEncryption(secrets(NEW, OLD)), new MasterKeys(secrets(NEW, OLD)));
         try (Connection connection = server.dataSource().getConnection()) {
             rewriting.begin(connection, epoch);
             rewriting.step(connection, epoch, store.revision());
@@ -214,7 +215,7 @@ class EncryptionAtRestTest extends BackupScene {
             long epoch = store.epoch().orElseThrow();
             store.close();
             EncryptionConfiguration next = secrets(NEW, kms.provider());
-            Rewriting rewriting = new Rewriting(new Encryption(next), new MasterKeys(next));
+            ReencryptionTask rewriting = new ReencryptionTask(new DocumentEncryption(next), new MasterKeys(next));
             rewriting.begin(connection, epoch);
             kms.keys = List.of("ring:two");
 

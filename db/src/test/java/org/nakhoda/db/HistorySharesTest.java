@@ -26,8 +26,8 @@ import org.nakhoda.api.meta.GroupResource;
 import org.nakhoda.api.meta.ResourceKey;
 import org.nakhoda.api.meta.Revision;
 import org.nakhoda.db.store.CompactedException;
-import org.nakhoda.db.store.Listing;
-import org.nakhoda.db.store.Past;
+import org.nakhoda.db.store.HistoryReader;
+import org.nakhoda.db.store.ListResult;
 import org.nakhoda.db.store.StoredObject;
 
 /** A namespace that writes much shortens its own history, and the history stays within its size. */
@@ -71,7 +71,7 @@ class HistorySharesTest extends BackupScene {
 
     private void assertOnlyTheLoudHavePaid() {
         List<Revision> kept = new ArrayList<>();
-        try (Past past = store.past()) {
+        try (HistoryReader past = store.past()) {
             quietStates.forEach((revision, objects) -> assertSame(
                     past.listAt(CONFIG_MAPS, "quiet", "", revision)
                             .orElseThrow()
@@ -142,7 +142,7 @@ class HistorySharesTest extends BackupScene {
     @Test
     void a_list_of_the_past_is_read_in_key_order_beyond_one_step_and_stops_when_asked() {
         fill(5200);
-        Listing then = store.list(PODS, "");
+        ListResult then = store.list(PODS, "");
         then.objects().stream()
                 .skip(100)
                 .map(object -> store.commit(delete(object)))
@@ -150,7 +150,7 @@ class HistorySharesTest extends BackupScene {
                 .forEach(CompletableFuture::join);
         List<StoredObject> some = new ArrayList<>();
 
-        try (Past past = store.past()) {
+        try (HistoryReader past = store.past()) {
             assertSame(past.listAt(PODS, "", "", then.revision()).orElseThrow().objects(), then.objects());
             past.scanAt(
                     PODS,

@@ -29,21 +29,21 @@ import org.nakhoda.api.backup.WriteOrigin;
 import org.nakhoda.api.meta.ResourceKey;
 import org.nakhoda.api.meta.Revision;
 import org.nakhoda.db.backup.BackupSource;
-import org.nakhoda.db.encryption.Encryption;
-import org.nakhoda.db.history.PastReaders;
+import org.nakhoda.db.encryption.DocumentEncryption;
+import org.nakhoda.db.history.HistoryReaderPool;
 import org.nakhoda.db.memory.ClusterState;
-import org.nakhoda.db.store.Listing;
-import org.nakhoda.db.store.Past;
-import org.nakhoda.db.store.PastWrite;
+import org.nakhoda.db.store.HistoryEntry;
+import org.nakhoda.db.store.HistoryFilter;
+import org.nakhoda.db.store.HistoryReader;
+import org.nakhoda.db.store.ListResult;
 import org.nakhoda.db.store.StoredObject;
 import org.nakhoda.db.store.Write;
-import org.nakhoda.db.store.WriteFilter;
 
 /** How much history is kept, that it says who wrote, and that both outlast upgrades and backups. */
 class KeptHistoryTest extends BackupScene {
     private static final WriteOrigin JANE = new WriteOrigin("jäne \"j\"", "kubectl", -7, false);
     private static final WriteOrigin BEAT = new WriteOrigin("node", "agent", WriteOrigin.NO_PARENT, true);
-    private static final WriteFilter ALL = new WriteFilter.Within("", Set.of());
+    private static final HistoryFilter ALL = new HistoryFilter.Within("", Set.of());
 
     /** What the releases before this one write into the history, of an object {@code a} at a revision. */
     private static final String EARLIER_WRITE = """
@@ -77,15 +77,15 @@ class KeptHistoryTest extends BackupScene {
         return committed(new Write.Update(object.key(), object.revision(), document(object.key(), data), origin));
     }
 
-    private List<PastWrite> writes(WriteFilter filter) {
-        try (Past past = store.past()) {
+    private List<HistoryEntry> writes(HistoryFilter filter) {
+        try (HistoryReader past = store.past()) {
             return past.writes(filter, Revision.NONE, past.newest().next(), 100);
         }
     }
 
     private Optional<List<StoredObject>> at(Revision revision) {
-        try (Past past = store.past()) {
-            return past.listAt(CONFIG_MAPS, "", "", revision).map(Listing::objects);
+        try (HistoryReader past = store.past()) {
+            return past.listAt(CONFIG_MAPS, "", "", revision).map(ListResult::objects);
         }
     }
 
@@ -110,11 +110,12 @@ class KeptHistoryTest extends BackupScene {
 
         // a follower that is upgraded before its leader reads what there is
         ClusterState seen = ClusterState.of(new Revision(2), List.of());
-        try (Past past = new PastReaders(server.dataSource(), Samples.INDEXER, Encryption.NONE).open(seen)) {
+        try (HistoryReader past =
+                new HistoryReaderPool(server.dataSource(), Samples.INDEXER, DocumentEncryption.NONE).open(seen)) {
             assertThat(past.writes(ALL, Revision.NONE, new Revision(3), 9)).hasSize(2);
         }
         ByteArrayOutputStream early = new ByteArrayOutputStream();
-        BackupSource.write(seen, server.dataSource(), Encryption.NONE, "test", Instant.now(), early);
+        BackupSource.write(seen, server.dataSource(), DocumentEncryption.NONE, "test", Instant.now(), early);
         assertThat(early.toString(StandardCharsets.UTF_8)).contains("\"two\"").doesNotContain("\"user\"");
 
         // when this release leads, then an earlier one, then this again
@@ -126,7 +127,7 @@ class KeptHistoryTest extends BackupScene {
 
         // then
         assertThat(writes(ALL))
-                .extracting(PastWrite::origin)
+                .extracting(HistoryEntry::origin)
                 .containsExactly(WriteOrigin.UNKNOWN, JANE, WriteOrigin.UNKNOWN, WriteOrigin.UNKNOWN);
         assertThat(at(new Revision(1)).orElseThrow()).extracting(Samples::data).containsExactly("one");
         assertThat(number("select count(*) from pg_indexes where tablename = 'event_0'"))
@@ -148,10 +149,10 @@ class KeptHistoryTest extends BackupScene {
             seen.put(store.revision(), everything(store));
         }
 
-        try (Past past = store.past()) {
+        try (HistoryReader past = store.past()) {
             seen.forEach((revision, objects) -> assertSame(
                     past.listAt(CONFIG_MAPS, "", "", revision).orElseThrow().objects(), objects));
-            for (PastWrite write : past.writes(ALL, new Revision(12), new Revision(20), 9)) {
+            for (HistoryEntry write : past.writes(ALL, new Revision(12), new Revision(20), 9)) {
                 assertThat(past.revisionAt(write.time())).contains(write.revision());
             }
         }
@@ -161,21 +162,21 @@ class KeptHistoryTest extends BackupScene {
     void a_restored_cluster_has_its_history_with_who_wrote_also_from_a_backup_of_a_restored_one() throws Exception {
         StoredObject first = committed(create(key("a"), "one"));
         StoredObject beat = change(change(first, "two", JANE), "three", BEAT);
-        List<PastWrite> written = writes(new WriteFilter.Of(key("a")));
+        List<HistoryEntry> written = writes(new HistoryFilter.Of(key("a")));
         StoredObject mistake = committed(update(beat, "mistake"));
 
         destroyAndPlace(compressed(backup()), beat.revision().toString());
         store = open(OPTIONS);
-        assertThat(writes(new WriteFilter.Of(key("a")))).isEqualTo(written);
+        assertThat(writes(new HistoryFilter.Of(key("a")))).isEqualTo(written);
         StoredObject later = change(beat, "four", JANE);
         destroyAndPlace(compressed(backup()), "");
         store = open(OPTIONS);
 
-        assertThat(writes(new WriteFilter.Of(key("a"))))
-                .extracting(PastWrite::origin)
+        assertThat(writes(new HistoryFilter.Of(key("a"))))
+                .extracting(HistoryEntry::origin)
                 .containsExactly(JANE, BEAT, JANE, WriteOrigin.UNKNOWN);
         assertThat(writes(ALL)).hasSize(3);
-        assertThat(writes(new WriteFilter.Family(Set.of(), Set.of(JANE.parent()))))
+        assertThat(writes(new HistoryFilter.Family(Set.of(), Set.of(JANE.parent()))))
                 .hasSize(2);
         assertSame(at(first.revision()).orElseThrow(), List.of(first));
         assertSame(at(later.revision()).orElseThrow(), List.of(later));
@@ -202,7 +203,7 @@ class KeptHistoryTest extends BackupScene {
         // A run of the compactor ends after 100 ms, and on a busy machine the next run has to finish the work.
         Eventually.holds(() -> number(size) <= limit);
         assertThat(number(size)).isBetween(limit / 2, limit);
-        try (Past past = store.past()) {
+        try (HistoryReader past = store.past()) {
             assertThat(past.listAt(PODS, "", "", first)).isEmpty();
             assertThat(past.listAt(PODS, "", "", new Revision(1200))).isPresent();
         }
@@ -223,7 +224,7 @@ class KeptHistoryTest extends BackupScene {
 
         assertThat(number("select min(revision) from nakhoda.event")).isEqualTo(100);
         assertThat(at(new Revision(changed.value() - 1))).isEmpty();
-        try (Past past = store.past()) {
+        try (HistoryReader past = store.past()) {
             assertThat(past.revisionAt(past.begin().orElseThrow())).contains(changed);
         }
         assertThat(at(changed)).isPresent();

@@ -12,9 +12,9 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.nakhoda.db.peer.PeerException;
-import org.nakhoda.db.peer.Question;
+import org.nakhoda.db.peer.PeerRequest;
 import org.nakhoda.db.store.ClusterStore;
-import org.nakhoda.db.store.Outcome;
+import org.nakhoda.db.store.WriteOutcome;
 
 /** A leader that is robbed of its writer or its database while it leads in Raft sees for itself, and takes over again. */
 @Timeout(120)
@@ -44,7 +44,7 @@ class LeaderThatLosesItsDatabaseTest {
     }
 
     private static void acknowledged(ClusterStore store, String name) {
-        assertThat(store.commit(create(key(name), "1")).join()).isInstanceOf(Outcome.Committed.class);
+        assertThat(store.commit(create(key(name), "1")).join()).isInstanceOf(WriteOutcome.Committed.class);
     }
 
     private void leadsAgainInTheSameTerm() throws Exception {
@@ -63,7 +63,7 @@ class LeaderThatLosesItsDatabaseTest {
 
     @Test
     void whoseDatabaseIsFencedInItsOwnTerm() throws Exception {
-        assertThat(masters.ask("m2", Question.of("fence").with("term", term))
+        assertThat(masters.ask("m2", PeerRequest.of("fence").with("term", term))
                         .path("counts")
                         .asBoolean())
                 .isTrue();
@@ -73,7 +73,7 @@ class LeaderThatLosesItsDatabaseTest {
 
     @Test
     void andOneThatIsInNoRosterCannotRobIt() throws Exception {
-        assertThatThrownBy(() -> masters.ask("stranger", Question.of("fence").with("term", term + 100)))
+        assertThatThrownBy(() -> masters.ask("stranger", PeerRequest.of("fence").with("term", term + 100)))
                 .isInstanceOf(PeerException.class)
                 .hasMessage("stranger is no member of this group");
 

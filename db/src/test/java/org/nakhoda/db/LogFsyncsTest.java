@@ -19,8 +19,8 @@ import org.nakhoda.db.postgres.EmbeddedPostgres;
 import org.nakhoda.db.postgres.ExternalPostgres;
 import org.nakhoda.db.postgres.NewDatabase;
 import org.nakhoda.db.store.ClusterStore;
-import org.nakhoda.db.store.LogFsyncs;
-import org.nakhoda.db.store.Outcome;
+import org.nakhoda.db.store.WalFsyncCount;
+import org.nakhoda.db.store.WriteOutcome;
 
 /** What the database says of its fsyncs, and what becomes of the question when it says nothing. */
 @Timeout(value = 300, unit = TimeUnit.SECONDS)
@@ -44,11 +44,11 @@ class LogFsyncsTest {
     void eachCommitIsAnFsyncAtLeastAndTakesTime() throws Exception {
         DatabaseServer server = embedded(Duration.ofSeconds(30));
         try (ClusterStore store = ClusterStores.openOver(server, Samples.INDEXER, StoreOptions.defaults())) {
-            LogFsyncs before = told(store, any -> true);
+            WalFsyncCount before = told(store, any -> true);
 
             write(store, "a");
 
-            LogFsyncs after = told(store, now -> now.count() >= before.count() + WRITES);
+            WalFsyncCount after = told(store, now -> now.count() >= before.count() + WRITES);
             assertThat(after.took().orElseThrow()).isGreaterThan(before.took().orElseThrow());
         }
     }
@@ -61,11 +61,11 @@ class LogFsyncsTest {
             Eventually.is(
                     () -> assertThat(masters.leader().masters().orElseThrow().status())
                             .allMatch(status -> status.synchronous()));
-            LogFsyncs before = told(follower, any -> true);
+            WalFsyncCount before = told(follower, any -> true);
 
             write(masters.leader(), "a");
 
-            LogFsyncs after = told(follower, now -> now.count() >= before.count() + WRITES);
+            WalFsyncCount after = told(follower, now -> now.count() >= before.count() + WRITES);
             assertThat(after.took().orElseThrow()).isGreaterThan(before.took().orElseThrow());
         }
     }
@@ -76,9 +76,9 @@ class LogFsyncsTest {
         try (Postgres15 postgres = Postgres15.start()) {
             DatabaseServer server = new ExternalPostgres(postgres.database(), Duration.ofSeconds(30));
             try (ClusterStore store = ClusterStores.openOver(server, Samples.INDEXER, StoreOptions.defaults())) {
-                LogFsyncs before = told(store, any -> true);
+                WalFsyncCount before = told(store, any -> true);
                 write(store, "a");
-                LogFsyncs after = told(store, now -> now.count() >= before.count() + WRITES);
+                WalFsyncCount after = told(store, now -> now.count() >= before.count() + WRITES);
                 assertThat(after.took()).as("zero would be a wrong answer").isEmpty();
 
                 TestServers.execute(server, "alter system set track_wal_io_timing = on");
@@ -119,8 +119,8 @@ class LogFsyncsTest {
     }
 
     /** The first answer that is what is waited for. One that comes too late on a busy machine is asked for again. */
-    private static LogFsyncs told(ClusterStore store, Predicate<LogFsyncs> awaited) throws Exception {
-        AtomicReference<LogFsyncs> answer = new AtomicReference<>();
+    private static WalFsyncCount told(ClusterStore store, Predicate<WalFsyncCount> awaited) throws Exception {
+        AtomicReference<WalFsyncCount> answer = new AtomicReference<>();
         Eventually.holds(() -> {
             store.logFsyncs().filter(awaited).ifPresent(answer::set);
             return answer.get() != null;
@@ -131,7 +131,7 @@ class LogFsyncsTest {
     /** One after the other: none shares a transaction, or its fsync, with another. */
     private static void write(ClusterStore store, String prefix) {
         for (int i = 0; i < WRITES; i++) {
-            assertThat(store.commit(create(key(prefix + i), "x")).join()).isInstanceOf(Outcome.Committed.class);
+            assertThat(store.commit(create(key(prefix + i), "x")).join()).isInstanceOf(WriteOutcome.Committed.class);
         }
     }
 

@@ -11,7 +11,7 @@ import org.nakhoda.api.meta.Revision;
 import org.nakhoda.db.postgres.EmbeddedPostgres;
 import org.nakhoda.db.postgres.NewDatabase;
 import org.nakhoda.db.schema.SchemaMigration;
-import org.nakhoda.db.store.Outcome;
+import org.nakhoda.db.store.WriteOutcome;
 
 /** What a store makes of a database that has lost what was acknowledged, as it must never happen. */
 class LostHistoryTest {
@@ -25,8 +25,8 @@ class LostHistoryTest {
                 Duration.ofSeconds(30));
         try (PostgresClusterStore store = ClusterStores.openOver(server, Samples.INDEXER, StoreOptions.defaults())) {
             store.commit(create(key("kept"), "1")).join();
-            Outcome.Committed lost =
-                    (Outcome.Committed) store.commit(create(key("lost"), "1")).join();
+            WriteOutcome.Committed lost = (WriteOutcome.Committed)
+                    store.commit(create(key("lost"), "1")).join();
             TestServers.execute(server, "delete from " + SchemaMigration.SCHEMA + ".event where name = 'lost'");
             TestServers.execute(
                     server, "delete from " + SchemaMigration.SCHEMA + ".current_object where name = 'lost'");
@@ -37,7 +37,7 @@ class LostHistoryTest {
 
             assertThat(store.get(key("lost"))).isEmpty();
             assertThat(store.get(key("kept"))).isPresent();
-            Revision next = ((Outcome.Committed)
+            Revision next = ((WriteOutcome.Committed)
                             store.commit(create(key("next"), "1")).join())
                     .object()
                     .revision();

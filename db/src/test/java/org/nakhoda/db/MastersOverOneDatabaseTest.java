@@ -15,11 +15,11 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.nakhoda.api.settings.Settings;
-import org.nakhoda.db.masters.MasterStatus.Role;
+import org.nakhoda.db.ha.MasterStatus.Role;
 import org.nakhoda.db.postgres.EmbeddedPostgres;
 import org.nakhoda.db.postgres.NewDatabase;
 import org.nakhoda.db.store.ClusterStore;
-import org.nakhoda.db.store.Outcome;
+import org.nakhoda.db.store.WriteOutcome;
 
 /** Masters that share one database which somebody else runs: Raft elects, and the epoch in the database fences. */
 @Timeout(120)
@@ -84,6 +84,6 @@ class MastersOverOneDatabaseTest {
     }
 
     private static void acknowledged(ClusterStore store, String name) {
-        assertThat(store.commit(create(key(name), "1")).join()).isInstanceOf(Outcome.Committed.class);
+        assertThat(store.commit(create(key(name), "1")).join()).isInstanceOf(WriteOutcome.Committed.class);
     }
 }

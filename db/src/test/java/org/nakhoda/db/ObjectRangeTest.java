@@ -26,9 +26,9 @@ import org.nakhoda.db.history.ObjectRange.Row;
 import org.nakhoda.db.postgres.EmbeddedPostgres;
 import org.nakhoda.db.postgres.NewDatabase;
 import org.nakhoda.db.store.ClusterStore;
-import org.nakhoda.db.store.Outcome;
 import org.nakhoda.db.store.StoredObject;
 import org.nakhoda.db.store.Write;
+import org.nakhoda.db.store.WriteOutcome;
 
 /** What has changed between two looks is no difference; everything else is. One database stands for both. */
 @Timeout(60)
@@ -149,6 +149,6 @@ class ObjectRangeTest {
     }
 
     private static StoredObject committed(ClusterStore store, Write write) {
-        return ((Outcome.Committed) store.commit(write).join()).object();
+        return ((WriteOutcome.Committed) store.commit(write).join()).object();
     }
 }

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.nakhoda.db.postgres.EmbeddedPostgres;
 import org.nakhoda.db.postgres.NewDatabase;
-import org.nakhoda.db.store.Outcome;
+import org.nakhoda.db.store.WriteOutcome;
 
 /** What who measures a store is told of its transactions. */
 @Timeout(value = 120, unit = TimeUnit.SECONDS)
@@ -50,7 +50,7 @@ class ObservedCommitsTest {
 
     @Test
     void everyAcknowledgedChangeIsOfOneBatch() {
-        List<CompletableFuture<Outcome>> outcomes = IntStream.range(0, WRITES)
+        List<CompletableFuture<WriteOutcome>> outcomes = IntStream.range(0, WRITES)
                 .mapToObj(i -> store.commit(create(key("a" + i), "x")))
                 .toList();
         outcomes.forEach(CompletableFuture::join);

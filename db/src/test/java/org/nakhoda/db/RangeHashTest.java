@@ -22,9 +22,9 @@ import org.nakhoda.db.history.RangeHash;
 import org.nakhoda.db.postgres.EmbeddedPostgres;
 import org.nakhoda.db.postgres.NewDatabase;
 import org.nakhoda.db.store.ClusterStore;
-import org.nakhoda.db.store.Outcome;
 import org.nakhoda.db.store.StoredObject;
 import org.nakhoda.db.store.Write;
+import org.nakhoda.db.store.WriteOutcome;
 
 /** Two databases agree about their history exactly if it is the same. */
 @Timeout(value = 60, unit = TimeUnit.SECONDS)
@@ -70,7 +70,7 @@ class RangeHashTest {
     }
 
     private static StoredObject committed(ClusterStore store, Write write) {
-        return ((Outcome.Committed) store.commit(write).join()).object();
+        return ((WriteOutcome.Committed) store.commit(write).join()).object();
     }
 
     private static RangeHash hash(Revision from, Revision to) throws SQLException {

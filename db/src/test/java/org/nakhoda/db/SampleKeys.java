@@ -16,7 +16,7 @@ import org.nakhoda.api.meta.GroupResource;
 import org.nakhoda.api.meta.ResourceKey;
 import org.nakhoda.db.postgres.DatabaseServer;
 import org.nakhoda.db.store.ClusterStore;
-import org.nakhoda.db.store.KeyUse;
+import org.nakhoda.db.store.EncryptionKeyUsage;
 
 /** Encryption configurations for tests, and a look at what they make of the tables. */
 final class SampleKeys {
@@ -69,7 +69,7 @@ final class SampleKeys {
 
     static void awaitRewritten(ClusterStore store, String... needed) throws Exception {
         Eventually.is(() -> {
-            KeyUse use = store.keyStatus().use();
+            EncryptionKeyUsage use = store.keyStatus().use();
             assertThat(use.rewriting()).isFalse();
             assertThat(use.needed()).extracting(KeyId::name).containsExactlyInAnyOrder(needed);
         });

@@ -16,13 +16,13 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import org.nakhoda.db.masters.GroupFiles;
-import org.nakhoda.db.masters.MasterStatus;
-import org.nakhoda.db.masters.MasterStatus.Role;
+import org.nakhoda.db.ha.GroupFiles;
+import org.nakhoda.db.ha.MasterStatus;
+import org.nakhoda.db.ha.MasterStatus.Role;
 import org.nakhoda.db.store.ClusterStore;
-import org.nakhoda.db.store.Outcome;
 import org.nakhoda.db.store.StoreException;
 import org.nakhoda.db.store.Write;
+import org.nakhoda.db.store.WriteOutcome;
 
 /** Real masters but for the processes: Ratis and PostgreSQL, one of each for every master, in one JVM. */
 @Order(1)
@@ -157,7 +157,7 @@ class SeveralMastersTest {
     void afterAllWereStoppedEverythingIsThereAgain() throws Exception {
         masters.first();
         threeMasters();
-        Outcome.Committed written = acknowledged(masters.leader(), create(key("a"), "1"));
+        WriteOutcome.Committed written = acknowledged(masters.leader(), create(key("a"), "1"));
         List.of("m3", "m2", "m1").forEach(masters::stop);
 
         masters.start("m2", "m3");
@@ -165,7 +165,7 @@ class SeveralMastersTest {
         Eventually.is(() -> assertThat(masters.leading()).isPresent());
         assertThat(masters.leader().get(key("a")).orElseThrow().revision())
                 .isEqualTo(written.object().revision());
-        Outcome.Committed next = acknowledged(masters.leader(), create(key("b"), "2"));
+        WriteOutcome.Committed next = acknowledged(masters.leader(), create(key("b"), "2"));
         assertThat(next.object().revision()).isGreaterThan(written.object().revision());
     }
 
@@ -220,8 +220,8 @@ class SeveralMastersTest {
                 .isInstanceOf(SQLException.class);
     }
 
-    private static Outcome.Committed acknowledged(ClusterStore store, Write write) {
-        return (Outcome.Committed) store.commit(write).join();
+    private static WriteOutcome.Committed acknowledged(ClusterStore store, Write write) {
+        return (WriteOutcome.Committed) store.commit(write).join();
     }
 
     private static void kill(Path dataDir) throws Exception {

@@ -20,13 +20,13 @@ import org.nakhoda.api.encryption.EncryptionConfiguration;
 import org.nakhoda.api.settings.FreePorts;
 import org.nakhoda.api.settings.Settings;
 import org.nakhoda.api.x509.Pem;
+import org.nakhoda.db.ha.Comparisons;
+import org.nakhoda.db.ha.MasterAdministration;
+import org.nakhoda.db.ha.MastersException;
+import org.nakhoda.db.ha.Member;
 import org.nakhoda.db.identity.MasterIdentity;
-import org.nakhoda.db.masters.Comparisons;
-import org.nakhoda.db.masters.Masters;
-import org.nakhoda.db.masters.MastersException;
-import org.nakhoda.db.masters.Member;
-import org.nakhoda.db.peer.Peers;
-import org.nakhoda.db.peer.Question;
+import org.nakhoda.db.peer.PeerClient;
+import org.nakhoda.db.peer.PeerRequest;
 import org.nakhoda.db.postgres.ExternalPostgres;
 import org.nakhoda.db.postgres.NewDatabase;
 import tools.jackson.databind.node.ObjectNode;
@@ -70,7 +70,8 @@ final class TestMasters implements AutoCloseable {
     /** Lets another one in, as a user does, and opens it. */
     PostgresClusterStore join(String name) throws MastersException, IOException {
         StoreMasters.Place place = place(name);
-        Masters.Admission admission = leader().masters().orElseThrow().admit(place.self());
+        MasterAdministration.Admission admission =
+                leader().masters().orElseThrow().admit(place.self());
         Path masters = Files.createDirectories(place.dataDir().resolve("masters"));
         Files.writeString(masters.resolve("group.properties"), "group=" + admission.group() + "\n");
         if (shared.isPresent()) {
@@ -87,8 +88,7 @@ final class TestMasters implements AutoCloseable {
     /** Opens one that is a member already. */
     PostgresClusterStore start(String name) throws IOException {
         StoreMasters.Place place = places.get(name);
-        UUID group =
-                org.nakhoda.db.masters.GroupFiles.in(place.dataDir()).group().orElseThrow();
+        UUID group = org.nakhoda.db.ha.GroupFiles.in(place.dataDir()).group().orElseThrow();
         PostgresClusterStore store = ClusterStores.openGrouped(place, group, Samples.INDEXER);
         open.put(name, store);
         return store;
@@ -178,15 +178,17 @@ final class TestMasters implements AutoCloseable {
     }
 
     /** What a master of this name can ask the first one, whether it is a member or not. */
-    ObjectNode ask(String caller, Question question) throws IOException {
-        try (Peers peers = new Peers(MasterIdentity.context(place(caller).pki()), Duration.ofSeconds(30))) {
+    ObjectNode ask(String caller, PeerRequest question) throws IOException {
+        try (PeerClient peers =
+                new PeerClient(MasterIdentity.context(place(caller).pki()), Duration.ofSeconds(30))) {
             return peers.ask(place("m1").self(), question, Duration.ofSeconds(30));
         }
     }
 
     /** See {@link Comparisons#of}. */
     List<String> compare(String follower, String leader) throws IOException, SQLException {
-        try (Peers peers = new Peers(MasterIdentity.context(place(follower).pki()), Duration.ofSeconds(30))) {
+        try (PeerClient peers =
+                new PeerClient(MasterIdentity.context(place(follower).pki()), Duration.ofSeconds(30))) {
             return Comparisons.of(get(follower), peers, place(leader).self());
         }
     }

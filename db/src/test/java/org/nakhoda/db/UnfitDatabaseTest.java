@@ -22,7 +22,7 @@ import org.nakhoda.api.settings.Settings;
 import org.nakhoda.db.postgres.EmbeddedPostgres;
 import org.nakhoda.db.postgres.NewDatabase;
 import org.nakhoda.db.postgres.PooledPostgres;
-import org.nakhoda.db.schema.Trial;
+import org.nakhoda.db.schema.DatabaseCompatibilityCheck;
 import org.nakhoda.db.store.ClusterStore;
 import org.nakhoda.db.store.StoreException;
 import org.postgresql.ds.PGConnectionPoolDataSource;
@@ -78,7 +78,7 @@ class UnfitDatabaseTest {
 
     @Test
     void oneThatHasAllIsLeftAsItWas() throws Exception {
-        assertThat(Trial.of(postgres.dataSource()).lacks()).isEmpty();
+        assertThat(DatabaseCompatibilityCheck.of(postgres.dataSource()).lacks()).isEmpty();
         assertThat(ours()).isZero();
     }
 
@@ -104,16 +104,16 @@ class UnfitDatabaseTest {
         // given a database in which the user may not make a schema
         Settings.Database guest =
                 new Settings.Database("jdbc:postgresql://127.0.0.1:" + port + "/postgres", "guest", "guest");
-        assertThat(DatabaseTrial.fault(guest))
+        assertThat(DatabasePreflight.fault(guest))
                 .hasValueSatisfying(fault -> assertThat(fault).contains("permission denied for database postgres"));
 
         // then each repair leaves the next fault
         TestServers.execute(postgres, "grant create on database postgres to guest");
-        assertThat(DatabaseTrial.fault(guest)).isEmpty();
-        assertThat(DatabaseTrial.fault(new Settings.Database(guest.url(), "guest", "wrong")))
+        assertThat(DatabasePreflight.fault(guest)).isEmpty();
+        assertThat(DatabasePreflight.fault(new Settings.Database(guest.url(), "guest", "wrong")))
                 .hasValueSatisfying(
                         fault -> assertThat(fault).contains("password authentication failed", "database-password"));
-        assertThat(DatabaseTrial.fault(new Settings.Database(guest.url() + "ql", "guest", "guest")))
+        assertThat(DatabasePreflight.fault(new Settings.Database(guest.url() + "ql", "guest", "guest")))
                 .hasValueSatisfying(fault -> assertThat(fault).contains("\"postgresql\" does not exist"));
     }
 

@@ -15,14 +15,14 @@ import org.junit.jupiter.api.Test;
 import org.nakhoda.api.meta.Revision;
 import org.nakhoda.db.store.StoredObject;
 import org.nakhoda.db.store.WatchStream;
-import org.nakhoda.db.watch.Feed;
+import org.nakhoda.db.watch.WatchCache;
 
 /** Watchers of large objects hold a bounded number of bytes, each and all together, and still see every change once. */
 class WatchMemoryTest extends BackupScene {
     private static final long RING = 4 << 20;
     private static final String LARGE = "x".repeat(200_000);
 
-    private Feed feed() {
+    private WatchCache feed() {
         return ((PostgresClusterStore) store).feed();
     }
 

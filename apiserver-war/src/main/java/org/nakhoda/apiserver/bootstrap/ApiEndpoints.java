@@ -16,7 +16,7 @@ import org.nakhoda.api.meta.ResourceKey;
 import org.nakhoda.api.settings.Settings;
 import org.nakhoda.apiserver.upkeep.Loop;
 import org.nakhoda.client.queue.Backoff;
-import org.nakhoda.db.masters.Masters;
+import org.nakhoda.db.ha.MasterAdministration;
 import org.nakhoda.db.store.ClusterStore;
 import org.nakhoda.db.store.StoredObject;
 import tools.jackson.databind.node.ArrayNode;
@@ -110,8 +110,10 @@ public final class ApiEndpoints implements AutoCloseable {
     }
 
     private List<Due> due() {
-        SortedSet<ApiAddress> addresses =
-                store.masters().map(Masters::status).map(ApiAddress::healthy).orElseGet(TreeSet::new);
+        SortedSet<ApiAddress> addresses = store.masters()
+                .map(MasterAdministration::status)
+                .map(ApiAddress::healthy)
+                .orElseGet(TreeSet::new);
         if (addresses.isEmpty()) {
             addresses = new TreeSet<>(List.of(own));
         }

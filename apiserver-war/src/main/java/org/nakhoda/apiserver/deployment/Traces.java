@@ -12,7 +12,7 @@ import java.util.stream.Stream;
 import org.nakhoda.apiserver.start.Closing;
 import org.nakhoda.client.connect.HttpClients;
 import org.nakhoda.client.queue.DelayScheduler;
-import org.nakhoda.db.StoreLibraries;
+import org.nakhoda.db.StoreLibraryCleanup;
 
 /** What libraries and Java itself would keep of an application after its end: one trace holds all its classes in memory. */
 public final class Traces {
@@ -35,7 +35,7 @@ public final class Traces {
         Closing.all(
                 HttpClients::endAll,
                 DelayScheduler::forgetAll,
-                StoreLibraries::release,
+                StoreLibraryCleanup::release,
                 () -> leaveIdleThreads(Traces.class.getClassLoader()),
                 Traces::displaceLastRecord);
     }

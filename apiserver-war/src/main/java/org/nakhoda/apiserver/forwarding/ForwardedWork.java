@@ -8,17 +8,17 @@ import org.nakhoda.apiserver.request.ApiHandler;
 import org.nakhoda.apiserver.request.ApiRequest;
 import org.nakhoda.apiserver.request.ApiResponse;
 import org.nakhoda.apiserver.request.AuditTrail;
-import org.nakhoda.db.masters.Delegate;
+import org.nakhoda.db.ha.ForwardedRequestHandler;
 
 /** The leading master's side of {@link ForwardedWrites}. */
-public final class ForwardedWork implements Delegate {
+public final class ForwardedWork implements ForwardedRequestHandler {
     private final ApiHandler requests;
     private final Predicate<CertificateId> revoked;
     private final Runnable warmUp;
 
     /**
      * @param requests answers them as if they had come by HTTP
-     * @param warmUp see {@link Delegate#warmUp}
+     * @param warmUp see {@link ForwardedRequestHandler#warmUp}
      */
     public ForwardedWork(ApiHandler requests, Predicate<CertificateId> revoked, Runnable warmUp) {
         this.revoked = revoked;

@@ -19,9 +19,9 @@ import org.nakhoda.apiserver.request.FlowControl;
 import org.nakhoda.apiserver.request.Forwarding;
 import org.nakhoda.apiserver.request.RefusalForm;
 import org.nakhoda.apiserver.request.RequestTarget;
-import org.nakhoda.db.masters.Delegated;
-import org.nakhoda.db.masters.Masters;
-import org.nakhoda.db.masters.Member;
+import org.nakhoda.db.ha.ForwardingResult;
+import org.nakhoda.db.ha.MasterAdministration;
+import org.nakhoda.db.ha.Member;
 import org.nakhoda.db.store.ClusterStore;
 import org.nakhoda.db.store.StoreException;
 
@@ -76,7 +76,7 @@ public final class ForwardedWrites implements Forwarding {
         if (store.epoch().isPresent() || !mayWrite(target) && !asksForLeadersMemory(target)) {
             return Optional.empty();
         }
-        Optional<Masters> masters = store.masters();
+        Optional<MasterAdministration> masters = store.masters();
         if (masters.isEmpty()) {
             return Optional.empty();
         }
@@ -139,7 +139,7 @@ public final class ForwardedWrites implements Forwarding {
         return ApiException.tryAgain(Reason.SERVICE_UNAVAILABLE, message, FlowControl.RETRY_AFTER_SECONDS, "");
     }
 
-    private Optional<ApiResponse> send(ApiRequest request, RequestTarget target, Masters masters) {
+    private Optional<ApiResponse> send(ApiRequest request, RequestTarget target, MasterAdministration masters) {
         if (!underWay.tryAcquire()) {
             observer.accept(ForwardingOutcome.REFUSED);
             throw ApiException.tryAgain(
@@ -157,15 +157,16 @@ public final class ForwardedWrites implements Forwarding {
                 }
                 Optional<Member> leader = masters.leader().filter(member -> !isSelf(member, masters));
                 if (leader.isPresent()) {
-                    Delegated sent =
+                    ForwardingResult sent =
                             masters.delegate(leader.get(), work, answerIsWanted(target, masters, leader.get()));
-                    if (sent instanceof Delegated.Lost lost) {
+                    if (sent instanceof ForwardingResult.Lost lost) {
                         throw unknown(leader.get(), lost.fault());
                     }
-                    if (sent instanceof Delegated.NotTaken notTaken) {
+                    if (sent instanceof ForwardingResult.NotTaken notTaken) {
                         why = "the leading master " + leader.get().name() + " did not take it: " + notTaken.why();
                     } else {
-                        ApiResponse answer = ForwardedAnswer.read(((Delegated.Done) sent).answer(), request.audit());
+                        ApiResponse answer =
+                                ForwardedAnswer.read(((ForwardingResult.Done) sent).answer(), request.audit());
                         if (!answer.headers().containsKey(NOT_DONE)) {
                             observer.accept(ForwardingOutcome.ANSWERED);
                             return Optional.of(answer);
@@ -188,7 +189,7 @@ public final class ForwardedWrites implements Forwarding {
     }
 
     /** Of one who still leads; but who is asked to hand over answers when he no longer does. */
-    private static BooleanSupplier answerIsWanted(RequestTarget target, Masters masters, Member asked) {
+    private static BooleanSupplier answerIsWanted(RequestTarget target, MasterAdministration masters, Member asked) {
         boolean handsOver =
                 target.group().equals(MasterKind.GROUP) && target.subresource().equals(MasterKind.TRANSFER);
         long begin = System.nanoTime();
@@ -203,7 +204,7 @@ public final class ForwardedWrites implements Forwarding {
                 fault);
     }
 
-    private static boolean isSelf(Member member, Masters masters) {
+    private static boolean isSelf(Member member, MasterAdministration masters) {
         return member.name().equals(masters.self().name());
     }
 

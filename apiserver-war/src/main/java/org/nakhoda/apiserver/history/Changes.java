@@ -16,9 +16,9 @@ import org.nakhoda.api.status.ApiException;
 import org.nakhoda.apiserver.authz.Authorizer;
 import org.nakhoda.apiserver.request.ApiRequest;
 import org.nakhoda.db.store.ClusterStore;
-import org.nakhoda.db.store.Past;
-import org.nakhoda.db.store.PastWrite;
-import org.nakhoda.db.store.WriteFilter;
+import org.nakhoda.db.store.HistoryEntry;
+import org.nakhoda.db.store.HistoryFilter;
+import org.nakhoda.db.store.HistoryReader;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
@@ -62,7 +62,7 @@ final class Changes {
             Optional<RestoreTarget> before,
             int limit) {
         /** As far as that can be said without its documents. */
-        boolean mayConcern(PastWrite write) {
+        boolean mayConcern(HistoryEntry write) {
             GroupResource resource = write.key().resource();
             boolean child =
                     subject.isOneObject() && !write.key().equals(subject.key()) && !resource.equals(Origins.EVENTS);
@@ -93,7 +93,7 @@ final class Changes {
         });
     }
 
-    private static Optional<Instant> begin(ResourceKey subject, Past past) {
+    private static Optional<Instant> begin(ResourceKey subject, HistoryReader past) {
         return past.begin(
                 Optional.of(subject.resource())
                         .filter(resource -> !resource.resource().isEmpty()),
@@ -120,7 +120,7 @@ final class Changes {
                 Math.min(HIGHEST_LIMIT, Integer.parseInt(limit)));
     }
 
-    private WriteFilter filter(Question question, Past past) {
+    private HistoryFilter filter(Question question, HistoryReader past) {
         Subject subject = question.subject;
         if (subject.isOneObject()) {
             return question.tree ? family.tree(subject, past) : family.alone(subject);
@@ -131,26 +131,26 @@ final class Changes {
         } else if (question.sorts.stream().noneMatch(what -> what.onlyIn().isEmpty())) {
             question.sorts.forEach(what -> resources.addAll(what.onlyIn()));
         }
-        return new WriteFilter.Within(subject.key().namespace(), resources);
+        return new HistoryFilter.Within(subject.key().namespace(), resources);
     }
 
     private final class Page {
         private final Question question;
-        private final Past past;
+        private final HistoryReader past;
         private final Sight sight;
         private final ArrayNode items = Json.array();
         private int documents;
         private long documentBytes;
         private long itemBytes;
 
-        Page(Question question, Past past, Sight sight) {
+        Page(Question question, HistoryReader past, Sight sight) {
             this.question = question;
             this.past = past;
             this.sight = sight;
         }
 
         /** @return before which revision the next page begins; empty if nothing is left */
-        Optional<Revision> fill(WriteFilter filter) {
+        Optional<Revision> fill(HistoryFilter filter) {
             Revision after = question.since.map(this::revision).orElse(Revision.NONE);
             Revision before = question.before
                     .map(moment -> moment instanceof RestoreTarget.Time
@@ -160,7 +160,7 @@ final class Changes {
             // one more than a page tells whether there is another, and most often is all that it takes
             int step = question.limit + 1;
             for (int steps = 0; steps < MOST_STEPS; steps++) {
-                List<PastWrite> writes = past.writes(filter, after, before, step);
+                List<HistoryEntry> writes = past.writes(filter, after, before, step);
                 Optional<Revision> next = take(writes.stream()
                         .filter(write -> question.mayConcern(write) && isVisible(write))
                         .toList());
@@ -173,7 +173,7 @@ final class Changes {
             return Optional.of(before);
         }
 
-        private boolean isVisible(PastWrite write) {
+        private boolean isVisible(HistoryEntry write) {
             return write.key().equals(question.subject.key())
                     ? sight.reaches(write.key(), write.revision())
                     : sight.discovers(write.key(), write.revision());
@@ -187,9 +187,9 @@ final class Changes {
         }
 
         /** @return where the next page begins, if this one has no room for them all */
-        private Optional<Revision> take(List<PastWrite> writes) {
-            for (List<PastWrite> part : past.parts(writes)) {
-                for (Past.Versions versions : past.versions(part)) {
+        private Optional<Revision> take(List<HistoryEntry> writes) {
+            for (List<HistoryEntry> part : past.parts(writes)) {
+                for (HistoryReader.Versions versions : past.versions(part)) {
                     if (documentBytes > MOST_DOCUMENT_BYTES || itemBytes > MOST_ITEM_BYTES) {
                         return Optional.of(versions.write().revision().next());
                     }
@@ -210,7 +210,7 @@ final class Changes {
         }
     }
 
-    private ObjectNode item(PastWrite write, Meaning meaning) {
+    private ObjectNode item(HistoryEntry write, Meaning meaning) {
         ObjectNode item = Json.object()
                 .put("revision", write.revision().toString())
                 .put("time", write.time().toString())
@@ -226,7 +226,7 @@ final class Changes {
     }
 
     /** In a version that is served, if there is one. */
-    private ObjectNode reference(PastWrite write, JsonNode object) {
+    private ObjectNode reference(HistoryEntry write, JsonNode object) {
         boolean event = write.key().resource().equals(Origins.EVENTS);
         Optional<ResourceType> type = Named.type(object, catalogue)
                 .or(() -> event ? Optional.empty() : Subject.served(write.key().resource(), catalogue));

@@ -14,11 +14,11 @@ import org.nakhoda.apiserver.authz.Authorizer;
 import org.nakhoda.apiserver.representation.StoredShape;
 import org.nakhoda.apiserver.request.ApiRequest;
 import org.nakhoda.db.store.ClusterStore;
-import org.nakhoda.db.store.Listing;
-import org.nakhoda.db.store.Past;
-import org.nakhoda.db.store.PastWrite;
+import org.nakhoda.db.store.HistoryEntry;
+import org.nakhoda.db.store.HistoryFilter;
+import org.nakhoda.db.store.HistoryReader;
+import org.nakhoda.db.store.ListResult;
 import org.nakhoda.db.store.StoredObject;
-import org.nakhoda.db.store.WriteFilter;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.MissingNode;
@@ -42,7 +42,7 @@ final class Differences {
      * @param object empty if there was none
      * @param write that brought this about; empty if it is older than the history
      */
-    private record State(Revision asked, Optional<StoredObject> object, Optional<PastWrite> write) {}
+    private record State(Revision asked, Optional<StoredObject> object, Optional<HistoryEntry> write) {}
 
     ObjectNode answer(ApiRequest request) {
         Subject subject = Subject.of(request, catalogue);
@@ -78,15 +78,15 @@ final class Differences {
         return answer;
     }
 
-    private State state(Past past, Sight sight, ResourceKey key, RestoreTarget moment, String parameter) {
+    private State state(HistoryReader past, Sight sight, ResourceKey key, RestoreTarget moment, String parameter) {
         Revision revision = Moments.revision(past, moment, parameter, clock);
         sight.requireThen(key, revision);
-        Listing listing = past.listAt(key.resource(), key.namespace(), key.name(), revision)
+        ListResult listing = past.listAt(key.resource(), key.namespace(), key.name(), revision)
                 .orElseThrow(() -> Moments.gone(past, key.resource(), key.namespace(), parameter, revision));
         return new State(
                 revision,
                 listing.objects().stream().findFirst(),
-                past.writes(new WriteFilter.Of(key), Revision.NONE, revision.next(), 1).stream()
+                past.writes(new HistoryFilter.Of(key), Revision.NONE, revision.next(), 1).stream()
                         .filter(write -> sight.reaches(key, write.revision()))
                         .findFirst());
     }
@@ -104,9 +104,9 @@ final class Differences {
     private static ObjectNode about(State state) {
         Revision revision = state.object
                 .map(StoredObject::revision)
-                .or(() -> state.write.map(PastWrite::revision))
+                .or(() -> state.write.map(HistoryEntry::revision))
                 .orElse(state.asked);
-        WriteOrigin origin = state.write.map(PastWrite::origin).orElse(WriteOrigin.UNKNOWN);
+        WriteOrigin origin = state.write.map(HistoryEntry::origin).orElse(WriteOrigin.UNKNOWN);
         return Json.object()
                 .put("revision", revision.toString())
                 .put("time", state.write.map(write -> write.time().toString()).orElse(""))

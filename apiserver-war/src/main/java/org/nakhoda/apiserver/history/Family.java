@@ -15,9 +15,9 @@ import org.nakhoda.api.meta.GroupResource;
 import org.nakhoda.api.meta.ResourceKey;
 import org.nakhoda.api.status.ApiException;
 import org.nakhoda.db.store.ClusterStore;
-import org.nakhoda.db.store.Past;
+import org.nakhoda.db.store.HistoryFilter;
+import org.nakhoda.db.store.HistoryReader;
 import org.nakhoda.db.store.StoredObject;
-import org.nakhoda.db.store.WriteFilter;
 import tools.jackson.core.JsonParser;
 import tools.jackson.core.JsonToken;
 import tools.jackson.databind.JsonNode;
@@ -40,15 +40,15 @@ final class Family {
     }
 
     /** The object and the Events about it. Unlike its children, which the filter lets pass too, they are of another resource. */
-    WriteFilter.Family alone(Subject subject) {
-        return new WriteFilter.Family(
+    HistoryFilter.Family alone(Subject subject) {
+        return new HistoryFilter.Family(
                 Set.of(subject.key()),
                 subject.type()
                         .map(type -> Set.of(asParent(type, subject.key())))
                         .orElse(Set.of()));
     }
 
-    WriteFilter.Family tree(Subject subject, Past past) {
+    HistoryFilter.Family tree(Subject subject, HistoryReader past) {
         Map<Long, List<ResourceKey>> present = presentChildren(subject.key().namespace());
         Set<ResourceKey> keys = new HashSet<>(Set.of(subject.key()));
         Set<Long> parents = new HashSet<>(alone(subject).parents());
@@ -75,7 +75,7 @@ final class Family {
                 }
             }
         }
-        return new WriteFilter.Family(keys, parents);
+        return new HistoryFilter.Family(keys, parents);
     }
 
     private static long asParent(ResourceType type, ResourceKey key) {

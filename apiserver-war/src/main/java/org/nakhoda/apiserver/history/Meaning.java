@@ -7,8 +7,8 @@ import java.util.Map;
 import java.util.Optional;
 import org.nakhoda.api.json.Json;
 import org.nakhoda.api.meta.GroupResource;
-import org.nakhoda.db.store.Past;
-import org.nakhoda.db.store.PastWrite;
+import org.nakhoda.db.store.HistoryEntry;
+import org.nakhoda.db.store.HistoryReader;
 import org.nakhoda.db.store.StoreEvent;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
@@ -24,8 +24,8 @@ record Meaning(What what, JsonNode object, List<String> fields, String note, boo
             List.of("initContainerStatuses", "containerStatuses", "ephemeralContainerStatuses");
 
     /** @return empty for a heartbeat, also one that was not marked when it was written */
-    static Optional<Meaning> of(Past.Versions versions) {
-        PastWrite write = versions.write();
+    static Optional<Meaning> of(HistoryReader.Versions versions) {
+        HistoryEntry write = versions.write();
         GroupResource resource = write.key().resource();
         JsonNode after = Json.parseRepeating(versions.after());
         if (resource.equals(Origins.EVENTS)) {

@@ -11,7 +11,7 @@ import org.nakhoda.api.meta.Revision;
 import org.nakhoda.api.status.ApiException;
 import org.nakhoda.api.status.Reason;
 import org.nakhoda.apiserver.request.ApiRequest;
-import org.nakhoda.db.store.Past;
+import org.nakhoda.db.store.HistoryReader;
 
 /** From what a client calls a moment, a time or a revision, to the revision that was the newest then. */
 final class Moments {
@@ -39,7 +39,7 @@ final class Moments {
      * @param name of the parameter, for refusals
      * @throws ApiException BAD_REQUEST if it has not come yet, EXPIRED if it is a time before the history
      */
-    static Revision revision(Past past, RestoreTarget moment, String name, InstantSource clock) {
+    static Revision revision(HistoryReader past, RestoreTarget moment, String name, InstantSource clock) {
         if (moment instanceof RestoreTarget.At at) {
             if (at.revision().isAfter(past.newest())) {
                 throw ApiException.badRequest(
@@ -59,7 +59,8 @@ final class Moments {
     }
 
     /** The history of one resource in one namespace may begin later than that of others. */
-    static ApiException gone(Past past, GroupResource resource, String namespace, String name, Revision revision) {
+    static ApiException gone(
+            HistoryReader past, GroupResource resource, String namespace, String name, Revision revision) {
         return gone(past.begin(Optional.of(resource), namespace), name, "revision " + revision);
     }
 

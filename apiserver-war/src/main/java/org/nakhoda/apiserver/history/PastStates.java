@@ -15,7 +15,7 @@ import org.nakhoda.apiserver.request.RequestTarget;
 import org.nakhoda.apiserver.watch.ReadRevision;
 import org.nakhoda.apiserver.watch.WatchGuard;
 import org.nakhoda.db.store.ClusterStore;
-import org.nakhoda.db.store.Past;
+import org.nakhoda.db.store.HistoryReader;
 import org.nakhoda.db.store.StoredObject;
 
 /** Earlier states in the plain API, for requests that have been authorized for the present: {@code asOf} and old revisions. */
@@ -120,7 +120,7 @@ public final class PastStates {
         return asked;
     }
 
-    private Revision revision(Past past, ApiRequest request, ResourceKey key, RestoreTarget moment) {
+    private Revision revision(HistoryReader past, ApiRequest request, ResourceKey key, RestoreTarget moment) {
         Revision revision = Moments.revision(past, moment, PARAMETER, clock);
         new Sight(authorizer, request.caller(), past).requireThen(key, revision);
         return revision;

@@ -5,7 +5,7 @@ import org.nakhoda.api.status.ApiException;
 import org.nakhoda.api.status.Reason;
 import org.nakhoda.apiserver.watch.ReadBarrier;
 import org.nakhoda.db.store.ClusterStore;
-import org.nakhoda.db.store.Past;
+import org.nakhoda.db.store.HistoryReader;
 import org.nakhoda.db.store.StoreException;
 
 /** Opens the store's past for one request. */
@@ -23,9 +23,9 @@ final class Reading {
      *
      * @throws ApiException SERVICE_UNAVAILABLE or TOO_MANY_REQUESTS if it cannot be read now
      */
-    <T> T of(Function<Past, T> question) {
+    <T> T of(Function<HistoryReader, T> question) {
         barrier.awaitNewest();
-        try (Past past = store.past()) {
+        try (HistoryReader past = store.past()) {
             return question.apply(past);
         } catch (StoreException e) {
             throw ApiException.tryAgain(

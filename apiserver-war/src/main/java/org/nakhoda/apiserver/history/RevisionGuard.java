@@ -9,8 +9,8 @@ import org.nakhoda.apiserver.request.RequestTarget;
 import org.nakhoda.apiserver.watch.ReadRevision;
 import org.nakhoda.apiserver.watch.WatchGuard;
 import org.nakhoda.db.store.ClusterStore;
+import org.nakhoda.db.store.HistoryFilter;
 import org.nakhoda.db.store.StoredObject;
-import org.nakhoda.db.store.WriteFilter;
 
 /**
  * Guards a watch or a list that names a {@code resourceVersion}. Kubernetes forgets old revisions within minutes; here they are kept for
@@ -62,7 +62,10 @@ final class RevisionGuard implements WatchGuard {
         }
         return store.get(key).isPresent()
                 || reading.of(past -> !past.writes(
-                                new WriteFilter.Of(key), revision, past.newest().next(), 1)
+                                new HistoryFilter.Of(key),
+                                revision,
+                                past.newest().next(),
+                                1)
                         .isEmpty());
     }
 

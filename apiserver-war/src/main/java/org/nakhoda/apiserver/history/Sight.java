@@ -10,9 +10,9 @@ import org.nakhoda.apiserver.authn.UserInfo;
 import org.nakhoda.apiserver.authz.Authorizer;
 import org.nakhoda.apiserver.authz.Authorizer.Attributes;
 import org.nakhoda.apiserver.authz.Refusal;
-import org.nakhoda.db.store.Past;
-import org.nakhoda.db.store.PastWrite;
-import org.nakhoda.db.store.WriteFilter;
+import org.nakhoda.db.store.HistoryEntry;
+import org.nakhoda.db.store.HistoryFilter;
+import org.nakhoda.db.store.HistoryReader;
 
 /**
  * What one caller may see of the past: what they may get or list now. But a right within a namespace does not reach into an
@@ -24,11 +24,11 @@ final class Sight {
 
     private final Authorizer authorizer;
     private final UserInfo caller;
-    private final Past past;
+    private final HistoryReader past;
     private final Map<Attributes, Boolean> decided = new HashMap<>();
     private final Map<String, Revision> lastDeleted = new HashMap<>();
 
-    Sight(Authorizer authorizer, UserInfo caller, Past past) {
+    Sight(Authorizer authorizer, UserInfo caller, HistoryReader past) {
         this.authorizer = authorizer;
         this.caller = caller;
         this.past = past;
@@ -102,13 +102,13 @@ final class Sight {
     boolean ofEarlierNamespace(String namespace, Revision revision) {
         Revision deleted = lastDeleted.computeIfAbsent(namespace, name -> past
                 .writes(
-                        new WriteFilter.Deletions(new ResourceKey(NAMESPACES, "", name)),
+                        new HistoryFilter.Deletions(new ResourceKey(NAMESPACES, "", name)),
                         Revision.NONE,
                         past.newest().next(),
                         1)
                 .stream()
                 .findFirst()
-                .map(PastWrite::revision)
+                .map(HistoryEntry::revision)
                 .orElse(Revision.NONE));
         return !deleted.equals(Revision.NONE) && !revision.isAfter(deleted);
     }

@@ -20,8 +20,8 @@ import org.nakhoda.api.meta.ResourceKey;
 import org.nakhoda.apiserver.bootstrap.SelfClient;
 import org.nakhoda.apiserver.upkeep.Loop;
 import org.nakhoda.client.queue.Backoff;
-import org.nakhoda.db.masters.Masters;
-import org.nakhoda.db.masters.Masters.Happening;
+import org.nakhoda.db.ha.MasterAdministration;
+import org.nakhoda.db.ha.MasterAdministration.Happening;
 import org.nakhoda.db.store.ClusterStore;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -141,7 +141,7 @@ public final class MasterEvents {
                 .put(
                         "host",
                         store.masters()
-                                .map(Masters::self)
+                                .map(MasterAdministration::self)
                                 .map(self -> self.name())
                                 .orElse(""));
         return event;

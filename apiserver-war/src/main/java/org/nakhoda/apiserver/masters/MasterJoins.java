@@ -14,10 +14,10 @@ import org.nakhoda.api.status.ApiException;
 import org.nakhoda.api.status.Reason;
 import org.nakhoda.api.status.StatusCause;
 import org.nakhoda.api.validation.NameValidation;
-import org.nakhoda.db.masters.Masters;
-import org.nakhoda.db.masters.Masters.Admission;
-import org.nakhoda.db.masters.MastersException;
-import org.nakhoda.db.masters.Member;
+import org.nakhoda.db.ha.MasterAdministration;
+import org.nakhoda.db.ha.MasterAdministration.Admission;
+import org.nakhoda.db.ha.MastersException;
+import org.nakhoda.db.ha.Member;
 import org.nakhoda.db.store.ClusterStore;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -57,7 +57,7 @@ public final class MasterJoins {
      * @throws ApiException if it is not admitted
      */
     public ObjectNode admit(String name, ObjectNode join) {
-        Masters masters = store.masters().orElseThrow(MasterRefusals::none);
+        MasterAdministration masters = store.masters().orElseThrow(MasterRefusals::none);
         JsonNode spec = join.path("spec");
         Member member = member(name, spec);
         requireVersion(name, spec.path("version").asString(""));

@@ -3,7 +3,7 @@ package org.nakhoda.apiserver.masters;
 import org.nakhoda.api.masters.MasterKind;
 import org.nakhoda.api.status.ApiException;
 import org.nakhoda.api.status.Reason;
-import org.nakhoda.db.masters.MastersException;
+import org.nakhoda.db.ha.MastersException;
 
 /** What a refused change among the masters means to a client. */
 public final class MasterRefusals {

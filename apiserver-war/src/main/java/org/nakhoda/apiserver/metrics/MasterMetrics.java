@@ -11,9 +11,9 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import org.nakhoda.apiserver.forwarding.ForwardingOutcome;
-import org.nakhoda.db.masters.MasterStatus;
-import org.nakhoda.db.masters.MasterStatus.Role;
-import org.nakhoda.db.masters.Masters;
+import org.nakhoda.db.ha.MasterAdministration;
+import org.nakhoda.db.ha.MasterStatus;
+import org.nakhoda.db.ha.MasterStatus.Role;
 import org.nakhoda.db.store.ClusterStore;
 
 /** What this master is among the others, and how far the others are, as far as it knows: the leader knows most. */
@@ -59,13 +59,16 @@ public final class MasterMetrics {
 
     /** Brings the figures up to date. */
     public void refresh() {
-        String self =
-                store.masters().map(Masters::self).map(member -> member.name()).orElse("");
+        String self = store.masters()
+                .map(MasterAdministration::self)
+                .map(member -> member.name())
+                .orElse("");
         List<Row<?>> role = new ArrayList<>();
         List<Row<?>> epoch = new ArrayList<>();
         List<Row<?>> lag = new ArrayList<>();
         List<Row<?>> contact = new ArrayList<>();
-        for (MasterStatus status : store.masters().map(Masters::status).orElse(List.of())) {
+        for (MasterStatus status :
+                store.masters().map(MasterAdministration::status).orElse(List.of())) {
             Tags member = Tags.of(MEMBER, status.member().name());
             if (status.member().name().equals(self)) {
                 for (Role each : Role.values()) {

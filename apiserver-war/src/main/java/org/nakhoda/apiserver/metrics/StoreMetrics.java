@@ -17,9 +17,9 @@ import java.util.stream.Stream;
 import org.nakhoda.api.encryption.KeyId;
 import org.nakhoda.api.meta.GroupResource;
 import org.nakhoda.db.store.ClusterStore;
-import org.nakhoda.db.store.KeyStatus;
-import org.nakhoda.db.store.LogFsyncs;
+import org.nakhoda.db.store.EncryptionKeyStatus;
 import org.nakhoda.db.store.StoreUsage;
+import org.nakhoda.db.store.WalFsyncCount;
 
 /** What the store does and holds, and its database. {@code apiserver_storage_objects} is Kubernetes' own. */
 public final class StoreMetrics {
@@ -149,14 +149,14 @@ public final class StoreMetrics {
                         .toList(),
                 true);
         refreshKeys(store.keyStatus());
-        Optional<LogFsyncs> log = store.logFsyncs();
+        Optional<WalFsyncCount> log = store.logFsyncs();
         fsyncs.set(log.map(it -> OptionalDouble.of((double) it.count())).orElse(OptionalDouble.empty()));
-        fsyncSeconds.set(log.flatMap(LogFsyncs::took)
+        fsyncSeconds.set(log.flatMap(WalFsyncCount::took)
                 .map(took -> OptionalDouble.of(took.toNanos() / 1e9))
                 .orElse(OptionalDouble.empty()));
     }
 
-    private void refreshKeys(KeyStatus status) {
+    private void refreshKeys(EncryptionKeyStatus status) {
         Set<KeyId> needed = status.use().needed();
         keys.register(
                 Stream.concat(status.configured().stream(), needed.stream())

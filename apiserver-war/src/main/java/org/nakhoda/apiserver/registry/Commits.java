@@ -10,9 +10,9 @@ import org.nakhoda.apiserver.admission.WriteHook.Reservation;
 import org.nakhoda.apiserver.representation.Encoding;
 import org.nakhoda.db.store.ClusterStore;
 import org.nakhoda.db.store.Document;
-import org.nakhoda.db.store.Outcome;
 import org.nakhoda.db.store.StoreException;
 import org.nakhoda.db.store.Write;
+import org.nakhoda.db.store.WriteOutcome;
 import tools.jackson.databind.node.ObjectNode;
 
 /** The last step of every write: into the stored shape, encoded once, handed to the store's writer. */
@@ -48,20 +48,20 @@ final class Commits {
      * @param type as which the object was encoded
      * @throws StoreException if there is no outcome to report
      */
-    Outcome commit(ResourceType type, Write write) {
+    WriteOutcome commit(ResourceType type, Write write) {
         return await(type, submit(write));
     }
 
     /** Does not wait: writes that queue up meanwhile share a transaction. {@link #await} has to follow. */
-    CompletableFuture<Outcome> submit(Write write) {
+    CompletableFuture<WriteOutcome> submit(Write write) {
         return store.commit(write);
     }
 
     /** The second half of {@link #commit}. */
-    Outcome await(ResourceType type, CompletableFuture<Outcome> submitted) {
+    WriteOutcome await(ResourceType type, CompletableFuture<WriteOutcome> submitted) {
         try {
-            Outcome outcome = submitted.join();
-            if (type.conversion() != null && outcome instanceof Outcome.Committed committed) {
+            WriteOutcome outcome = submitted.join();
+            if (type.conversion() != null && outcome instanceof WriteOutcome.Committed committed) {
                 catalogue.storage(type.storageResource()); // so that a kind that was declared anew is known to be
                 type.conversion().stored(committed.object().revision());
             }

@@ -13,7 +13,7 @@ import org.nakhoda.apiserver.request.Refusals;
 import org.nakhoda.apiserver.request.RequestTarget;
 import org.nakhoda.apiserver.request.SubresourceHandler;
 import org.nakhoda.apiserver.watch.Selection;
-import org.nakhoda.db.masters.Masters;
+import org.nakhoda.db.ha.MasterAdministration;
 import org.nakhoda.db.store.ClusterStore;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -68,7 +68,7 @@ public final class ComponentStatuses implements SubresourceHandler {
     private ObjectNode status(String component) {
         boolean well = component.equals("etcd-0")
                 || store.epoch().isPresent()
-                || store.masters().flatMap(Masters::leader).isPresent();
+                || store.masters().flatMap(MasterAdministration::leader).isPresent();
         ObjectNode status = Json.object();
         status.putObject("metadata").put("name", component);
         ObjectNode condition = status.putArray("conditions")

@@ -13,9 +13,9 @@ import org.nakhoda.apiserver.admission.WriteHook.Reservation;
 import org.nakhoda.apiserver.request.ApiResponse;
 import org.nakhoda.db.store.ClusterStore;
 import org.nakhoda.db.store.Document;
-import org.nakhoda.db.store.Outcome;
 import org.nakhoda.db.store.StoreException;
 import org.nakhoda.db.store.Write;
+import org.nakhoda.db.store.WriteOutcome;
 import tools.jackson.databind.node.ObjectNode;
 
 /** Makes a new object, under its own name or one that is generated. */
@@ -76,14 +76,14 @@ final class Create {
                 }
                 return withoutRevision(document.json());
             }
-            Outcome outcome = commits.commit(
+            WriteOutcome outcome = commits.commit(
                     call.type(),
                     new Write.Create(
                             call.key(name),
                             document,
                             call.origins().of(object),
                             WritePriorities.ofCreation(call.request().caller().name(), call.key(name))));
-            if (outcome instanceof Outcome.Committed made) {
+            if (outcome instanceof WriteOutcome.Committed made) {
                 end = Reservation::committed;
                 return made.object().json();
             }

@@ -10,9 +10,9 @@ import org.nakhoda.apiserver.representation.StoredShape;
 import org.nakhoda.apiserver.request.ApiResponse;
 import org.nakhoda.db.store.ClusterStore;
 import org.nakhoda.db.store.Document;
-import org.nakhoda.db.store.Outcome;
 import org.nakhoda.db.store.StoredObject;
 import org.nakhoda.db.store.Write;
+import org.nakhoda.db.store.WriteOutcome;
 import tools.jackson.databind.node.ObjectNode;
 
 /** Deletes an object, or begins to. */
@@ -76,7 +76,7 @@ final class Delete {
         /** Null if the deletion changes nothing. */
         private final Write write;
         /** Null if nothing is written. */
-        private final CompletableFuture<Outcome> submitted;
+        private final CompletableFuture<WriteOutcome> submitted;
 
         private Attempt(Call call, DeleteOptions options, Asking asking) {
             this.call = call;
@@ -110,11 +110,11 @@ final class Delete {
             if (submitted == null) {
                 return deleted(write == null ? current.json() : document(write).at(current.revision()));
             }
-            Outcome outcome = commits.await(call.type(), submitted);
-            if (outcome instanceof Outcome.NotFound) {
+            WriteOutcome outcome = commits.await(call.type(), submitted);
+            if (outcome instanceof WriteOutcome.NotFound) {
                 throw ApiException.notFound(call.resource(), call.name());
             }
-            return outcome instanceof Outcome.Committed committed
+            return outcome instanceof WriteOutcome.Committed committed
                     ? deleted(committed.object().json())
                     : Optional.empty();
         }

@@ -16,7 +16,7 @@ import org.nakhoda.apiserver.watch.ReadBarrier;
 import org.nakhoda.apiserver.watch.ReadRevision;
 import org.nakhoda.apiserver.watch.Selection;
 import org.nakhoda.db.store.ClusterStore;
-import org.nakhoda.db.store.Listing;
+import org.nakhoda.db.store.ListResult;
 import org.nakhoda.db.store.StoredObject;
 
 /** Lists a collection at one revision, whole or in pages. */
@@ -77,11 +77,11 @@ final class ListObjects {
     Selected select(Call call) {
         Selection selection = Selection.of(call.request(), call.type()).named(call.name());
         ListOptions options = ListOptions.of(call.request());
-        Listing listing = listing(call, options);
+        ListResult listing = listing(call, options);
         return page(listing, start(call, listing.objects(), options.from()), options, selection);
     }
 
-    private Listing listing(Call call, ListOptions options) {
+    private ListResult listing(Call call, ListOptions options) {
 
         if (options.limit() > 0 || options.from().isPresent()) {
             paged.saw(store.revision(), call.time());
@@ -106,7 +106,7 @@ final class ListObjects {
         return store.list(call.type().storageResource(), call.namespace());
     }
 
-    private Optional<Listing> at(Call call, Revision revision) {
+    private Optional<ListResult> at(Call call, Revision revision) {
         barrier.awaitRevision(revision);
         past.guard(call.request(), call.target(), call.type()).requireAccessSince(revision);
         return store.listAt(call.type().storageResource(), call.namespace(), revision);
@@ -134,7 +134,7 @@ final class ListObjects {
         return low;
     }
 
-    private static Selected page(Listing listing, int start, ListOptions options, Selection selection) {
+    private static Selected page(ListResult listing, int start, ListOptions options, Selection selection) {
         long limit = options.limit();
         long bytesLeft = options.limitBytes() == 0 ? Long.MAX_VALUE : options.limitBytes();
         List<StoredObject> objects = listing.objects();

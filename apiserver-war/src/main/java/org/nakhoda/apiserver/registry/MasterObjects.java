@@ -17,9 +17,9 @@ import org.nakhoda.apiserver.request.Refusals;
 import org.nakhoda.apiserver.request.RequestTarget;
 import org.nakhoda.apiserver.request.SubresourceHandler;
 import org.nakhoda.apiserver.watch.Selection;
-import org.nakhoda.db.masters.MasterStatus;
-import org.nakhoda.db.masters.Masters;
-import org.nakhoda.db.masters.MastersException;
+import org.nakhoda.db.ha.MasterAdministration;
+import org.nakhoda.db.ha.MasterStatus;
+import org.nakhoda.db.ha.MastersException;
 import org.nakhoda.db.store.ClusterStore;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -57,7 +57,7 @@ public final class MasterObjects implements SubresourceHandler {
     }
 
     /** A removal that fails may have taken effect all the same. */
-    private void remove(Masters masters, String name) throws MastersException {
+    private void remove(MasterAdministration masters, String name) throws MastersException {
         try {
             masters.remove(name);
         } finally {
@@ -68,7 +68,7 @@ public final class MasterObjects implements SubresourceHandler {
     }
 
     private List<MasterStatus> statuses() {
-        return store.masters().map(Masters::status).orElse(List.of());
+        return store.masters().map(MasterAdministration::status).orElse(List.of());
     }
 
     /**
@@ -94,11 +94,11 @@ public final class MasterObjects implements SubresourceHandler {
 
     /** What is asked of the masters. */
     private interface Change {
-        void of(Masters masters) throws MastersException;
+        void of(MasterAdministration masters) throws MastersException;
     }
 
     private ApiResponse change(Call call, int success, boolean dryRun, Change change) {
-        Masters masters = store.masters().orElseThrow(MasterRefusals::none);
+        MasterAdministration masters = store.masters().orElseThrow(MasterRefusals::none);
         if (call.name().isEmpty()) {
             throw Refusals.methodNotAllowed();
         }

@@ -18,10 +18,10 @@ import org.nakhoda.apiserver.admission.WriteHook.Reservation;
 import org.nakhoda.apiserver.representation.StoredShape;
 import org.nakhoda.db.store.ClusterStore;
 import org.nakhoda.db.store.Document;
-import org.nakhoda.db.store.Outcome;
 import org.nakhoda.db.store.StoreException;
 import org.nakhoda.db.store.StoredObject;
 import org.nakhoda.db.store.Write;
+import org.nakhoda.db.store.WriteOutcome;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
@@ -245,7 +245,7 @@ final class Update {
             return Optional.of(unchanged);
         }
         ResourceKey key = current.key();
-        Outcome outcome = commits.commit(
+        WriteOutcome outcome = commits.commit(
                 call.type(),
                 completesDeletion
                         ? new Write.Delete(
@@ -264,10 +264,10 @@ final class Update {
                                         admitted.old(),
                                         object,
                                         document.json().length)));
-        if (outcome instanceof Outcome.Committed committed) {
+        if (outcome instanceof WriteOutcome.Committed committed) {
             return Optional.of(committed.object().json());
         }
-        if (outcome instanceof Outcome.NotFound) {
+        if (outcome instanceof WriteOutcome.NotFound) {
             throw ApiException.notFound(call.resource(), call.name());
         }
         return Optional.empty();

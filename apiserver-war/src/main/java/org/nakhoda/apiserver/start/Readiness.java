@@ -7,8 +7,8 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import org.nakhoda.apiserver.health.HealthCheck;
-import org.nakhoda.db.masters.MasterStatus;
-import org.nakhoda.db.masters.Masters;
+import org.nakhoda.db.ha.MasterAdministration;
+import org.nakhoda.db.ha.MasterStatus;
 import org.nakhoda.db.store.ClusterStore;
 
 /**
@@ -78,7 +78,7 @@ final class Readiness implements AutoCloseable {
         if (store.epoch().isPresent()) {
             return Optional.empty();
         }
-        Optional<Masters> masters = store.masters();
+        Optional<MasterAdministration> masters = store.masters();
         if (masters.isEmpty()) {
             return Optional.of("this master does not lead");
         }

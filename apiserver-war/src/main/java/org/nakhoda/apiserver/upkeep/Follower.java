@@ -6,7 +6,7 @@ import org.nakhoda.api.meta.GroupResource;
 import org.nakhoda.api.meta.ResourceKey;
 import org.nakhoda.db.store.ClusterStore;
 import org.nakhoda.db.store.CompactedException;
-import org.nakhoda.db.store.Listing;
+import org.nakhoda.db.store.ListResult;
 import org.nakhoda.db.store.StoreEvent;
 import org.nakhoda.db.store.StoredObject;
 import org.nakhoda.db.store.WatchStream;
@@ -65,7 +65,7 @@ public final class Follower implements AutoCloseable {
     }
 
     private void relist() {
-        Listing listing = store.list(resource, "");
+        ListResult listing = store.list(resource, "");
         Set<ResourceKey> before = new HashSet<>(present);
         for (StoredObject object : listing.objects()) {
             before.remove(object.key());

@@ -10,7 +10,7 @@ import org.nakhoda.api.settings.Settings;
 import org.nakhoda.api.x509.Pem;
 import org.nakhoda.client.join.CaCertHash;
 import org.nakhoda.db.store.ClusterStore;
-import org.nakhoda.db.store.KeyStatus;
+import org.nakhoda.db.store.EncryptionKeyStatus;
 import tools.jackson.databind.node.ObjectNode;
 
 /** {@code masters}: what the command to join says besides its token, and the state of encryption at rest. Nothing of it is a key. */
@@ -30,7 +30,7 @@ final class MastersView implements View {
                 .put("self", settings.nodeName())
                 .put("server", settings.apiServerForOthers().toString())
                 .put("caHash", authority().toString());
-        KeyStatus keys = store.keyStatus();
+        EncryptionKeyStatus keys = store.keyStatus();
         ObjectNode encryption = answer.putObject("encryption");
         keys.configured().stream().map(Object::toString).sorted().forEach(encryption.putArray("configured")::add);
         keys.use().needed().stream().map(Object::toString).sorted().forEach(encryption.putArray("needed")::add);

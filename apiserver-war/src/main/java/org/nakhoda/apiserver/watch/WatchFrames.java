@@ -11,7 +11,7 @@ import java.util.concurrent.atomic.AtomicReference;
 import org.nakhoda.api.meta.Revision;
 import org.nakhoda.api.status.ApiException;
 import org.nakhoda.apiserver.request.ApiResponse.FrameSource;
-import org.nakhoda.db.store.Listing;
+import org.nakhoda.db.store.ListResult;
 import org.nakhoda.db.store.StoreEvent;
 import org.nakhoda.db.store.StoredObject;
 import org.nakhoda.db.store.WatchStream;
@@ -89,7 +89,7 @@ final class WatchFrames implements FrameSource {
 
     /** The listed objects, then the changes that came after them. */
     static WatchFrames after(
-            Listing listing,
+            ListResult listing,
             boolean mark,
             WatchStream stream,
             EventFrames frames,

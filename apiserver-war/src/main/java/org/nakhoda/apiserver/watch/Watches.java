@@ -22,7 +22,7 @@ import org.nakhoda.apiserver.request.ApiResponse.Body;
 import org.nakhoda.apiserver.request.RequestTarget;
 import org.nakhoda.db.store.ClusterStore;
 import org.nakhoda.db.store.CompactedException;
-import org.nakhoda.db.store.Listing;
+import org.nakhoda.db.store.ListResult;
 import org.nakhoda.db.store.StoredObject;
 import org.nakhoda.db.store.WatchStream;
 
@@ -89,7 +89,7 @@ public final class Watches {
         Revision now = store.revision();
         try {
             if (initial != InitialEvents.NONE) {
-                Listing listing = store.list(resource, target.namespace());
+                ListResult listing = store.list(resource, target.namespace());
                 if (StoredShape.isReadTogether(type)) {
                     StoredShape.readAll(
                             type,

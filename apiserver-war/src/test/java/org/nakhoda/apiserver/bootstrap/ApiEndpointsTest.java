@@ -20,12 +20,12 @@ import org.nakhoda.api.settings.Settings;
 import org.nakhoda.apiserver.memory.MemoryStore;
 import org.nakhoda.apiserver.request.ApiRequest;
 import org.nakhoda.apiserver.request.ApiResponse;
-import org.nakhoda.db.masters.Delegate;
-import org.nakhoda.db.masters.Delegated;
-import org.nakhoda.db.masters.MasterStatus;
-import org.nakhoda.db.masters.MasterStatus.Role;
-import org.nakhoda.db.masters.Masters;
-import org.nakhoda.db.masters.Member;
+import org.nakhoda.db.ha.ForwardedRequestHandler;
+import org.nakhoda.db.ha.ForwardingResult;
+import org.nakhoda.db.ha.MasterAdministration;
+import org.nakhoda.db.ha.MasterStatus;
+import org.nakhoda.db.ha.MasterStatus.Role;
+import org.nakhoda.db.ha.Member;
 import tools.jackson.databind.JsonNode;
 
 /** Where the kubernetes service leads. */
@@ -156,7 +156,7 @@ class ApiEndpointsTest {
     }
 
     private void masters(MasterStatus... statuses) {
-        store.masters(new Masters() {
+        store.masters(new MasterAdministration() {
             @Override
             public Member self() {
                 return statuses[0].member();
@@ -188,10 +188,10 @@ class ApiEndpointsTest {
             }
 
             @Override
-            public void perform(Delegate delegate) {}
+            public void perform(ForwardedRequestHandler delegate) {}
 
             @Override
-            public Delegated delegate(Member member, byte[] work, BooleanSupplier wanted) {
+            public ForwardingResult delegate(Member member, byte[] work, BooleanSupplier wanted) {
                 throw new UnsupportedOperationException();
             }
 

@@ -17,7 +17,7 @@ import org.nakhoda.apiserver.bootstrap.SelfClient;
 import org.nakhoda.apiserver.memory.MemoryStore;
 import org.nakhoda.apiserver.request.ApiRequest;
 import org.nakhoda.apiserver.request.ApiResponse;
-import org.nakhoda.db.masters.Masters.Happening;
+import org.nakhoda.db.ha.MasterAdministration.Happening;
 
 @Timeout(30)
 class MasterEventsTest {

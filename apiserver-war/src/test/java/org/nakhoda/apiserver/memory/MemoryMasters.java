@@ -12,22 +12,22 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import org.nakhoda.api.masters.MasterKind;
-import org.nakhoda.db.masters.Delegate;
-import org.nakhoda.db.masters.Delegated;
-import org.nakhoda.db.masters.MasterStatus;
-import org.nakhoda.db.masters.MasterStatus.Role;
-import org.nakhoda.db.masters.Masters;
-import org.nakhoda.db.masters.MastersException;
-import org.nakhoda.db.masters.Member;
-import org.nakhoda.db.peer.Delegations;
+import org.nakhoda.db.ha.ForwardedRequestHandler;
+import org.nakhoda.db.ha.ForwardingResult;
+import org.nakhoda.db.ha.MasterAdministration;
+import org.nakhoda.db.ha.MasterStatus;
+import org.nakhoda.db.ha.MasterStatus.Role;
+import org.nakhoda.db.ha.MastersException;
+import org.nakhoda.db.ha.Member;
+import org.nakhoda.db.peer.RequestForwarder;
 
 /** Masters who agree on whatever a test says. One object is shared by all; each has its own {@link #seenBy view}. */
 public final class MemoryMasters {
     private final Map<String, Member> members = new TreeMap<>();
     private final Set<String> outdated = new HashSet<>();
     private final Map<String, String> troubles = new TreeMap<>();
-    private final List<Consumer<Masters.Happening>> observers = new CopyOnWriteArrayList<>();
-    private final Map<String, Delegate> delegates = new TreeMap<>();
+    private final List<Consumer<MasterAdministration.Happening>> observers = new CopyOnWriteArrayList<>();
+    private final Map<String, ForwardedRequestHandler> delegates = new TreeMap<>();
     private final List<String> orders = new CopyOnWriteArrayList<>();
     private volatile BooleanSupplier answerWanted = () -> true;
     private String leader;
@@ -56,7 +56,7 @@ public final class MemoryMasters {
         }
     }
 
-    public void happens(Masters.Happening happening) {
+    public void happens(MasterAdministration.Happening happening) {
         observers.forEach(observer -> observer.accept(happening));
     }
 
@@ -97,17 +97,17 @@ public final class MemoryMasters {
     }
 
     /** Who does what others send to that master. */
-    public synchronized Delegate delegate(String name) {
+    public synchronized ForwardedRequestHandler delegate(String name) {
         return delegates.get(name);
     }
 
-    private synchronized void perform(String name, Delegate delegate) {
+    private synchronized void perform(String name, ForwardedRequestHandler delegate) {
         delegates.put(name, delegate);
     }
 
     /** @param delegations over which that master reaches the others */
-    public Masters seenBy(String name, Delegations delegations) {
-        return new Masters() {
+    public MasterAdministration seenBy(String name, RequestForwarder delegations) {
+        return new MasterAdministration() {
             /** Stays known after its removal. */
             private Member self;
 
@@ -164,12 +164,12 @@ public final class MemoryMasters {
             }
 
             @Override
-            public void perform(Delegate delegate) {
+            public void perform(ForwardedRequestHandler delegate) {
                 MemoryMasters.this.perform(name, delegate);
             }
 
             @Override
-            public Delegated delegate(Member member, byte[] work, BooleanSupplier wanted) {
+            public ForwardingResult delegate(Member member, byte[] work, BooleanSupplier wanted) {
                 answerWanted = wanted;
                 return delegations.send(member, work, wanted);
             }

@@ -16,19 +16,19 @@ import org.nakhoda.api.json.Json;
 import org.nakhoda.api.meta.GroupResource;
 import org.nakhoda.api.meta.ResourceKey;
 import org.nakhoda.api.meta.Revision;
-import org.nakhoda.db.masters.Masters;
+import org.nakhoda.db.ha.MasterAdministration;
 import org.nakhoda.db.store.ClusterStore;
 import org.nakhoda.db.store.CommitObserver;
 import org.nakhoda.db.store.Document;
-import org.nakhoda.db.store.Listing;
-import org.nakhoda.db.store.LogFsyncs;
-import org.nakhoda.db.store.Outcome;
+import org.nakhoda.db.store.ListResult;
 import org.nakhoda.db.store.StoreEvent;
 import org.nakhoda.db.store.StoreException;
-import org.nakhoda.db.store.StoreFigures;
+import org.nakhoda.db.store.StoreStats;
 import org.nakhoda.db.store.StoredObject;
+import org.nakhoda.db.store.WalFsyncCount;
 import org.nakhoda.db.store.WatchStream;
 import org.nakhoda.db.store.Write;
+import org.nakhoda.db.store.WriteOutcome;
 import tools.jackson.databind.JsonNode;
 
 /**
@@ -51,9 +51,9 @@ public class MemoryStore implements ClusterStore {
     private long revision;
     private boolean holding;
     private volatile Optional<Long> epoch = Optional.of(1L);
-    private volatile Optional<Masters> masters = Optional.empty();
+    private volatile Optional<MasterAdministration> masters = Optional.empty();
     private volatile Optional<String> fault = Optional.empty();
-    private volatile Optional<LogFsyncs> fsyncs = Optional.empty();
+    private volatile Optional<WalFsyncCount> fsyncs = Optional.empty();
     private volatile Runnable beforeCommit = () -> {};
 
     public MemoryStore() {
@@ -79,7 +79,7 @@ public class MemoryStore implements ClusterStore {
         epoch = Optional.ofNullable(begun);
     }
 
-    public void masters(Masters known) {
+    public void masters(MasterAdministration known) {
         masters = Optional.of(known);
     }
 
@@ -92,7 +92,7 @@ public class MemoryStore implements ClusterStore {
     }
 
     /** What a database would say of its log; null if it is silent. */
-    public void fsyncs(LogFsyncs told) {
+    public void fsyncs(WalFsyncCount told) {
         fsyncs = Optional.ofNullable(told);
     }
 
@@ -197,9 +197,9 @@ public class MemoryStore implements ClusterStore {
     }
 
     @Override
-    public Listing list(GroupResource resource, String namespace) {
+    public ListResult list(GroupResource resource, String namespace) {
         synchronized (lock) {
-            return new Listing(
+            return new ListResult(
                     revision(),
                     objects.values().stream()
                             .filter(o -> o.key().resource().equals(resource))
@@ -210,14 +210,14 @@ public class MemoryStore implements ClusterStore {
     }
 
     @Override
-    public Optional<Listing> listAt(GroupResource resource, String namespace, Revision at) {
+    public Optional<ListResult> listAt(GroupResource resource, String namespace, Revision at) {
         synchronized (lock) {
             return at.value() == revision ? Optional.of(list(resource, namespace)) : Optional.empty();
         }
     }
 
     @Override
-    public CompletableFuture<Outcome> commit(Write write) {
+    public CompletableFuture<WriteOutcome> commit(Write write) {
         beforeCommit.run();
         synchronized (lock) {
             if (epoch.isEmpty()) {
@@ -229,34 +229,34 @@ public class MemoryStore implements ClusterStore {
         }
     }
 
-    private Outcome outcome(Write write) {
+    private WriteOutcome outcome(Write write) {
         StoredObject current = objects.get(write.key());
         if (write instanceof Write.Create create) {
             return current == null
                     ? committed(write.key(), create.document(), StoreEvent.Type.ADDED, null)
-                    : new Outcome.AlreadyExists(current);
+                    : new WriteOutcome.AlreadyExists(current);
         }
         if (current == null) {
-            return new Outcome.NotFound();
+            return new WriteOutcome.NotFound();
         }
         if (write instanceof Write.Update update) {
             return current.revision().equals(update.expected())
                     ? committed(write.key(), update.document(), StoreEvent.Type.MODIFIED, current)
-                    : new Outcome.Conflict(current);
+                    : new WriteOutcome.Conflict(current);
         }
         Write.Delete delete = (Write.Delete) write;
         return current.revision().equals(delete.expected())
                 ? committed(write.key(), delete.lastState(), StoreEvent.Type.DELETED, current)
-                : new Outcome.Conflict(current);
+                : new WriteOutcome.Conflict(current);
     }
 
-    private Outcome committed(ResourceKey key, Document document, StoreEvent.Type type, StoredObject previous) {
+    private WriteOutcome committed(ResourceKey key, Document document, StoreEvent.Type type, StoredObject previous) {
         Revision next = new Revision(revision + 1);
         StoredObject object =
                 new StoredObject(key, document.uid(), next, document.at(next), document.labels(), document.fields());
         observers.forEach(observer -> observer.committed(1, Duration.ZERO));
         publish(new StoreEvent(type, object, previous, true));
-        return new Outcome.Committed(object);
+        return new WriteOutcome.Committed(object);
     }
 
     @Override
@@ -283,7 +283,7 @@ public class MemoryStore implements ClusterStore {
     }
 
     @Override
-    public Optional<Masters> masters() {
+    public Optional<MasterAdministration> masters() {
         return masters;
     }
 
@@ -293,16 +293,16 @@ public class MemoryStore implements ClusterStore {
     }
 
     @Override
-    public StoreFigures figures() {
+    public StoreStats figures() {
         synchronized (lock) {
             Map<GroupResource, Integer> sizes = new TreeMap<>(Comparator.comparing(GroupResource::toString));
             objects.keySet().forEach(key -> sizes.merge(key.resource(), 1, Integer::sum));
-            return new StoreFigures(0, sizes);
+            return new StoreStats(0, sizes);
         }
     }
 
     @Override
-    public Optional<LogFsyncs> logFsyncs() {
+    public Optional<WalFsyncCount> logFsyncs() {
         return fsyncs;
     }
 

@@ -11,7 +11,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.nakhoda.apiserver.memory.MemoryStore;
-import org.nakhoda.db.store.LogFsyncs;
+import org.nakhoda.db.store.WalFsyncCount;
 
 /** The database's own figures at {@code /metrics}: a series that is there is true. */
 class DatabaseFsyncsTest {
@@ -37,7 +37,7 @@ class DatabaseFsyncsTest {
 
     @Test
     void they_are_counters_of_how_many_and_of_seconds() {
-        store.fsyncs(new LogFsyncs(20, Optional.of(Duration.ofMillis(1500))));
+        store.fsyncs(new WalFsyncCount(20, Optional.of(Duration.ofMillis(1500))));
 
         assertThat(series())
                 .containsExactlyInAnyOrder(
@@ -49,7 +49,7 @@ class DatabaseFsyncsTest {
 
     @Test
     void a_time_that_is_not_measured_is_left_out() {
-        store.fsyncs(new LogFsyncs(20, Optional.empty()));
+        store.fsyncs(new WalFsyncCount(20, Optional.empty()));
 
         assertThat(series())
                 .containsExactly(
@@ -58,13 +58,13 @@ class DatabaseFsyncsTest {
 
     @Test
     void while_the_database_is_silent_they_are_left_out_and_then_go_on() {
-        store.fsyncs(new LogFsyncs(20, Optional.of(Duration.ofSeconds(1))));
+        store.fsyncs(new WalFsyncCount(20, Optional.of(Duration.ofSeconds(1))));
         assertThat(series()).isNotEmpty();
 
         store.fsyncs(null);
         assertThat(series()).isEmpty();
 
-        store.fsyncs(new LogFsyncs(30, Optional.of(Duration.ofSeconds(2))));
+        store.fsyncs(new WalFsyncCount(30, Optional.of(Duration.ofSeconds(2))));
         assertThat(series())
                 .contains("nakhoda_database_wal_fsyncs_total 30.0", "nakhoda_database_wal_fsync_seconds_total 2.0");
     }

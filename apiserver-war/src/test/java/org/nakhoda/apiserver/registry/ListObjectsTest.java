@@ -24,7 +24,7 @@ import org.nakhoda.apiserver.request.ApiRequest;
 import org.nakhoda.apiserver.request.RequestTarget;
 import org.nakhoda.apiserver.watch.ReadBarrier;
 import org.nakhoda.db.store.ClusterStore;
-import org.nakhoda.db.store.Listing;
+import org.nakhoda.db.store.ListResult;
 
 /** Over a store that keeps no state but the present one. */
 class ListObjectsTest {
@@ -86,7 +86,7 @@ class ListObjectsTest {
         // given a store that keeps every state, and a list of which the first page is read
         MemoryStore keeping = new MemoryStore() {
             @Override
-            public Optional<Listing> listAt(GroupResource resource, String namespace, Revision at) {
+            public Optional<ListResult> listAt(GroupResource resource, String namespace, Revision at) {
                 return Optional.of(list(resource, namespace));
             }
         };

@@ -28,8 +28,8 @@ import org.nakhoda.apiserver.history.Origins;
 import org.nakhoda.apiserver.representation.Encoding;
 import org.nakhoda.apiserver.start.ApiServer;
 import org.nakhoda.db.store.Document;
-import org.nakhoda.db.store.Outcome;
 import org.nakhoda.db.store.Write;
+import org.nakhoda.db.store.WriteOutcome;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
@@ -52,7 +52,7 @@ final class HistoryBenchmark {
 
     private final ExecutorService executor = Executors.newCachedThreadPool();
     private final ScheduledExecutorService timer = Executors.newScheduledThreadPool(1);
-    private final List<CompletableFuture<Outcome>> underWay = new ArrayList<>();
+    private final List<CompletableFuture<WriteOutcome>> underWay = new ArrayList<>();
     private ApiServer server;
 
     public static void main(String[] arguments) throws Exception {

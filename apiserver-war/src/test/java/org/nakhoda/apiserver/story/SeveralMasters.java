@@ -31,14 +31,14 @@ import org.nakhoda.apiserver.start.ApiServer;
 import org.nakhoda.client.reconcile.ReconcileObserver;
 import org.nakhoda.controllers.ClusterFacts;
 import org.nakhoda.controllers.ControllerManager;
+import org.nakhoda.db.ha.Member;
 import org.nakhoda.db.identity.MasterIdentity;
-import org.nakhoda.db.masters.Member;
-import org.nakhoda.db.peer.ChangeOutput;
-import org.nakhoda.db.peer.Delegations;
+import org.nakhoda.db.peer.ChangeStreamOutput;
 import org.nakhoda.db.peer.PeerException;
+import org.nakhoda.db.peer.PeerRequest;
 import org.nakhoda.db.peer.PeerServer;
 import org.nakhoda.db.peer.PeerService;
-import org.nakhoda.db.peer.Question;
+import org.nakhoda.db.peer.RequestForwarder;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -66,7 +66,7 @@ final class SeveralMasters implements AutoCloseable {
         final List<String> asked = new CopyOnWriteArrayList<>();
 
         private final PeerServer port;
-        private final Delegations delegations;
+        private final RequestForwarder delegations;
         /** What a request of another master meets on its way in. */
         volatile Runnable way = () -> {};
 
@@ -79,7 +79,7 @@ final class SeveralMasters implements AutoCloseable {
             int peerPort = FreePorts.on(ADDRESS);
             int apiPort = FreePorts.on(ADDRESS); // nobody listens there
             masters.add(new Member(name, ADDRESS, apiPort, peerPort, 2, 3));
-            delegations = new Delegations(tls, CONNECTING, FAREWELL);
+            delegations = new RequestForwarder(tls, CONNECTING, FAREWELL);
             store.masters(masters.seenBy(name, delegations));
             Map<String, String> settings = new HashMap<>(DataFolder.settings(data.resolve(name)));
             settings.put("node-name", name);
@@ -131,7 +131,7 @@ final class SeveralMasters implements AutoCloseable {
             }
 
             @Override
-            public ObjectNode answer(String caller, Question question) {
+            public ObjectNode answer(String caller, PeerRequest question) {
                 return Json.object();
             }
 
@@ -148,7 +148,7 @@ final class SeveralMasters implements AutoCloseable {
             }
 
             @Override
-            public void feed(String caller, Question question, ChangeOutput out) throws PeerException {
+            public void feed(String caller, PeerRequest question, ChangeStreamOutput out) throws PeerException {
                 throw new PeerException("there is none");
             }
         }

@@ -13,8 +13,8 @@ import org.junit.jupiter.params.provider.MethodSource;
 import org.nakhoda.api.meta.GroupResource;
 import org.nakhoda.api.meta.ResourceKey;
 import org.nakhoda.db.store.Document;
-import org.nakhoda.db.store.Outcome;
 import org.nakhoda.db.store.Write;
+import org.nakhoda.db.store.WriteOutcome;
 
 /** Objects that would be refused today, as they are found in the database after an upgrade. */
 class StoredByEarlierReleasesTest {
@@ -138,12 +138,12 @@ class StoredByEarlierReleasesTest {
                 Map.of(),
                 Map.of());
 
-        Outcome outcome = RunningApi.server()
+        WriteOutcome outcome = RunningApi.server()
                 .store()
                 .commit(new Write.Create(
                         new ResourceKey(new GroupResource(group, resource), namespace, name), document))
                 .join();
 
-        assertThat(outcome).isInstanceOf(Outcome.Committed.class);
+        assertThat(outcome).isInstanceOf(WriteOutcome.Committed.class);
     }
 }

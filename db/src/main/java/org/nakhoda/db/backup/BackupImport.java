@@ -13,8 +13,8 @@ import org.nakhoda.api.backup.BackupRecord;
 import org.nakhoda.api.backup.RestorePoints;
 import org.nakhoda.api.backup.RestoreTarget;
 import org.nakhoda.api.meta.Revision;
-import org.nakhoda.db.encryption.Encryption;
-import org.nakhoda.db.encryption.EncryptionRow;
+import org.nakhoda.db.encryption.DocumentEncryption;
+import org.nakhoda.db.encryption.EncryptionStateRow;
 import org.nakhoda.db.history.EventPartitions;
 import org.nakhoda.db.schema.SchemaMigration;
 
@@ -37,7 +37,7 @@ final class BackupImport {
 
     private final Connection connection;
     private final long partitionWidth;
-    private final Encryption encryption;
+    private final DocumentEncryption encryption;
 
     /**
      * @param revision the backup's
@@ -46,7 +46,7 @@ final class BackupImport {
      */
     record Imported(Revision revision, Revision asOf, Revision base, long objects) {}
 
-    BackupImport(Connection connection, long partitionWidth, Encryption encryption) {
+    BackupImport(Connection connection, long partitionWidth, DocumentEncryption encryption) {
         this.connection = connection;
         this.partitionWidth = partitionWidth;
         this.encryption = encryption;
@@ -88,7 +88,7 @@ final class BackupImport {
         EventPartitions partitions = new EventPartitions(partitionWidth);
         partitions.read(connection);
         partitions.dropTo(connection, new Revision(Long.MAX_VALUE));
-        try (RowBatch objects = new RowBatch(connection);
+        try (ObjectInsertBatch objects = new ObjectInsertBatch(connection);
                 EventImport events = new EventImport(connection, partitions, encryption)) {
             for (Optional<BackupRecord> record = reader.next(); record.isPresent(); record = reader.next()) {
                 points.add(record.get());
@@ -111,7 +111,7 @@ final class BackupImport {
         }
         Revision first = partitions.goOnBeyond(connection, newest);
         remember(reader.sha256(), newest, asOf);
-        EncryptionRow.following(encryption.configuration()).write(connection);
+        EncryptionStateRow.following(encryption.configuration()).write(connection);
         return new Imported(newest, asOf, new Revision(first.value() - 1), count());
     }
 

@@ -20,7 +20,7 @@ import org.nakhoda.api.json.Json;
 import org.nakhoda.api.meta.GroupResource;
 import org.nakhoda.api.meta.ResourceKey;
 import org.nakhoda.api.meta.Revision;
-import org.nakhoda.db.encryption.Encryption;
+import org.nakhoda.db.encryption.DocumentEncryption;
 import org.nakhoda.db.memory.ClusterState;
 import org.nakhoda.db.store.StoredObject;
 
@@ -40,7 +40,7 @@ public final class BackupSource {
     public static void write(
             ClusterState state,
             DataSource dataSource,
-            Encryption encryption,
+            DocumentEncryption encryption,
             String product,
             Instant now,
             OutputStream out)
@@ -53,7 +53,7 @@ public final class BackupSource {
                 writer.write(new BackupRecord.StoredObject(object.key(), object.uid(), object.revision(), document));
             }
         }
-        try (PastEvents past = new PastEvents(dataSource.getConnection(), state.revision(), encryption)) {
+        try (BackupEventReader past = new BackupEventReader(dataSource.getConnection(), state.revision(), encryption)) {
             past.awaitNewest();
             for (List<BackupRecord> page = past.next(); !page.isEmpty(); page = past.next()) {
                 for (BackupRecord record : page) {

@@ -9,7 +9,7 @@ import java.util.function.Function;
 import java.util.function.ToLongFunction;
 import org.nakhoda.api.backup.BackupRecord;
 import org.nakhoda.api.meta.Revision;
-import org.nakhoda.db.encryption.Encryption;
+import org.nakhoda.db.encryption.DocumentEncryption;
 import org.nakhoda.db.history.EventKind;
 import org.nakhoda.db.history.EventPartitions;
 import org.nakhoda.db.schema.SchemaMigration;
@@ -36,7 +36,7 @@ final class EventImport implements AutoCloseable {
     private final Connection connection;
     private final PreparedStatement statement;
     private final EventPartitions partitions;
-    private final Encryption encryption;
+    private final DocumentEncryption encryption;
 
     private final List<BackupRecord.Event> events = new ArrayList<>();
 
@@ -45,7 +45,7 @@ final class EventImport implements AutoCloseable {
 
     private long bytes;
 
-    EventImport(Connection connection, EventPartitions partitions, Encryption encryption) throws SQLException {
+    EventImport(Connection connection, EventPartitions partitions, DocumentEncryption encryption) throws SQLException {
         this.connection = connection;
         this.statement = connection.prepareStatement(SQL);
         this.partitions = partitions;

@@ -74,8 +74,8 @@ enum DocumentColumn {
         }
     }
 
-    /** In one transaction, which {@link EncryptionRow#rewrites} counts. */
-    void replace(Fence fence, Map<Row, byte[]> documents) throws SQLException {
+    /** In one transaction, which {@link EncryptionStateRow#rewrites} counts. */
+    void replace(EpochFence fence, Map<Row, byte[]> documents) throws SQLException {
         String sql = """
                 replaced as (
                     update %s set %s = convert_from(i.bytes, 'UTF8')
@@ -83,7 +83,7 @@ enum DocumentColumn {
                     where (%s, revision) = (i.g, i.r, i.ns, i.n, i.rev) and exists (select from led)
                 ), counted as (
                     update %s set rewrites = rewrites + 1 where exists (select from led)
-                )""".formatted(table, column, KEY, EncryptionRow.TABLE);
+                )""".formatted(table, column, KEY, EncryptionStateRow.TABLE);
         List<Row> rows = List.copyOf(documents.keySet());
         fence.commit(
                 sql,

@@ -2,29 +2,29 @@ package org.nakhoda.db.encryption;
 
 import java.util.Optional;
 import org.nakhoda.api.encryption.EncryptionConfiguration;
-import org.nakhoda.db.store.KeyStatus;
-import org.nakhoda.db.store.KeyUse;
+import org.nakhoda.db.store.EncryptionKeyStatus;
+import org.nakhoda.db.store.EncryptionKeyUsage;
 
 /** The keys that this master has, beside those that the cluster needs: known from the database where it leads, else from the leader. */
 public final class MasterKeys {
     private static final String WHAT = "the cluster's database";
 
     private final EncryptionConfiguration configuration;
-    private volatile KeyUse use = KeyUse.NONE;
+    private volatile EncryptionKeyUsage use = EncryptionKeyUsage.NONE;
 
     public MasterKeys(EncryptionConfiguration configuration) {
         this.configuration = configuration;
     }
 
-    public KeyUse use() {
+    public EncryptionKeyUsage use() {
         return use;
     }
 
-    public KeyStatus status() {
-        return new KeyStatus(configuration.keys(), use, lack());
+    public EncryptionKeyStatus status() {
+        return new EncryptionKeyStatus(configuration.keys(), use, lack());
     }
 
-    public void learn(KeyUse now) {
+    public void learn(EncryptionKeyUsage now) {
         use = now;
     }
 

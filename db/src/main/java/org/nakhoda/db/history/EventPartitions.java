@@ -269,7 +269,7 @@ public final class EventPartitions {
     }
 
     /** The revision up to which the history is too old to be kept. */
-    Optional<Revision> expired(Connection connection, Revision newest, Retention retention) throws SQLException {
+    Optional<Revision> expired(Connection connection, Revision newest, HistoryRetention retention) throws SQLException {
         long upTo = 0;
         for (Partition partition : partitions) {
             if (newest.value() - partition.to() < retention.events()

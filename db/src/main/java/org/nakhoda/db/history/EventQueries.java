@@ -17,8 +17,8 @@ import java.util.stream.Collectors;
 import org.nakhoda.api.meta.GroupResource;
 import org.nakhoda.api.meta.ResourceKey;
 import org.nakhoda.api.meta.Revision;
-import org.nakhoda.db.store.PastWrite;
-import org.nakhoda.db.store.WriteFilter;
+import org.nakhoda.db.store.HistoryEntry;
+import org.nakhoda.db.store.HistoryFilter;
 
 /**
  * Questions to the event table, each about one partition: the writer waits for whoever reads the table when it makes or drops a
@@ -48,13 +48,13 @@ final class EventQueries {
     }
 
     /** The first write within a span, or the last. */
-    Optional<PastWrite> end(Span span, boolean last) throws SQLException {
+    Optional<HistoryEntry> end(Span span, boolean last) throws SQLException {
         return select(span.sql() + " order by revision " + (last ? "desc" : "") + " limit 1").stream()
                 .findFirst();
     }
 
     /** The last write within a span of which the state before is gone. */
-    Optional<PastWrite> lastIrreversible(Span span) throws SQLException {
+    Optional<HistoryEntry> lastIrreversible(Span span) throws SQLException {
         return select(span.sql() + " and previous_revision > 0 and previous_revision < " + span.from()
                         + " and previous_document is null order by revision desc limit 1")
                 .stream()
@@ -66,7 +66,7 @@ final class EventQueries {
      *
      * @param after only those of later keys; in key order
      */
-    List<PastWrite> ending(
+    List<HistoryEntry> ending(
             Span span,
             GroupResource resource,
             String namespace,
@@ -99,7 +99,7 @@ final class EventQueries {
      * @param resource empty for all
      * @param namespace empty for all
      */
-    Optional<PastWrite> lastCut(Span span, Optional<GroupResource> resource, String namespace) throws SQLException {
+    Optional<HistoryEntry> lastCut(Span span, Optional<GroupResource> resource, String namespace) throws SQLException {
         List<Object> values = new ArrayList<>();
         String where = span.sql() + " and previous_revision = 0";
         if (resource.isPresent()) {
@@ -128,18 +128,18 @@ final class EventQueries {
     }
 
     /** Newest first. */
-    List<PastWrite> writes(Span span, WriteFilter filter, int max) throws SQLException {
+    List<HistoryEntry> writes(Span span, HistoryFilter filter, int max) throws SQLException {
         String newest = " and " + span.sql() + " order by revision desc limit " + max;
-        if (filter instanceof WriteFilter.Of of) {
+        if (filter instanceof HistoryFilter.Of of) {
             return ofObject(of.key(), newest);
         }
-        if (filter instanceof WriteFilter.Deletions deletions) {
+        if (filter instanceof HistoryFilter.Deletions deletions) {
             return ofObject(deletions.key(), " and kind = 'D'" + newest);
         }
-        if (filter instanceof WriteFilter.Family family) {
+        if (filter instanceof HistoryFilter.Family family) {
             return ofFamily(span, family, max);
         }
-        WriteFilter.Within within = (WriteFilter.Within) filter;
+        HistoryFilter.Within within = (HistoryFilter.Within) filter;
         List<Object> values = new ArrayList<>();
         String where = "not routine";
         if (!within.namespace().isEmpty()) {
@@ -154,7 +154,7 @@ final class EventQueries {
         return select(where + newest, values.toArray());
     }
 
-    private List<PastWrite> ofObject(ResourceKey key, String rest) throws SQLException {
+    private List<HistoryEntry> ofObject(ResourceKey key, String rest) throws SQLException {
         return select(
                 "api_group = ? and resource = ? and namespace = ? and name = ?" + rest,
                 key.resource().group(),
@@ -163,7 +163,7 @@ final class EventQueries {
                 key.name());
     }
 
-    private List<PastWrite> ofFamily(Span span, WriteFilter.Family family, int max) throws SQLException {
+    private List<HistoryEntry> ofFamily(Span span, HistoryFilter.Family family, int max) throws SQLException {
         String revisions =
                 """
                 select revision from TABLE where SPAN and parent = any (?)
@@ -207,7 +207,7 @@ final class EventQueries {
         return documents;
     }
 
-    private List<PastWrite> select(String where, Object... values) throws SQLException {
+    private List<HistoryEntry> select(String where, Object... values) throws SQLException {
         return rows("select " + WRITE + " from " + table + " where " + where, EventQueries::write, values);
     }
 
@@ -226,8 +226,8 @@ final class EventQueries {
         }
     }
 
-    private static PastWrite write(ResultSet row) throws SQLException {
-        return new PastWrite(
+    private static HistoryEntry write(ResultSet row) throws SQLException {
+        return new HistoryEntry(
                 new Revision(row.getLong(1)),
                 row.getObject(2, OffsetDateTime.class).toInstant(),
                 EventKind.type(row.getString(3).charAt(0)),

@@ -11,9 +11,9 @@ import org.hibernate.query.SelectionQuery;
 import org.nakhoda.api.meta.GroupResource;
 import org.nakhoda.api.meta.ResourceKey;
 import org.nakhoda.api.meta.Revision;
-import org.nakhoda.db.encryption.Encryption;
-import org.nakhoda.db.schema.Database;
+import org.nakhoda.db.encryption.DocumentEncryption;
 import org.nakhoda.db.schema.Event;
+import org.nakhoda.db.schema.HibernateDatabase;
 import org.nakhoda.db.store.ObjectIndexer;
 import org.nakhoda.db.store.StoreEvent;
 import org.nakhoda.db.store.StoredObject;
@@ -33,11 +33,11 @@ public final class EventReader implements EventHistory {
 
     private static final int PAGE_EVENTS = 2000;
 
-    private final Database database;
+    private final HibernateDatabase database;
     private final ObjectIndexer indexer;
-    private final Encryption encryption;
+    private final DocumentEncryption encryption;
 
-    public EventReader(Database database, ObjectIndexer indexer, Encryption encryption) {
+    public EventReader(HibernateDatabase database, ObjectIndexer indexer, DocumentEncryption encryption) {
         this.database = database;
         this.indexer = indexer;
         this.encryption = encryption;

@@ -14,7 +14,7 @@ import java.util.Set;
 import org.nakhoda.api.meta.GroupResource;
 import org.nakhoda.api.meta.ResourceKey;
 import org.nakhoda.api.meta.Revision;
-import org.nakhoda.db.encryption.EncryptionRow;
+import org.nakhoda.db.encryption.EncryptionStateRow;
 import org.nakhoda.db.schema.SchemaMigration;
 
 /**
@@ -27,7 +27,7 @@ import org.nakhoda.db.schema.SchemaMigration;
  * @param asOf the newest revision in the snapshot
  * @param rows in the order of their keys
  * @param deleted what has been deleted since the other one looked; for the one that compares
- * @param rewrites see {@link EncryptionRow#rewrites}
+ * @param rewrites see {@link EncryptionStateRow#rewrites}
  */
 public record ObjectRange(Revision asOf, List<Row> rows, Set<ResourceKey> deleted, long rewrites) {
     private static final String ROWS = """
@@ -66,7 +66,7 @@ public record ObjectRange(Revision asOf, List<Row> rows, Set<ResourceKey> delete
             Revision asOf = StateLoader.newestGiven(connection);
             List<Row> rows = rows(connection, bounds);
             Set<ResourceKey> deleted = since.isPresent() ? deleted(connection, since.get()) : Set.of();
-            return new ObjectRange(asOf, rows, deleted, EncryptionRow.rewrites(connection));
+            return new ObjectRange(asOf, rows, deleted, EncryptionStateRow.rewrites(connection));
         } finally {
             connection.rollback();
         }

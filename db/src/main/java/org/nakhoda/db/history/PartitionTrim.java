@@ -15,7 +15,7 @@ import java.util.stream.Stream;
 import org.nakhoda.api.meta.GroupResource;
 import org.nakhoda.db.history.EventPartitions.Partition;
 import org.nakhoda.db.schema.SchemaMigration;
-import org.nakhoda.db.store.Account;
+import org.nakhoda.db.store.StorageAccount;
 
 /**
  * Carries out a {@link TrimPlan}: replaces partitions by a copy without some accounts' events. Deleting rows would free no disk
@@ -40,14 +40,14 @@ final class PartitionTrim {
 
     /** Reads the partition's rows, but not their large documents. */
     static TrimPlan.Contents measure(Connection connection, Partition partition) throws SQLException {
-        Map<Account, Long> bytes = new HashMap<>();
+        Map<StorageAccount, Long> bytes = new HashMap<>();
         try (Statement statement = connection.createStatement();
                 ResultSet rows = statement.executeQuery("select api_group, resource, namespace, sum(" + ROW_BYTES
                         + " + pg_column_size(document) + coalesce(pg_column_size(previous_document), 0)) from "
                         + partition.name() + " where previous_revision is distinct from 0 group by 1, 2, 3")) {
             while (rows.next()) {
                 bytes.merge(
-                        Account.of(new GroupResource(rows.getString(1), rows.getString(2)), rows.getString(3)),
+                        StorageAccount.of(new GroupResource(rows.getString(1), rows.getString(2)), rows.getString(3)),
                         rows.getLong(4),
                         Long::sum);
             }
@@ -112,7 +112,7 @@ final class PartitionTrim {
         List<String> conditions = new ArrayList<>(List.of("previous_revision is not distinct from 0"));
         for (TrimPlan.Removal removal : plan.removed()) {
             List<String> names = new ArrayList<>();
-            for (Account account : removal.accounts()) {
+            for (StorageAccount account : removal.accounts()) {
                 // As hexadecimal digits, because several statements that are sent together take no parameters.
                 names.add("'"
                         + HexFormat.of()

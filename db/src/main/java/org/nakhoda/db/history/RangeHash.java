@@ -5,7 +5,7 @@ import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import org.nakhoda.api.meta.Revision;
-import org.nakhoda.db.encryption.EncryptionRow;
+import org.nakhoda.db.encryption.EncryptionStateRow;
 import org.nakhoda.db.schema.SchemaMigration;
 
 /**
@@ -16,7 +16,7 @@ import org.nakhoda.db.schema.SchemaMigration;
  * @param to the last one, inclusive
  * @param events how many there are in the range: the first thing to look at when two differ
  * @param sha256 over the events in the order of their revisions; that of nothing if there are none
- * @param rewrites see {@link EncryptionRow#rewrites}
+ * @param rewrites see {@link EncryptionStateRow#rewrites}
  */
 public record RangeHash(Revision from, Revision to, long events, String sha256, long rewrites) {
     /** A row's text form quotes what it has to, so that no two different rows have the same one. */
@@ -39,7 +39,7 @@ public record RangeHash(Revision from, Revision to, long events, String sha256, 
             try (ResultSet found = statement.executeQuery()) {
                 found.next();
                 return new RangeHash(
-                        from, to, found.getLong(1), found.getString(2), EncryptionRow.rewrites(connection));
+                        from, to, found.getLong(1), found.getString(2), EncryptionStateRow.rewrites(connection));
             }
         } finally {
             connection.rollback();

@@ -14,7 +14,7 @@ import org.hibernate.StatelessSession;
 import org.nakhoda.api.meta.GroupResource;
 import org.nakhoda.api.meta.ResourceKey;
 import org.nakhoda.api.meta.Revision;
-import org.nakhoda.db.encryption.Encryption;
+import org.nakhoda.db.encryption.DocumentEncryption;
 import org.nakhoda.db.memory.ClusterState;
 import org.nakhoda.db.schema.SchemaMigration;
 import org.nakhoda.db.store.ObjectIndexer;
@@ -29,14 +29,14 @@ public final class StateLoader {
     private static final String SCHEMA = SchemaMigration.SCHEMA;
 
     private final ObjectIndexer indexer;
-    private final Encryption encryption;
+    private final DocumentEncryption encryption;
 
     /** Thousands of objects share few namespaces and resources. */
     private final Map<String, String> names = new HashMap<>();
 
     private final Map<GroupResource, GroupResource> resources = new HashMap<>();
 
-    public StateLoader(ObjectIndexer indexer, Encryption encryption) {
+    public StateLoader(ObjectIndexer indexer, DocumentEncryption encryption) {
         this.indexer = indexer;
         this.encryption = encryption;
     }

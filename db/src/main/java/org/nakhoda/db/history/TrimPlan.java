@@ -10,7 +10,7 @@ import java.util.Optional;
 import java.util.Set;
 import org.nakhoda.api.meta.GroupResource;
 import org.nakhoda.db.history.EventPartitions.Partition;
-import org.nakhoda.db.store.Account;
+import org.nakhoda.db.store.StorageAccount;
 
 /**
  * Which accounts lose their events in which partitions, so that the history fits its size again.
@@ -23,12 +23,12 @@ import org.nakhoda.db.store.Account;
  */
 record TrimPlan(List<Removal> removed, long keptBytes) {
     /** @param bytes by account, without the events that mark a cut */
-    record Contents(Partition partition, Map<Account, Long> bytes) {}
+    record Contents(Partition partition, Map<StorageAccount, Long> bytes) {}
 
-    record Removal(Partition partition, Set<Account> accounts) {}
+    record Removal(Partition partition, Set<StorageAccount> accounts) {}
 
     /** The history of Namespace objects tells which team a namespace's past belongs to, so it ends only with everybody's. */
-    private static final Account NAMESPACES = Account.of(GroupResource.core("namespaces"), "");
+    private static final StorageAccount NAMESPACES = StorageAccount.of(GroupResource.core("namespaces"), "");
 
     /**
      * @param partitions that may be trimmed, oldest first
@@ -37,7 +37,7 @@ record TrimPlan(List<Removal> removed, long keptBytes) {
      * @return empty if copying is not worth it, and the oldest partition should be dropped whole
      */
     static Optional<TrimPlan> of(List<Contents> partitions, long excess, long partitionBytes) {
-        Map<Account, Long> usage = new HashMap<>();
+        Map<StorageAccount, Long> usage = new HashMap<>();
         partitions.forEach(
                 contents -> contents.bytes.forEach((account, bytes) -> usage.merge(account, bytes, Long::sum)));
         long total = usage.values().stream().mapToLong(Long::longValue).sum();
@@ -68,15 +68,19 @@ record TrimPlan(List<Removal> removed, long keptBytes) {
 
     /** The oldest run of partitions that keeps little enough to be copied at once, and loses a quarter or more. */
     private static Optional<TrimPlan> at(
-            long level, List<Contents> partitions, Map<Account, Long> remaining, long excess, long partitionBytes) {
+            long level,
+            List<Contents> partitions,
+            Map<StorageAccount, Long> remaining,
+            long excess,
+            long partitionBytes) {
         List<Removal> run = new ArrayList<>();
         long runKept = 0;
         long runFreed = 0;
         for (Contents contents : partitions) {
-            Set<Account> accounts = new HashSet<>();
+            Set<StorageAccount> accounts = new HashSet<>();
             long kept = 0;
             long freed = 0;
-            for (Map.Entry<Account, Long> entry : contents.bytes.entrySet()) {
+            for (Map.Entry<StorageAccount, Long> entry : contents.bytes.entrySet()) {
                 long before = remaining.get(entry.getKey());
                 remaining.put(entry.getKey(), before - entry.getValue());
                 if (before > level && !entry.getKey().equals(NAMESPACES)) {

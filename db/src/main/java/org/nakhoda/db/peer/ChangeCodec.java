@@ -23,7 +23,7 @@ final class ChangeCodec {
 
     private ChangeCodec() {}
 
-    static Frame events(List<StoreEvent> events) throws IOException {
+    static PeerFrame events(List<StoreEvent> events) throws IOException {
         ByteArrayOutputStream bytes = new ByteArrayOutputStream(1024);
         DataOutputStream out = new DataOutputStream(bytes);
         out.writeInt(events.size());
@@ -31,17 +31,17 @@ final class ChangeCodec {
             out.writeByte(event.type().ordinal());
             write(out, event.object());
         }
-        return new Frame(Frame.EVENTS, bytes.toByteArray());
+        return new PeerFrame(PeerFrame.EVENTS, bytes.toByteArray());
     }
 
-    static Frame objects(List<StoredObject> objects) throws IOException {
+    static PeerFrame objects(List<StoredObject> objects) throws IOException {
         ByteArrayOutputStream bytes = new ByteArrayOutputStream(1 << 16);
         DataOutputStream out = new DataOutputStream(bytes);
         out.writeInt(objects.size());
         for (StoredObject object : objects) {
             write(out, object);
         }
-        return new Frame(Frame.OBJECTS, bytes.toByteArray());
+        return new PeerFrame(PeerFrame.OBJECTS, bytes.toByteArray());
     }
 
     private static void write(DataOutputStream out, StoredObject object) throws IOException {
@@ -59,7 +59,7 @@ final class ChangeCodec {
     /** A change as it came: without its predecessor. */
     record Received(StoreEvent.Type type, StoredObject object) {}
 
-    static List<Received> events(Frame frame, ObjectIndexer indexer) throws IOException {
+    static List<Received> events(PeerFrame frame, ObjectIndexer indexer) throws IOException {
         DataInputStream in = new DataInputStream(new ByteArrayInputStream(frame.payload()));
         int count = in.readInt();
         List<Received> events = new ArrayList<>(count);
@@ -70,7 +70,7 @@ final class ChangeCodec {
         return events;
     }
 
-    static List<StoredObject> objects(Frame frame, ObjectIndexer indexer) throws IOException {
+    static List<StoredObject> objects(PeerFrame frame, ObjectIndexer indexer) throws IOException {
         DataInputStream in = new DataInputStream(new ByteArrayInputStream(frame.payload()));
         int count = in.readInt();
         List<StoredObject> objects = new ArrayList<>(count);

@@ -64,21 +64,21 @@ final class PeerConnection implements AutoCloseable {
     }
 
     /** @throws PeerException if the other side refuses; the connection stays of use */
-    ObjectNode ask(Question question, Duration limit) throws IOException {
+    ObjectNode ask(PeerRequest question, Duration limit) throws IOException {
         socket.setSoTimeout(Math.toIntExact(limit.toMillis()));
         question.frame().write(out);
-        Frame answer = Frame.read(in, Frame.LARGEST);
-        if (answer.kind() == Frame.REFUSED) {
+        PeerFrame answer = PeerFrame.read(in, PeerFrame.LARGEST);
+        if (answer.kind() == PeerFrame.REFUSED) {
             throw refusal(answer);
         }
         return answer.json();
     }
 
     /** @param silence how long nothing may come before the connection counts as broken */
-    ChangeInput feed(Question question, ObjectIndexer indexer, Duration silence) throws IOException {
+    ChangeStreamInput feed(PeerRequest question, ObjectIndexer indexer, Duration silence) throws IOException {
         socket.setSoTimeout(Math.toIntExact(silence.toMillis()));
         question.frame().write(out);
-        return new ChangeInput(this, in, indexer);
+        return new ChangeStreamInput(this, in, indexer);
     }
 
     /**
@@ -89,11 +89,11 @@ final class PeerConnection implements AutoCloseable {
      */
     byte[] delegate(byte[] work) throws IOException {
         socket.setSoTimeout(0);
-        new Frame(Frame.WORK, work).write(out);
-        Frame answer = Frame.read(in, Frame.LARGEST);
+        new PeerFrame(PeerFrame.WORK, work).write(out);
+        PeerFrame answer = PeerFrame.read(in, PeerFrame.LARGEST);
         return switch (answer.kind()) {
-            case Frame.WORK -> answer.payload();
-            case Frame.REFUSED -> throw refusal(answer);
+            case PeerFrame.WORK -> answer.payload();
+            case PeerFrame.REFUSED -> throw refusal(answer);
             default -> throw new IOException("a frame of kind " + answer.kind() + " is no answer to work");
         };
     }
@@ -111,7 +111,7 @@ final class PeerConnection implements AutoCloseable {
         return end - System.currentTimeMillis() < (end - own.getNotBefore().getTime()) / LAST_PART;
     }
 
-    static PeerException refusal(Frame frame) throws IOException {
+    static PeerException refusal(PeerFrame frame) throws IOException {
         return new PeerException(frame.json().path("message").asString(""));
     }
 

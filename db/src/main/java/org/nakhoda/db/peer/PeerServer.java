@@ -42,7 +42,7 @@ public final class PeerServer implements AutoCloseable {
 
     private static final String FEED = "feed";
 
-    /** The question after whose answer a connection carries nothing but work; see {@link Delegations}. */
+    /** The question after whose answer a connection carries nothing but work; see {@link RequestForwarder}. */
     static final String DELEGATE = "delegate";
 
     private final SSLServerSocket listener;
@@ -133,7 +133,7 @@ public final class PeerServer implements AutoCloseable {
             DataInputStream in = new DataInputStream(new BufferedInputStream(socket.getInputStream(), 1 << 13));
             DataOutputStream out = new DataOutputStream(new BufferedOutputStream(socket.getOutputStream(), 1 << 16));
             while (!closed) {
-                Question question = Question.read(Frame.read(in, Frame.LARGEST_QUESTION));
+                PeerRequest question = PeerRequest.read(PeerFrame.read(in, PeerFrame.LARGEST_QUESTION));
                 if (!knows(caller, out)) {
                     return;
                 }
@@ -165,15 +165,15 @@ public final class PeerServer implements AutoCloseable {
     private void perform(String caller, X509Certificate certificate, DataInputStream in, DataOutputStream out)
             throws IOException {
         while (!closed) {
-            Frame work = Frame.read(in, Frame.LARGEST_QUESTION);
-            if (work.kind() != Frame.WORK) {
+            PeerFrame work = PeerFrame.read(in, PeerFrame.LARGEST_QUESTION);
+            if (work.kind() != PeerFrame.WORK) {
                 throw new IOException("a frame of kind " + work.kind() + " where work was to come");
             }
             if (!knows(caller, out)) {
                 return;
             }
             try {
-                new Frame(Frame.WORK, service.perform(certificate, work.payload())).write(out);
+                new PeerFrame(PeerFrame.WORK, service.perform(certificate, work.payload())).write(out);
             } catch (PeerException e) {
                 refuse(out, e.getMessage());
                 return;
@@ -185,15 +185,15 @@ public final class PeerServer implements AutoCloseable {
     }
 
     /** @return whether the answer is no refusal */
-    private boolean answer(String caller, Question question, DataOutputStream out)
+    private boolean answer(String caller, PeerRequest question, DataOutputStream out)
             throws IOException, InterruptedException {
         try {
             if (question.name().equals(FEED)) {
-                service.feed(caller, question, new ChangeOutput(out));
+                service.feed(caller, question, new ChangeStreamOutput(out));
                 return true;
             }
             ObjectNode answer = service.answer(caller, question);
-            new Frame(Frame.JSON, Json.mapper().writeValueAsBytes(answer)).write(out);
+            new PeerFrame(PeerFrame.JSON, Json.mapper().writeValueAsBytes(answer)).write(out);
             return true;
         } catch (PeerException e) {
             refuse(out, e.getMessage());
@@ -206,7 +206,7 @@ public final class PeerServer implements AutoCloseable {
 
     private static void refuse(DataOutputStream out, String message) throws IOException {
         ObjectNode why = Json.object().put("message", message);
-        new Frame(Frame.REFUSED, Json.mapper().writeValueAsBytes(why)).write(out);
+        new PeerFrame(PeerFrame.REFUSED, Json.mapper().writeValueAsBytes(why)).write(out);
     }
 
     @Override

@@ -13,7 +13,7 @@ public interface PeerService {
      * @param caller the member who asks
      * @throws PeerException to refuse, in words
      */
-    ObjectNode answer(String caller, Question question) throws PeerException, InterruptedException;
+    ObjectNode answer(String caller, PeerRequest question) throws PeerException, InterruptedException;
 
     /**
      * Does what a caller wants that was answered {@link PeerServer#DELEGATE}.
@@ -29,5 +29,5 @@ public interface PeerService {
      * @throws IOException if it does not any more
      * @throws PeerException to refuse or to end, in words
      */
-    void feed(String caller, Question question, ChangeOutput out) throws IOException, InterruptedException;
+    void feed(String caller, PeerRequest question, ChangeStreamOutput out) throws IOException, InterruptedException;
 }

@@ -36,7 +36,7 @@ final class BaseBackup implements Closeable {
     }
 
     /** Returns when the source has begun to send. */
-    static BaseBackup begin(Upstream source, SSLContext tls) throws IOException {
+    static BaseBackup begin(ReplicationSource source, SSLContext tls) throws IOException {
         ReplicationConnection connection = ReplicationConnection.open(
                 source, tls, Map.of("replication", "true", "application_name", "nakhoda base backup"), SILENCE);
         try {
@@ -67,7 +67,7 @@ final class BaseBackup implements Closeable {
      *
      * @param bytes told how many have come so far, compressed
      */
-    void unpackInto(Path directory, ServerAccount account, Consumer<Long> bytes)
+    void unpackInto(Path directory, PostgresOsUser account, Consumer<Long> bytes)
             throws IOException, InterruptedException {
         Process tar = new ProcessBuilder(account.command(List.of(
                         "tar", "-x", "-z", "-C", directory.toAbsolutePath().toString())))

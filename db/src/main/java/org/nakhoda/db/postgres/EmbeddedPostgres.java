@@ -16,23 +16,23 @@ import org.slf4j.LoggerFactory;
 
 /**
  * The PostgreSQL that comes with Nakhoda, in a directory of its own. The server is a process beside this one: it survives
- * the death of this JVM and is adopted by the next, and it is started again when it dies itself: see {@link ServerLife}.
+ * the death of this JVM and is adopted by the next, and it is started again when it dies itself: see {@link PostgresProcessSupervisor}.
  *
  * <p>Directory: {@code bin-VERSION/}, {@code data/}, {@code port}, {@code password} (readable by its owner only).
  */
 public final class EmbeddedPostgres implements DatabaseServer {
     private static final Logger LOG = LoggerFactory.getLogger(EmbeddedPostgres.class);
 
-    private final DatabaseFolder folder;
+    private final PostgresDirectory folder;
     private final PGSimpleDataSource dataSource;
-    private final ServerLife life;
+    private final PostgresProcessSupervisor life;
 
     private volatile int port;
 
-    private EmbeddedPostgres(DatabaseFolder folder, Path log, Duration socketTimeout) throws IOException {
+    private EmbeddedPostgres(PostgresDirectory folder, Path log, Duration socketTimeout) throws IOException {
         this.folder = folder;
-        this.dataSource = Connections.local(folder.password(), socketTimeout);
-        this.life = new ServerLife(folder, log, this::run, () -> {});
+        this.dataSource = ConnectionDefaults.local(folder.password(), socketTimeout);
+        this.life = new PostgresProcessSupervisor(folder, log, this::run, () -> {});
     }
 
     /**
@@ -45,7 +45,7 @@ public final class EmbeddedPostgres implements DatabaseServer {
     public static EmbeddedPostgres start(Path home, Path log, Duration socketTimeout) {
         try {
             Files.createDirectories(log.toAbsolutePath().getParent());
-            DatabaseFolder folder = DatabaseFolder.prepare(home, Optional.empty());
+            PostgresDirectory folder = PostgresDirectory.prepare(home, Optional.empty());
             EmbeddedPostgres server = new EmbeddedPostgres(folder, log, socketTimeout);
             server.life.begin(server.life.exclusively(server::run));
             server.life.keepFromNowOn();
@@ -103,7 +103,7 @@ public final class EmbeddedPostgres implements DatabaseServer {
 
     private void writeSettings(int freePort) throws IOException {
         Path file = folder.data().resolve("nakhoda.conf");
-        Files.writeString(file, ServerSettings.file(freePort));
+        Files.writeString(file, PostgresSettings.file(freePort));
         folder.account().own(file);
         folder.account().own(folder.data().resolve("postgresql.conf"));
     }
@@ -127,6 +127,6 @@ public final class EmbeddedPostgres implements DatabaseServer {
 
     @Override
     public void close() {
-        life.close(() -> ServerLife.Stop.FAST);
+        life.close(() -> PostgresProcessSupervisor.Stop.FAST);
     }
 }

@@ -29,7 +29,7 @@ public final class ExternalPostgres implements DatabaseServer {
         if (!database.password().isEmpty()) {
             source.setPassword(database.password());
         }
-        this.dataSource = Connections.configure(source, socketTimeout, given);
+        this.dataSource = ConnectionDefaults.configure(source, socketTimeout, given);
     }
 
     /** Gives connections that have the {@link SessionSettings}. */

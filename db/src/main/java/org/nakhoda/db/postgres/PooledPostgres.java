@@ -21,7 +21,8 @@ public final class PooledPostgres implements DatabaseServer {
 
     public PooledPostgres(String name, DataSource pool, Duration socketTimeout) {
         this.name = name;
-        this.dataSource = new ConnectionSource(() -> Loan.of(PlainFaults.of(pool.getConnection()), socketTimeout));
+        this.dataSource = new ConnectionSource(
+                () -> BorrowedConnection.of(SqlExceptionUnwrapper.of(pool.getConnection()), socketTimeout));
     }
 
     /**
@@ -57,7 +58,7 @@ public final class PooledPostgres implements DatabaseServer {
                 held.add(dataSource.getConnection());
             }
             return Optional.empty();
-        } catch (Loan.Refused e) {
+        } catch (BorrowedConnection.Refused e) {
             return Optional.of(description() + " is refused: " + e.getMessage());
         } catch (SQLException e) {
             if (held.isEmpty()) {

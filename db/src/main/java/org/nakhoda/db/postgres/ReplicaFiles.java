@@ -13,7 +13,7 @@ import java.util.SortedSet;
  * The files that make a server one that replicates. Its certificates are copied beside the data, because the server's
  * account cannot read those of the master.
  */
-record ReplicaFiles(DatabaseFolder folder, ReplicaSettings replica) {
+record ReplicaFiles(PostgresDirectory folder, ReplicaSettings replica) {
     /** In a data directory: whoever starts the server there starts a standby. */
     private static final String SIGNAL = "standby.signal";
 
@@ -64,34 +64,34 @@ record ReplicaFiles(DatabaseFolder folder, ReplicaSettings replica) {
     boolean upToDate() throws IOException {
         Path settings = folder.data().resolve("nakhoda.conf");
         return Files.exists(settings)
-                && Files.readString(settings).equals(ServerSettings.replica(replica, this))
+                && Files.readString(settings).equals(PostgresSettings.replica(replica, this))
                 && Files.exists(hba())
-                && Files.readString(hba()).equals(ServerSettings.hba())
+                && Files.readString(hba()).equals(PostgresSettings.hba())
                 && Files.exists(ident());
     }
 
     /** Whether the rules of access name exactly these masters. */
     boolean accepts(SortedSet<String> masters) throws IOException {
-        return Files.exists(ident()) && Files.readString(ident()).equals(ServerSettings.ident(masters));
+        return Files.exists(ident()) && Files.readString(ident()).equals(PostgresSettings.ident(masters));
     }
 
     void writeAccepted(SortedSet<String> masters) throws IOException {
-        write(ident(), ServerSettings.ident(masters));
+        write(ident(), PostgresSettings.ident(masters));
     }
 
     /** Before the server starts: settings and rules of access. */
     void writeSettings() throws IOException {
         copyCertificates();
-        write(folder.data().resolve("nakhoda.conf"), ServerSettings.replica(replica, this));
-        write(hba(), ServerSettings.hba());
-        write(ident(), ServerSettings.ident());
+        write(folder.data().resolve("nakhoda.conf"), PostgresSettings.replica(replica, this));
+        write(hba(), PostgresSettings.hba());
+        write(ident(), PostgresSettings.ident());
     }
 
     /** Makes the data in {@code directory} those of a standby that follows {@code upstream}, or nobody. */
-    void makeStandby(Path directory, Optional<Upstream> upstream) throws IOException {
+    void makeStandby(Path directory, Optional<ReplicationSource> upstream) throws IOException {
         write(
                 directory.resolve("postgresql.auto.conf"),
-                upstream.map(source -> "primary_conninfo = " + ServerSettings.quote(connectionInfo(source)) + "\n")
+                upstream.map(source -> "primary_conninfo = " + PostgresSettings.quote(connectionInfo(source)) + "\n")
                         .orElse(""));
         write(directory.resolve(SIGNAL), "");
     }
@@ -105,12 +105,12 @@ record ReplicaFiles(DatabaseFolder folder, ReplicaSettings replica) {
     }
 
     /** How the standby connects to the server that it follows. */
-    String connectionInfo(Upstream source) {
+    String connectionInfo(ReplicationSource source) {
         return String.join(
                 " ",
                 "host=" + word(source.host()),
                 "port=" + source.port(),
-                "user=" + DatabaseFolder.USER,
+                "user=" + PostgresDirectory.USER,
                 "application_name=" + word(replica.name()),
                 "sslmode=verify-full",
                 "sslcert=" + word(certificate()),

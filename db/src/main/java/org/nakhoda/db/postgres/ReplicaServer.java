@@ -3,8 +3,8 @@ package org.nakhoda.db.postgres;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Optional;
-import org.nakhoda.db.postgres.ServerLife.Stop;
-import org.nakhoda.db.postgres.ServerLife.Work;
+import org.nakhoda.db.postgres.PostgresProcessSupervisor.Stop;
+import org.nakhoda.db.postgres.PostgresProcessSupervisor.Work;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -12,22 +12,22 @@ import org.slf4j.LoggerFactory;
 final class ReplicaServer {
     private static final Logger LOG = LoggerFactory.getLogger(ReplicaServer.class);
 
-    private final DatabaseFolder folder;
+    private final PostgresDirectory folder;
     private final ReplicaSettings replica;
     private final ReplicaFiles files;
-    private final Replication replication;
+    private final ReplicationSql replication;
     private final Runnable begun;
-    private final ServerLife life;
+    private final PostgresProcessSupervisor life;
 
     /**
      * @param begun told when a server is there that nobody follows and that follows nobody, before it is used
      * @param restarted told when the server is there again after it died
      */
     ReplicaServer(
-            DatabaseFolder folder,
+            PostgresDirectory folder,
             Path log,
             ReplicaSettings replica,
-            Replication replication,
+            ReplicationSql replication,
             Runnable begun,
             Runnable restarted) {
         this.folder = folder;
@@ -35,7 +35,7 @@ final class ReplicaServer {
         this.files = new ReplicaFiles(folder, replica);
         this.replication = replication;
         this.begun = begun;
-        this.life = new ServerLife(folder, log, this::comeBack, restarted);
+        this.life = new PostgresProcessSupervisor(folder, log, this::comeBack, restarted);
     }
 
     ReplicaFiles files() {

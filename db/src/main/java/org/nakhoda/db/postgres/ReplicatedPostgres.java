@@ -10,8 +10,8 @@ import java.util.Optional;
 import java.util.SortedSet;
 import java.util.function.Consumer;
 import javax.sql.DataSource;
+import org.nakhoda.db.postgres.PostgresProcessSupervisor.Stop;
 import org.nakhoda.db.postgres.ReplicationException.Reason;
-import org.nakhoda.db.postgres.ServerLife.Stop;
 import org.postgresql.ds.PGSimpleDataSource;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -46,13 +46,13 @@ public final class ReplicatedPostgres implements DatabaseServer {
     /** Of an answer to a question about replication. A promotion asks again and again and may take longer as a whole. */
     private static final Duration ANSWER_LIMIT = Duration.ofSeconds(10);
 
-    private final DatabaseFolder folder;
+    private final PostgresDirectory folder;
     private final ReplicaSettings replica;
     private final PGSimpleDataSource dataSource;
     private final PGSimpleDataSource questions;
-    private final Replication replication;
+    private final ReplicationSql replication;
     private final ReplicaServer server;
-    private final Rebuilding rebuilding;
+    private final ReplicaRebuilder rebuilding;
 
     private volatile Runnable restarted = () -> {};
 
@@ -62,16 +62,16 @@ public final class ReplicatedPostgres implements DatabaseServer {
     /** Whether the accepted masters have been written and are not in force yet. */
     private volatile boolean accessPending;
 
-    private volatile Optional<Upstream> following = Optional.empty();
+    private volatile Optional<ReplicationSource> following = Optional.empty();
 
-    private ReplicatedPostgres(DatabaseFolder folder, Path log, ReplicaSettings replica, Duration socketTimeout) {
+    private ReplicatedPostgres(PostgresDirectory folder, Path log, ReplicaSettings replica, Duration socketTimeout) {
         this.folder = folder;
         this.replica = replica;
         this.dataSource = local(socketTimeout);
         this.questions = local(ANSWER_LIMIT);
-        this.replication = new Replication(questions);
+        this.replication = new ReplicationSql(questions);
         this.server = new ReplicaServer(folder, log, replica, replication, this::usePassword, () -> restarted.run());
-        this.rebuilding = new Rebuilding(folder, replica, server);
+        this.rebuilding = new ReplicaRebuilder(folder, replica, server);
     }
 
     private void usePassword() {
@@ -86,7 +86,7 @@ public final class ReplicatedPostgres implements DatabaseServer {
     }
 
     private PGSimpleDataSource local(Duration socketTimeout) {
-        PGSimpleDataSource source = Connections.local("", socketTimeout);
+        PGSimpleDataSource source = ConnectionDefaults.local("", socketTimeout);
         source.setPortNumbers(new int[] {replica.port()});
         source.setSslMode("disable");
         return source;
@@ -103,7 +103,7 @@ public final class ReplicatedPostgres implements DatabaseServer {
     public static ReplicatedPostgres start(Path home, Path log, ReplicaSettings replica, Duration socketTimeout) {
         try {
             Files.createDirectories(log.toAbsolutePath().getParent());
-            DatabaseFolder folder = DatabaseFolder.prepareWithoutDatabase(home);
+            PostgresDirectory folder = PostgresDirectory.prepareWithoutDatabase(home);
             ReplicatedPostgres database = new ReplicatedPostgres(folder, log, replica, socketTimeout);
             if (database.hasData()) {
                 database.server.exclusively(() -> {
@@ -160,7 +160,7 @@ public final class ReplicatedPostgres implements DatabaseServer {
      * Where its data end. Of a standby it is meaningful when it is detached; then it waits, some seconds at most, until
      * everything received is replayed.
      */
-    public Position position() {
+    public WalPosition position() {
         return ask(() -> replication.position(REPLAY_LIMIT));
     }
 
@@ -197,7 +197,7 @@ public final class ReplicatedPostgres implements DatabaseServer {
      * <p>Only for data that end where, or before, the upstream's present epoch began: a standby with more than that would
      * confirm to the upstream, for a moment at a time, commits that it does not have. It has to be rebuilt.
      */
-    public void follow(Upstream upstream) {
+    public void follow(ReplicationSource upstream) {
         exclusively(() -> {
             requireData();
             if (!server.standby()) {
@@ -255,7 +255,7 @@ public final class ReplicatedPostgres implements DatabaseServer {
 
     /** Whether it streams from the server that it was told to follow, on that server's timeline. */
     public boolean streaming() {
-        Optional<Upstream> upstream = following;
+        Optional<ReplicationSource> upstream = following;
         return upstream.isPresent() && ask(() -> replication.streaming(upstream.get()));
     }
 
@@ -307,7 +307,7 @@ public final class ReplicatedPostgres implements DatabaseServer {
      * @param source a primary, or a standby that streams
      * @param bytes told how many have come so far
      */
-    public void rebuild(Upstream source, Consumer<Long> bytes) {
+    public void rebuild(ReplicationSource source, Consumer<Long> bytes) {
         carryOut(() ->
                 rebuilding.run(source, bytes, follows -> following = follows ? Optional.of(source) : Optional.empty()));
     }

@@ -43,7 +43,8 @@ final class ReplicationConnection implements Closeable {
      * @param parameters such as {@code replication} or {@code database}, besides the user
      * @param silence how long the server may say nothing
      */
-    static ReplicationConnection open(Upstream server, SSLContext tls, Map<String, String> parameters, Duration silence)
+    static ReplicationConnection open(
+            ReplicationSource server, SSLContext tls, Map<String, String> parameters, Duration silence)
             throws IOException {
         Socket plain = new Socket();
         try {
@@ -59,7 +60,7 @@ final class ReplicationConnection implements Closeable {
         }
     }
 
-    private static Socket encrypt(Socket plain, Upstream server, SSLContext tls) throws IOException {
+    private static Socket encrypt(Socket plain, ReplicationSource server, SSLContext tls) throws IOException {
         DataOutputStream out = new DataOutputStream(plain.getOutputStream());
         out.writeInt(8);
         out.writeInt(SSL_REQUEST);
@@ -78,7 +79,7 @@ final class ReplicationConnection implements Closeable {
     private void introduce(Map<String, String> parameters) throws IOException {
         ByteArrayOutputStream body = new ByteArrayOutputStream();
         word(body, "user");
-        word(body, DatabaseFolder.USER);
+        word(body, PostgresDirectory.USER);
         for (Map.Entry<String, String> parameter : parameters.entrySet()) {
             word(body, parameter.getKey());
             word(body, parameter.getValue());

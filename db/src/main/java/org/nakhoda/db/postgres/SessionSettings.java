@@ -53,8 +53,8 @@ public final class SessionSettings {
             }
             // Set even if the defaults are right, so that reloading the server's configuration cannot change them.
             statement.execute("set statement_timeout = 0");
-            statement.execute(
-                    "set synchronous_commit = " + ServerSettings.quote(synchronous.equals("off") ? "on" : synchronous));
+            statement.execute("set synchronous_commit = "
+                    + PostgresSettings.quote(synchronous.equals("off") ? "on" : synchronous));
             return true;
         }
     }
@@ -63,7 +63,7 @@ public final class SessionSettings {
     public static void limitLockWaits(Connection connection) throws SQLException {
         if (!TransactionSettings.addTo(connection, "lock_timeout", LOCK_TIMEOUT)) {
             try (Statement statement = connection.createStatement()) {
-                statement.execute("set lock_timeout = " + ServerSettings.quote(LOCK_TIMEOUT));
+                statement.execute("set lock_timeout = " + PostgresSettings.quote(LOCK_TIMEOUT));
             }
         }
     }

@@ -37,8 +37,8 @@ final class TransactionSettings implements InvocationHandler {
     static boolean addTo(Connection connection, String parameter, String value) {
         if (Proxy.isProxyClass(connection.getClass())
                 && Proxy.getInvocationHandler(connection) instanceof TransactionSettings handler) {
-            handler.settings +=
-                    ", set_config(" + ServerSettings.quote(parameter) + ", " + ServerSettings.quote(value) + ", true)";
+            handler.settings += ", set_config(" + PostgresSettings.quote(parameter) + ", "
+                    + PostgresSettings.quote(value) + ", true)";
             return true;
         }
         return false;

@@ -16,11 +16,11 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.stream.Stream;
 import org.nakhoda.api.settings.FreePorts;
-import org.nakhoda.db.masters.Change;
-import org.nakhoda.db.masters.Consensus;
-import org.nakhoda.db.masters.ConsensusException;
-import org.nakhoda.db.masters.Member;
-import org.nakhoda.db.masters.Roster;
+import org.nakhoda.db.ha.Consensus;
+import org.nakhoda.db.ha.ConsensusException;
+import org.nakhoda.db.ha.Member;
+import org.nakhoda.db.ha.MembershipChange;
+import org.nakhoda.db.ha.MembershipState;
 
 /**
  * Elections, done for once in a group of two that nobody else is in and that is gone afterwards. In a process that has never
@@ -69,7 +69,7 @@ public final class ElectionWarmUp {
     }
 
     private static void record(Consensus leader, Member member) throws ConsensusException {
-        leader.record(new Change.Joined(leader.roster().version(), member), LIMIT);
+        leader.record(new MembershipChange.Joined(leader.roster().version(), member), LIMIT);
     }
 
     private static Member at(String name, String address) {
@@ -92,7 +92,7 @@ public final class ElectionWarmUp {
                     public void following(Optional<String> leader) {}
 
                     @Override
-                    public void agreed(Roster roster) {}
+                    public void agreed(MembershipState roster) {}
                 },
                 PATIENCE);
     }

@@ -14,7 +14,7 @@ import org.apache.ratis.grpc.GrpcConfigKeys;
 import org.apache.ratis.server.RaftServerConfigKeys;
 import org.apache.ratis.util.SizeInBytes;
 import org.apache.ratis.util.TimeDuration;
-import org.nakhoda.db.masters.Member;
+import org.nakhoda.db.ha.Member;
 
 /** How Ratis is set up: for a log of a few entries an hour whose followers have to notice a dead leader soon. */
 final class RaftSettings {
@@ -23,7 +23,7 @@ final class RaftSettings {
      * @param electionMin for so long a leader that was heard of counts as alive and nobody else gets a pre-vote
      * @param electionMax a leader that hears of no majority for so long gives up; a follower that hears nothing for a random time
      *     between these two stands for election, should it not have done so before
-     * @param patience for so long a leader is waited for that may be slow, see {@link LeaderWatch}
+     * @param patience for so long a leader is waited for that may be slow, see {@link LeaderFailureDetector}
      * @param snapshotAfter a snapshot is written after so many entries, also those of elections and configurations
      */
     record Pace(
@@ -46,7 +46,7 @@ final class RaftSettings {
 
     static RaftProperties properties(Path directory, Member self, Pace pace) throws IOException {
         RaftProperties properties = new RaftProperties();
-        RaftConfigKeys.Rpc.setType(properties, new ContactRpc());
+        RaftConfigKeys.Rpc.setType(properties, new ContactTrackingRpc());
         GrpcConfigKeys.Server.setHost(properties, listenAddress(self.address()));
         GrpcConfigKeys.Server.setPort(properties, self.raftPort());
         RaftServerConfigKeys.setStorageDir(properties, List.of(directory.toFile()));
@@ -81,11 +81,12 @@ final class RaftSettings {
         return properties;
     }
 
-    static Parameters parameters(RaftTls tls, CallerFilter callers, Contacts contacts) throws IOException {
+    static Parameters parameters(RaftTls tls, RaftCertificateFilter callers, FollowerContacts contacts)
+            throws IOException {
         Parameters parameters = new Parameters();
         GrpcConfigKeys.TLS.setConf(parameters, tls.config());
         GrpcConfigKeys.Server.setServicesCustomizer(parameters, (server, types) -> server.intercept(callers));
-        ContactRpc.set(parameters, contacts);
+        ContactTrackingRpc.set(parameters, contacts);
         return parameters;
     }
 

@@ -28,12 +28,12 @@ import org.apache.ratis.server.RaftConfiguration;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.storage.RaftStorage;
 import org.apache.ratis.util.ExitUtils;
+import org.nakhoda.db.ha.Consensus;
+import org.nakhoda.db.ha.ConsensusException;
+import org.nakhoda.db.ha.Member;
+import org.nakhoda.db.ha.MembershipChange;
+import org.nakhoda.db.ha.MembershipState;
 import org.nakhoda.db.identity.MasterIdentity;
-import org.nakhoda.db.masters.Change;
-import org.nakhoda.db.masters.Consensus;
-import org.nakhoda.db.masters.ConsensusException;
-import org.nakhoda.db.masters.Member;
-import org.nakhoda.db.masters.Roster;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -50,14 +50,14 @@ public final class RatisConsensus implements Consensus {
     /** Ratis is to notice first that a transfer takes too long. */
     private static final Duration MARGIN = Duration.ofMillis(500);
 
-    private final Threads threads;
+    private final RaftExecutors threads;
     private final RaftServer server;
     private final RaftServer.Division division;
-    private final RosterMachine machine;
-    private final Standing standing;
-    private final Contacts contacts;
-    private final Requests requests;
-    private final Membership membership;
+    private final MembershipStateMachine machine;
+    private final LeadershipState standing;
+    private final FollowerContacts contacts;
+    private final LocalRaftRequests requests;
+    private final RaftMembership membership;
     private final VoteRecord vote;
     private final RaftPeerId self;
     private final AtomicBoolean closed = new AtomicBoolean();
@@ -70,8 +70,8 @@ public final class RatisConsensus implements Consensus {
         this.contacts = opening.contacts;
         this.self = opening.self;
         this.division = server.getDivision(opening.group);
-        this.requests = new Requests(self, opening.group);
-        this.membership = new Membership(requests, server, division, contacts);
+        this.requests = new LocalRaftRequests(self, opening.group);
+        this.membership = new RaftMembership(requests, server, division, contacts);
         this.vote = new VoteRecord(
                 division.getRaftStorage().getStorageDir().getRoot().toPath());
         vote.reserve();
@@ -133,9 +133,9 @@ public final class RatisConsensus implements Consensus {
     /** One that waits is a learner to itself: as anything else it would look for votes once it has heard of the group. */
     private static List<RaftPeer> founders(Member self, Optional<List<Member>> founding) {
         return founding.map(members -> members.stream()
-                        .map(member -> Membership.peer(member, RaftPeerRole.FOLLOWER))
+                        .map(member -> RaftMembership.peer(member, RaftPeerRole.FOLLOWER))
                         .toList())
-                .orElseGet(() -> List.of(Membership.peer(self, RaftPeerRole.LISTENER)));
+                .orElseGet(() -> List.of(RaftMembership.peer(self, RaftPeerRole.LISTENER)));
     }
 
     /** Ratis would start whatever group it finds. */
@@ -174,26 +174,27 @@ public final class RatisConsensus implements Consensus {
     private static final class Opening {
         final RaftPeerId self;
         final RaftGroupId group;
-        final Threads threads;
-        final Standing standing;
-        final Contacts contacts;
-        final RosterMachine machine;
+        final RaftExecutors threads;
+        final LeadershipState standing;
+        final FollowerContacts contacts;
+        final MembershipStateMachine machine;
         volatile RaftServer server;
 
         Opening(RaftPeerId self, RaftGroupId group, Listener listener) {
             this.self = self;
             this.group = group;
-            this.threads = new Threads(self.toString());
-            this.standing = new Standing(listener, threads.events());
-            this.contacts = new Contacts(self, threads.completions());
-            this.machine = new RosterMachine(standing, contacts);
+            this.threads = new RaftExecutors(self.toString());
+            this.standing = new LeadershipState(listener, threads.events());
+            this.contacts = new FollowerContacts(self, threads.completions());
+            this.machine = new MembershipStateMachine(standing, contacts);
         }
 
         RatisConsensus start(
                 Path directory, RaftSettings.Pace pace, Member member, List<RaftPeer> founders, RaftTls tls)
                 throws IOException {
             RaftProperties properties = RaftSettings.properties(directory, member, pace);
-            CallerFilter callers = new CallerFilter(caller -> tls.revoked().test(caller) && !isMember(caller));
+            RaftCertificateFilter callers =
+                    new RaftCertificateFilter(caller -> tls.revoked().test(caller) && !isMember(caller));
             server = RaftServer.newBuilder()
                     .setServerId(self)
                     .setGroup(RaftGroup.valueOf(group, founders))
@@ -205,10 +206,10 @@ public final class RatisConsensus implements Consensus {
             server.start();
             RatisConsensus consensus = new RatisConsensus(this);
             LearnerTimer.end(consensus.division);
-            new Reconnector(server, consensus.division, contacts, standing).runOn(threads.watch());
+            new GrpcReconnector(server, consensus.division, contacts, standing).runOn(threads.watch());
             long beat = pace.heartbeat().toMillis();
             threads.watch().scheduleAtFixedRate(contacts::beat, beat, beat, TimeUnit.MILLISECONDS);
-            threads.leader().execute(new LeaderWatch(consensus.division, pace));
+            threads.leader().execute(new LeaderFailureDetector(consensus.division, pace));
             return consensus;
         }
 
@@ -245,7 +246,7 @@ public final class RatisConsensus implements Consensus {
     }
 
     @Override
-    public Roster roster() {
+    public MembershipState roster() {
         return machine.roster();
     }
 
@@ -304,17 +305,18 @@ public final class RatisConsensus implements Consensus {
     }
 
     @Override
-    public Optional<Roster> record(Change change, Duration limit) throws ConsensusException {
+    public Optional<MembershipState> record(MembershipChange change, Duration limit) throws ConsensusException {
         RaftClientReply reply = answer(
                 "record " + change,
-                () -> server.submitClientRequestAsync(requests.write(RosterCodec.encode(change))),
+                () -> server.submitClientRequestAsync(requests.write(MembershipCodec.encode(change))),
                 limit);
-        return RosterMachine.answered(reply.getMessage());
+        return MembershipStateMachine.answered(reply.getMessage());
     }
 
-    private static RaftClientReply answer(String what, Requests.Call call, Duration limit) throws ConsensusException {
+    private static RaftClientReply answer(String what, LocalRaftRequests.Call call, Duration limit)
+            throws ConsensusException {
         try {
-            RaftClientReply reply = Requests.await(call, limit);
+            RaftClientReply reply = LocalRaftRequests.await(call, limit);
             if (!reply.isSuccess()) {
                 throw new ConsensusException("Could not " + what, reply.getException());
             }

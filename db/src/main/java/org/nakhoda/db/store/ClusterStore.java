@@ -7,7 +7,7 @@ import java.util.concurrent.CompletableFuture;
 import org.nakhoda.api.meta.GroupResource;
 import org.nakhoda.api.meta.ResourceKey;
 import org.nakhoda.api.meta.Revision;
-import org.nakhoda.db.masters.Masters;
+import org.nakhoda.db.ha.MasterAdministration;
 
 /**
  * The cluster's state. Reads are served from memory and never wait for the database. Writes are checked, numbered and
@@ -24,22 +24,22 @@ public interface ClusterStore extends AutoCloseable {
      *
      * @param namespace empty for all namespaces, or for a cluster-scoped resource
      */
-    Listing list(GroupResource resource, String namespace);
+    ListResult list(GroupResource resource, String namespace);
 
     /**
      * The same list as it was at {@code revision}: how a limited list is continued.
      *
      * @return empty if that revision is not retained any more (the caller answers 410)
      */
-    Optional<Listing> listAt(GroupResource resource, String namespace, Revision revision);
+    Optional<ListResult> listAt(GroupResource resource, String namespace, Revision revision);
 
     /**
      * Checks the write's precondition, commits it durably and applies it.
      *
-     * @return an {@link Outcome}; a lost precondition is a value. Completes exceptionally only with
+     * @return an {@link WriteOutcome}; a lost precondition is a value. Completes exceptionally only with
      *     {@link StoreException}. Callbacks must not block: they may run on the writer's thread.
      */
-    CompletableFuture<Outcome> commit(Write write);
+    CompletableFuture<WriteOutcome> commit(Write write);
 
     /**
      * Every change of a resource after {@code after}, once and in order.
@@ -78,12 +78,12 @@ public interface ClusterStore extends AutoCloseable {
      *
      * @throws StoreException UNAVAILABLE, or OVERLOADED if too many do so at once
      */
-    default Past past() {
+    default HistoryReader past() {
         throw new UnsupportedOperationException("this store keeps nothing");
     }
 
     /** The masters, of whom this process is one; empty if the store knows of no others and never will. */
-    default Optional<Masters> masters() {
+    default Optional<MasterAdministration> masters() {
         return Optional.empty();
     }
 
@@ -103,7 +103,7 @@ public interface ClusterStore extends AutoCloseable {
     }
 
     /** What the store holds now; for metrics. */
-    StoreFigures figures();
+    StoreStats figures();
 
     /** For metrics. */
     default StoreUsage usage() {
@@ -111,8 +111,8 @@ public interface ClusterStore extends AutoCloseable {
     }
 
     /** Which encryption keys this master has, and which are needed. */
-    default KeyStatus keyStatus() {
-        return KeyStatus.NONE;
+    default EncryptionKeyStatus keyStatus() {
+        return EncryptionKeyStatus.NONE;
     }
 
     /**
@@ -120,7 +120,7 @@ public interface ClusterStore extends AutoCloseable {
      *
      * @return empty if the database is silent, or does not count that
      */
-    default Optional<LogFsyncs> logFsyncs() {
+    default Optional<WalFsyncCount> logFsyncs() {
         return Optional.empty();
     }
 

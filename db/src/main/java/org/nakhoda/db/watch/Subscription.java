@@ -23,7 +23,7 @@ import org.nakhoda.db.store.WatchStream;
  * <p>Lock order: the feed's, then this one's.
  */
 final class Subscription implements WatchStream {
-    private final Feed feed;
+    private final WatchCache feed;
     private final GroupResource resource;
     private final String namespace;
     private final int capacity;
@@ -71,7 +71,12 @@ final class Subscription implements WatchStream {
      * @param capacityBytes and how many bytes, unless it is one event
      */
     Subscription(
-            Feed feed, GroupResource resource, String namespace, Revision after, int capacity, long capacityBytes) {
+            WatchCache feed,
+            GroupResource resource,
+            String namespace,
+            Revision after,
+            int capacity,
+            long capacityBytes) {
         this.feed = feed;
         this.resource = resource;
         this.namespace = namespace;

@@ -9,10 +9,10 @@ import org.nakhoda.api.meta.ResourceKey;
 import org.nakhoda.api.meta.Revision;
 import org.nakhoda.db.memory.ClusterState;
 import org.nakhoda.db.store.Document;
-import org.nakhoda.db.store.Outcome;
 import org.nakhoda.db.store.StoreEvent;
 import org.nakhoda.db.store.StoredObject;
 import org.nakhoda.db.store.Write;
+import org.nakhoda.db.store.WriteOutcome;
 
 /**
  * What a batch of writes comes to: each one's outcome, and the events that have to be committed first. Every write sees
@@ -22,16 +22,16 @@ import org.nakhoda.db.store.Write;
  * @param events those of the writes whose preconditions hold, in revision order
  * @param origins one for each event
  */
-record BatchPlan(List<Outcome> outcomes, List<StoreEvent> events, List<WriteOrigin> origins) {
+record BatchPlan(List<WriteOutcome> outcomes, List<StoreEvent> events, List<WriteOrigin> origins) {
     /** @param first the first revision to give */
-    static BatchPlan of(List<Pending> batch, ClusterState state, Revision first) {
+    static BatchPlan of(List<PendingWrite> batch, ClusterState state, Revision first) {
         Planner planner = new Planner(state, first);
-        List<Outcome> outcomes = new ArrayList<>(batch.size());
+        List<WriteOutcome> outcomes = new ArrayList<>(batch.size());
         List<WriteOrigin> origins = new ArrayList<>(batch.size());
-        for (Pending pending : batch) {
-            Outcome outcome = planner.plan(pending.write());
+        for (PendingWrite pending : batch) {
+            WriteOutcome outcome = planner.plan(pending.write());
             outcomes.add(outcome);
-            if (outcome instanceof Outcome.Committed) {
+            if (outcome instanceof WriteOutcome.Committed) {
                 origins.add(pending.write().origin());
             }
         }
@@ -52,29 +52,29 @@ record BatchPlan(List<Outcome> outcomes, List<StoreEvent> events, List<WriteOrig
             this.next = first;
         }
 
-        Outcome plan(Write write) {
+        WriteOutcome plan(Write write) {
             ResourceKey key = write.key();
             StoredObject current = changed.containsKey(key) ? changed.get(key) : state.get(key);
             if (write instanceof Write.Create create) {
                 return current != null
-                        ? new Outcome.AlreadyExists(current)
+                        ? new WriteOutcome.AlreadyExists(current)
                         : apply(StoreEvent.Type.ADDED, key, create.document(), null);
             }
             if (current == null) {
-                return new Outcome.NotFound();
+                return new WriteOutcome.NotFound();
             }
             if (write instanceof Write.Update update) {
                 return update.expected().equals(current.revision())
                         ? apply(StoreEvent.Type.MODIFIED, key, update.document(), current)
-                        : new Outcome.Conflict(current);
+                        : new WriteOutcome.Conflict(current);
             }
             Write.Delete delete = (Write.Delete) write;
             return delete.expected().equals(current.revision())
                     ? apply(StoreEvent.Type.DELETED, key, delete.lastState(), current)
-                    : new Outcome.Conflict(current);
+                    : new WriteOutcome.Conflict(current);
         }
 
-        private Outcome apply(StoreEvent.Type type, ResourceKey key, Document document, StoredObject previous) {
+        private WriteOutcome apply(StoreEvent.Type type, ResourceKey key, Document document, StoredObject previous) {
             StoredObject object = new StoredObject(
                     key,
                     document.uid(),
@@ -86,7 +86,7 @@ record BatchPlan(List<Outcome> outcomes, List<StoreEvent> events, List<WriteOrig
             events.add(new StoreEvent(type, object, previous, true));
             changed.put(key, type == StoreEvent.Type.DELETED ? null : object);
             next = next.next();
-            return new Outcome.Committed(object);
+            return new WriteOutcome.Committed(object);
         }
     }
 }

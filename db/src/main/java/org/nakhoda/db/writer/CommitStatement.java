@@ -13,7 +13,7 @@ import java.util.Optional;
 import org.nakhoda.api.backup.WriteOrigin;
 import org.nakhoda.api.meta.ResourceKey;
 import org.nakhoda.api.meta.Revision;
-import org.nakhoda.db.encryption.Encryption;
+import org.nakhoda.db.encryption.DocumentEncryption;
 import org.nakhoda.db.history.EventKind;
 import org.nakhoda.db.history.EventPartitions;
 import org.nakhoda.db.schema.SchemaMigration;
@@ -67,7 +67,7 @@ final class CommitStatement implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(CommitStatement.class);
 
     private final Connection connection;
-    private final Encryption encryption;
+    private final DocumentEncryption encryption;
 
     /** The partition in which {@link #statement} looks for the preceding event. */
     private Optional<String> precedingTable = Optional.empty();
@@ -82,7 +82,7 @@ final class CommitStatement implements AutoCloseable {
      */
     record Preceding(String table, Revision revision) {}
 
-    CommitStatement(Connection connection, Encryption encryption) throws SQLException {
+    CommitStatement(Connection connection, DocumentEncryption encryption) throws SQLException {
         this.connection = connection;
         this.encryption = encryption;
         this.statement = prepare(precedingTable);

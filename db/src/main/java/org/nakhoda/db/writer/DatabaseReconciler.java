@@ -10,9 +10,9 @@ import java.util.function.Supplier;
 import org.nakhoda.api.backup.WriteOrigin;
 import org.nakhoda.api.meta.Revision;
 import org.nakhoda.db.history.StateLoader;
-import org.nakhoda.db.store.Rollback;
+import org.nakhoda.db.store.DatabaseRollback;
 import org.nakhoda.db.store.StoreEvent;
-import org.nakhoda.db.watch.Feed;
+import org.nakhoda.db.watch.WatchCache;
 
 /**
  * Makes memory and the database agree, when an epoch begins and after every reconnect. An external database can lack acknowledged
@@ -30,14 +30,18 @@ import org.nakhoda.db.watch.Feed;
 public final class DatabaseReconciler {
     private static final int REPLAY_EVENTS = 256;
 
-    private final Journal journal;
-    private final Feed feed;
+    private final WriterConnection journal;
+    private final WatchCache feed;
     private final long epoch;
     private final Supplier<StateLoader> loaders;
-    private final Consumer<Rollback> reporter;
+    private final Consumer<DatabaseRollback> reporter;
 
     public DatabaseReconciler(
-            Journal journal, Feed feed, long epoch, Supplier<StateLoader> loaders, Consumer<Rollback> reporter) {
+            WriterConnection journal,
+            WatchCache feed,
+            long epoch,
+            Supplier<StateLoader> loaders,
+            Consumer<DatabaseRollback> reporter) {
         this.journal = journal;
         this.feed = feed;
         this.epoch = epoch;
@@ -67,20 +71,20 @@ public final class DatabaseReconciler {
         Revision stored = journal.newest();
         if (diverged(seen.isAfter(stored) ? stored : seen)) {
             // Reported first: once the revisions have skipped ahead, another attempt cannot tell that anything is lost.
-            reporter.accept(Rollback.diverged("the leader", seen));
+            reporter.accept(DatabaseRollback.diverged("the leader", seen));
             skipAhead();
         } else if (!seen.isAfter(stored)) {
             journal.publishUnseen(feed);
             feed.compactTo(journal.compactedTo());
         } else if (!journal.external() || feed.recentAfter(stored, 1).isEmpty()) {
             // An embedded database confirms a commit only when it is on the disks, which therefore decide.
-            reporter.accept(Rollback.beyondMemory(stored, seen));
+            reporter.accept(DatabaseRollback.beyondMemory(stored, seen));
             skipAhead();
         } else if (takeover) {
-            reporter.accept(Rollback.repairedBySuccessor(stored, seen, replayAfter(stored)));
+            reporter.accept(DatabaseRollback.repairedBySuccessor(stored, seen, replayAfter(stored)));
             skipAhead();
         } else {
-            reporter.accept(Rollback.repaired(stored, seen, replayAfter(stored)));
+            reporter.accept(DatabaseRollback.repaired(stored, seen, replayAfter(stored)));
         }
     }
 
@@ -111,7 +115,7 @@ public final class DatabaseReconciler {
         List<StoreEvent> batch = new ArrayList<>();
         long bytes = 0;
         for (StoreEvent event : feed.recentAfter(revision, REPLAY_EVENTS)) {
-            if (bytes >= Writer.BATCH_BYTES) {
+            if (bytes >= GroupCommitWriter.BATCH_BYTES) {
                 break;
             }
             batch.add(event);

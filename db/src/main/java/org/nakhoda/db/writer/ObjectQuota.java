@@ -7,7 +7,7 @@ import java.util.Optional;
 import org.nakhoda.api.meta.GroupResource;
 import org.nakhoda.api.meta.ResourceKey;
 import org.nakhoda.db.memory.ClusterState;
-import org.nakhoda.db.store.Account;
+import org.nakhoda.db.store.StorageAccount;
 import org.nakhoda.db.store.StoreEvent;
 import org.nakhoda.db.store.StoredObject;
 import org.nakhoda.db.store.Write;
@@ -15,7 +15,7 @@ import org.nakhoda.db.store.Write;
 /**
  * Bounds the memory of current objects, which every master holds on its heap. For the writer's thread.
  *
- * <p>An {@link Account} may grow to {@value #SHARE} times what is still free. A single namespace can thus use most of the limit,
+ * <p>An {@link StorageAccount} may grow to {@value #SHARE} times what is still free. A single namespace can thus use most of the limit,
  * but the largest accounts are stopped first, and small ones go on working.
  *
  * <p>Decoded copies count too. Controllers cache objects compressed and decode one namespace at a time, so each account has an
@@ -61,11 +61,11 @@ final class ObjectQuota {
 
     private final long limit;
     private final long allowance;
-    private final Map<Account, Usage> used = new HashMap<>();
+    private final Map<StorageAccount, Usage> used = new HashMap<>();
     private long total;
 
     /** What the writes admitted for the batch under way will add. */
-    private final Map<Account, Usage> admitted = new HashMap<>();
+    private final Map<StorageAccount, Usage> admitted = new HashMap<>();
 
     private long admittedTotal;
 
@@ -92,7 +92,7 @@ final class ObjectQuota {
      * @return why the write is rejected; empty if it is admitted
      */
     Optional<String> admit(Write write, StoredObject current) {
-        Account account = Account.of(write.key());
+        StorageAccount account = StorageAccount.of(write.key());
         Usage change = Usage.of(write.document().heapBytes(), write.document().cacheBytes())
                 .minus(Usage.of(current));
         Usage before = used.getOrDefault(account, Usage.NONE).plus(admitted.getOrDefault(account, Usage.NONE));
@@ -121,7 +121,7 @@ final class ObjectQuota {
     }
 
     private void add(ResourceKey key, Usage change) {
-        Account account = Account.of(key);
+        StorageAccount account = StorageAccount.of(key);
         Usage before = used.getOrDefault(account, Usage.NONE);
         Usage after = before.plus(change);
         total += charge(after) - charge(before);

@@ -8,16 +8,16 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.nakhoda.api.meta.GroupResource;
-import org.nakhoda.db.store.Account;
+import org.nakhoda.db.store.StorageAccount;
 
 class TrimPlanTest {
     private static final long FULL = 64_000;
 
-    private static Account namespace(String name) {
-        return new Account(name, "");
+    private static StorageAccount namespace(String name) {
+        return new StorageAccount(name, "");
     }
 
-    private static List<TrimPlan.Contents> partitions(Map<Account, Long> each) {
+    private static List<TrimPlan.Contents> partitions(Map<StorageAccount, Long> each) {
         List<TrimPlan.Contents> partitions = new ArrayList<>();
         for (long i = 0; i < 16; i++) {
             partitions.add(new TrimPlan.Contents(EventPartitions.Partition.of(i * 10, i * 10 + 10), each));
@@ -27,7 +27,7 @@ class TrimPlanTest {
 
     @Test
     void many_loud_namespaces_together_cost_a_quiet_one_nothing() {
-        Map<Account, Long> each = new HashMap<>(Map.of(namespace("quiet"), 200L));
+        Map<StorageAccount, Long> each = new HashMap<>(Map.of(namespace("quiet"), 200L));
         for (int i = 0; i < 100; i++) {
             each.put(namespace("loud" + i), FULL / 100);
         }
@@ -41,7 +41,7 @@ class TrimPlanTest {
 
     @Test
     void the_history_of_namespace_objects_is_never_trimmed() {
-        Account namespaces = Account.of(GroupResource.core("namespaces"), "");
+        StorageAccount namespaces = StorageAccount.of(GroupResource.core("namespaces"), "");
 
         assertThat(TrimPlan.of(partitions(Map.of(namespaces, FULL)), 1000, FULL))
                 .isEmpty();

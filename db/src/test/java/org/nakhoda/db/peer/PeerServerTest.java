@@ -42,22 +42,22 @@ class PeerServerTest {
         port.close();
     }
 
-    private void isServed(Peers peers) throws IOException {
-        assertThat(peers.ask(port.member(), Question.of("all well"), LIMIT).toString())
+    private void isServed(PeerClient peers) throws IOException {
+        assertThat(peers.ask(port.member(), PeerRequest.of("all well"), LIMIT).toString())
                 .isEqualTo("{\"caller\":\"b\",\"asked\":\"all well\"}");
     }
 
     @Test
     void a_member_is_answered() throws Exception {
-        try (Peers peers = new Peers(port.certified("b"), Port.TOO_LONG)) {
+        try (PeerClient peers = new PeerClient(port.certified("b"), Port.TOO_LONG)) {
             isServed(peers);
         }
     }
 
     @Test
     void a_certificate_of_another_authority_is_refused() throws Exception {
-        try (Peers peers = new Peers(port.forged("b"), Port.TOO_LONG)) {
-            assertThatThrownBy(() -> peers.ask(port.member(), Question.of("anything"), LIMIT))
+        try (PeerClient peers = new PeerClient(port.forged("b"), Port.TOO_LONG)) {
+            assertThatThrownBy(() -> peers.ask(port.member(), PeerRequest.of("anything"), LIMIT))
                     .isInstanceOf(IOException.class)
                     .isNotInstanceOf(PeerException.class);
         }
@@ -69,8 +69,8 @@ class PeerServerTest {
     void a_certificate_of_the_masters_authority_that_is_no_masters_is_refused() throws Exception {
         port.members.add("unknown");
         port.members.add("scheduler");
-        try (Peers peers = new Peers(port.certifiedAs("nakhoda:scheduler"), Port.TOO_LONG)) {
-            assertThatThrownBy(() -> peers.ask(port.member(), Question.of("anything"), LIMIT))
+        try (PeerClient peers = new PeerClient(port.certifiedAs("nakhoda:scheduler"), Port.TOO_LONG)) {
+            assertThatThrownBy(() -> peers.ask(port.member(), PeerRequest.of("anything"), LIMIT))
                     .isInstanceOf(IOException.class);
         }
 
@@ -99,8 +99,8 @@ class PeerServerTest {
 
     @Test
     void who_is_no_member_is_refused_and_told_why() throws Exception {
-        try (Peers peers = new Peers(port.certified("c"), Port.TOO_LONG)) {
-            assertThatThrownBy(() -> peers.ask(port.member(), Question.of("anything"), LIMIT))
+        try (PeerClient peers = new PeerClient(port.certified("c"), Port.TOO_LONG)) {
+            assertThatThrownBy(() -> peers.ask(port.member(), PeerRequest.of("anything"), LIMIT))
                     .isInstanceOf(PeerException.class)
                     .hasMessage("c is no member of this group");
         }
@@ -111,10 +111,10 @@ class PeerServerTest {
     @Test
     void a_member_that_is_removed_gets_no_answer_over_its_old_connection_and_one_that_is_taken_in_gets_one()
             throws Exception {
-        try (Peers peers = new Peers(port.certified("b"), Port.TOO_LONG)) {
+        try (PeerClient peers = new PeerClient(port.certified("b"), Port.TOO_LONG)) {
             isServed(peers);
             port.members.remove("b");
-            assertThatThrownBy(() -> peers.ask(port.member(), Question.of("anything"), LIMIT))
+            assertThatThrownBy(() -> peers.ask(port.member(), PeerRequest.of("anything"), LIMIT))
                     .hasMessage("b is no member of this group");
             assertThat(port.asked).hasSize(1);
 
@@ -129,7 +129,7 @@ class PeerServerTest {
                 Arguments.of("nothing in it", 0, new byte[0]),
                 Arguments.of("a negative length", -1, new byte[0]),
                 Arguments.of("an absurd length", Integer.MAX_VALUE, new byte[0]),
-                Arguments.of("more than any question", Frame.LARGEST_QUESTION + 1, new byte[0]),
+                Arguments.of("more than any question", PeerFrame.LARGEST_QUESTION + 1, new byte[0]),
                 Arguments.of("another protocol", 0x47455420, utf8("/ HTTP/1.1\r\n\r\n")),
                 Arguments.of("no JSON", 4, utf8("\1{],")),
                 Arguments.of("JSON that is no object", 3, utf8("\1[]")),
@@ -144,7 +144,7 @@ class PeerServerTest {
     @MethodSource("broken")
     void a_broken_frame_ends_its_connection_and_no_other(String what, int length, byte[] rest) throws Exception {
         SSLContext tls = port.certified("b");
-        try (Peers peers = new Peers(tls, Port.TOO_LONG);
+        try (PeerClient peers = new PeerClient(tls, Port.TOO_LONG);
                 SSLSocket broken = port.call(tls)) {
             isServed(peers);
 
@@ -154,7 +154,7 @@ class PeerServerTest {
             assertThat(port.asked).hasSize(1);
             isServed(peers);
         }
-        try (Peers later = new Peers(tls, Port.TOO_LONG)) {
+        try (PeerClient later = new PeerClient(tls, Port.TOO_LONG)) {
             isServed(later);
         }
     }
@@ -166,7 +166,7 @@ class PeerServerTest {
             Port.say(broken, 100, utf8("\1{\"ask\":"));
         }
 
-        try (Peers later = new Peers(tls, Port.TOO_LONG)) {
+        try (PeerClient later = new PeerClient(tls, Port.TOO_LONG)) {
             isServed(later);
         }
         assertThat(port.asked).hasSize(1);
@@ -186,9 +186,9 @@ class PeerServerTest {
     void who_says_nothing_more_is_let_go_between_questions_and_within_one_and_may_come_back() throws Exception {
         try (Port impatient = new Port(directory.resolve("impatient"), LIMIT, Duration.ofSeconds(1))) {
             SSLContext tls = impatient.certified("b");
-            try (Peers peers = new Peers(tls, Port.TOO_LONG);
+            try (PeerClient peers = new PeerClient(tls, Port.TOO_LONG);
                     SSLSocket idle = impatient.call(tls)) {
-                peers.ask(impatient.member(), Question.of("anything"), LIMIT);
+                peers.ask(impatient.member(), PeerRequest.of("anything"), LIMIT);
                 idle.startHandshake();
                 assertThat(Port.ends(idle)).isTrue();
                 try (SSLSocket halfway = impatient.call(tls)) {
@@ -196,7 +196,7 @@ class PeerServerTest {
                     assertThat(Port.ends(halfway)).isTrue();
                 }
 
-                peers.ask(impatient.member(), Question.of("anything"), LIMIT);
+                peers.ask(impatient.member(), PeerRequest.of("anything"), LIMIT);
             }
             assertThat(impatient.asked).hasSize(2);
         }

@@ -19,8 +19,8 @@ import javax.net.ssl.SSLSocket;
 import org.nakhoda.api.json.Json;
 import org.nakhoda.api.settings.FreePorts;
 import org.nakhoda.db.MastersAuthority;
+import org.nakhoda.db.ha.Member;
 import org.nakhoda.db.identity.MasterIdentity;
-import org.nakhoda.db.masters.Member;
 import tools.jackson.databind.node.ObjectNode;
 
 /** The port of master "a", which knows "b" at first, and those who call there. */
@@ -68,7 +68,7 @@ final class Port implements AutoCloseable {
         }
 
         @Override
-        public ObjectNode answer(String caller, Question question) throws PeerException {
+        public ObjectNode answer(String caller, PeerRequest question) throws PeerException {
             asked.add(caller);
             return switch (question.name()) {
                 case "refuse" -> throw new PeerException("not today");
@@ -97,7 +97,7 @@ final class Port implements AutoCloseable {
         }
 
         @Override
-        public void feed(String caller, Question question, ChangeOutput out) throws IOException {
+        public void feed(String caller, PeerRequest question, ChangeStreamOutput out) throws IOException {
             out.mark(Json.object().put("mark", "begin"));
             throw new PeerException("this master does not lead any more");
         }

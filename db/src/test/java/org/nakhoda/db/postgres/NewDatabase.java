@@ -19,7 +19,7 @@ public final class NewDatabase {
         try {
             Path template = Replicas.folder("database-template-");
             Runtime.getRuntime().addShutdownHook(new Thread(() -> delete(template)));
-            DatabaseFolder.prepare(template, Optional.empty());
+            PostgresDirectory.prepare(template, Optional.empty());
             return template;
         } catch (IOException e) {
             throw new UncheckedIOException(e);
@@ -31,7 +31,7 @@ public final class NewDatabase {
 
     private static void delete(Path template) {
         try {
-            Binaries.delete(template);
+            PostgresBinaries.delete(template);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
@@ -50,7 +50,7 @@ public final class NewDatabase {
 
     /** For a member whose database comes from another: programs and password alone. */
     public static void programsIn(Path home) {
-        Path programs = Path.of("bin-" + Binaries.version());
+        Path programs = Path.of("bin-" + PostgresBinaries.version());
         try {
             Files.createDirectories(home);
             Files.createSymbolicLink(home.resolve(programs), TEMPLATE.resolve(programs));

@@ -69,7 +69,7 @@ class ReplicaLifeTest {
     void no_session_stays_open_after_the_end_not_even_that_of_a_late_question() throws Exception {
         ReplicatedPostgres server = replicas.startWithData("a");
         List<Connection> opened = new ArrayList<>();
-        Replication replication = new Replication(new ConnectionSource(() -> {
+        ReplicationSql replication = new ReplicationSql(new ConnectionSource(() -> {
             opened.add(server.dataSource().getConnection());
             return opened.get(opened.size() - 1);
         }));
@@ -89,7 +89,7 @@ class ReplicaLifeTest {
     void a_server_starts_though_the_number_of_its_last_process_is_another_program_s() throws Exception {
         // given what a machine has after it crashed and started again
         replicas.startWithData("a").close();
-        Process other = new ProcessBuilder(ServerAccount.choose().command(List.of("sleep", "100"))).start();
+        Process other = new ProcessBuilder(PostgresOsUser.choose().command(List.of("sleep", "100"))).start();
         try {
             Path data = replicas.home("a").resolve("data");
             Files.write(data.resolve("postmaster.pid"), List.of(Long.toString(other.pid()), data.toString(), "1", "1"));
@@ -145,7 +145,7 @@ class ReplicaLifeTest {
     @Test
     void a_server_whose_start_is_broken_off_does_not_go_on() throws Exception {
         replicas.startWithData("a").close();
-        ServerLife life = replicas.unwatched("a");
+        PostgresProcessSupervisor life = replicas.unwatched("a");
 
         Thread.currentThread().interrupt();
 

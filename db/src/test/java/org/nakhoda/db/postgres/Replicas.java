@@ -64,8 +64,9 @@ public final class Replicas implements AutoCloseable {
         });
     }
 
-    public Upstream at(String name) {
-        return new Upstream(settings(name).listenAddress(), settings(name).port());
+    public ReplicationSource at(String name) {
+        return new ReplicationSource(
+                settings(name).listenAddress(), settings(name).port());
     }
 
     /** Starts a member with what it has: at first, nothing but the password. */
@@ -136,15 +137,15 @@ public final class Replicas implements AutoCloseable {
 
     /** Starts a primary that nobody watches, as a process that died leaves one, and returns its process. */
     long leavePrimary(String name) throws Exception {
-        DatabaseFolder folder = DatabaseFolder.prepareWithoutDatabase(home(name));
+        PostgresDirectory folder = PostgresDirectory.prepareWithoutDatabase(home(name));
         Files.delete(folder.data().resolve("standby.signal"));
         return unwatched(name).start().process().pid();
     }
 
     /** Nobody brings back what it starts. */
-    ServerLife unwatched(String name) throws Exception {
-        return new ServerLife(
-                DatabaseFolder.prepareWithoutDatabase(home(name)),
+    PostgresProcessSupervisor unwatched(String name) throws Exception {
+        return new PostgresProcessSupervisor(
+                PostgresDirectory.prepareWithoutDatabase(home(name)),
                 directory.resolve("left.log"),
                 () -> running(name).orElseThrow(),
                 () -> {});
@@ -193,6 +194,6 @@ public final class Replicas implements AutoCloseable {
     @Override
     public void close() throws IOException {
         running.forEach(DatabaseServer::close);
-        Binaries.delete(directory);
+        PostgresBinaries.delete(directory);
     }
 }

@@ -165,7 +165,7 @@ class ReplicatedPostgresTest {
         write(primary, 1);
 
         standby.detach();
-        Position detached = standby.position();
+        WalPosition detached = standby.position();
         CompletableFuture<Void> unconfirmed = writing(primary, 2);
         Eventually.holds(() -> waits(primary));
 
@@ -185,7 +185,7 @@ class ReplicatedPostgresTest {
         ReplicatedPostgres standby = replicas.startStandby("b", "a");
         for (int round = 0; round < 10; round++) {
             standby.detach();
-            Position detached = standby.position();
+            WalPosition detached = standby.position();
             write(primary, round);
             long written = primary.walPosition();
 
@@ -247,7 +247,7 @@ class ReplicatedPostgresTest {
         assertThat(ahead.position().received()).isGreaterThan(behind.position().received());
         assertThat(ahead.position().epoch()).isEqualTo(7);
         assertThat(behind.position().epoch()).isEqualTo(7);
-        Position before = ahead.position();
+        WalPosition before = ahead.position();
         kill(ahead);
         assertThat(ahead.position()).isEqualTo(before);
     }

@@ -33,8 +33,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.nakhoda.db.MastersAuthority;
+import org.nakhoda.db.ha.ConsensusException;
 import org.nakhoda.db.identity.ShownCertificate;
-import org.nakhoda.db.masters.ConsensusException;
 
 /** Who may speak to a master, and to whom a master speaks. */
 @Timeout(120)
@@ -97,7 +97,8 @@ class RaftTlsTest {
         voyage.open("b");
         try (RaftClient client = RaftClient.newBuilder()
                 .setRaftGroup(RaftGroup.valueOf(
-                        RaftGroupId.valueOf(voyage.group), Membership.peer(voyage.member("a"), RaftPeerRole.FOLLOWER)))
+                        RaftGroupId.valueOf(voyage.group),
+                        RaftMembership.peer(voyage.member("a"), RaftPeerRole.FOLLOWER)))
                 .setProperties(new RaftProperties())
                 .setParameters(tlsOf("b"))
                 .setRetryPolicy(RetryPolicies.noRetry())

@@ -28,10 +28,10 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.nakhoda.db.SmallDisk;
-import org.nakhoda.db.masters.Change;
-import org.nakhoda.db.masters.ConsensusException;
-import org.nakhoda.db.masters.Member;
-import org.nakhoda.db.masters.Roster;
+import org.nakhoda.db.ha.ConsensusException;
+import org.nakhoda.db.ha.Member;
+import org.nakhoda.db.ha.MembershipChange;
+import org.nakhoda.db.ha.MembershipState;
 
 /** Real Ratis servers over TLS on loopback. */
 @Order(1)
@@ -52,8 +52,8 @@ class RatisConsensusTest {
         voyage.close();
     }
 
-    private static Change began(RatisConsensus leader, long epoch) {
-        return new Change.Began(leader.roster().version(), epoch, "a", epoch * 100);
+    private static MembershipChange began(RatisConsensus leader, long epoch) {
+        return new MembershipChange.Began(leader.roster().version(), epoch, "a", epoch * 100);
     }
 
     @Test
@@ -77,7 +77,7 @@ class RatisConsensusTest {
         assertThat(waiting.leadingTerm()).isEmpty();
         assertThat(waiting.leader()).isEmpty();
         assertThat(waiting.voters()).isEmpty();
-        assertThat(waiting.roster()).isEqualTo(Roster.EMPTY);
+        assertThat(waiting.roster()).isEqualTo(MembershipState.EMPTY);
     }
 
     @Test
@@ -95,7 +95,7 @@ class RatisConsensusTest {
         voyage.three();
         RatisConsensus first = voyage.get("a");
         long term = first.leadingTerm().orElseThrow();
-        Roster agreed = first.record(began(first, 7), LIMIT).orElseThrow();
+        MembershipState agreed = first.record(began(first, 7), LIMIT).orElseThrow();
 
         voyage.stop("a");
         RatisConsensus second = voyage.leader();
@@ -166,11 +166,11 @@ class RatisConsensusTest {
         voyage.three();
         RatisConsensus leader = voyage.get("a");
         long version = leader.roster().version();
-        Change one = new Change.Synchronous(version, Set.of("b"));
-        Change other = new Change.Synchronous(version, Set.of("c"));
+        MembershipChange one = new MembershipChange.Synchronous(version, Set.of("b"));
+        MembershipChange other = new MembershipChange.Synchronous(version, Set.of("c"));
 
-        Optional<Roster> first = leader.record(one, LIMIT);
-        Optional<Roster> second = leader.record(other, LIMIT);
+        Optional<MembershipState> first = leader.record(one, LIMIT);
+        Optional<MembershipState> second = leader.record(other, LIMIT);
 
         assertThat(first.orElseThrow().synchronous()).containsExactly("b");
         assertThat(second).isEmpty();
@@ -204,7 +204,7 @@ class RatisConsensusTest {
     void a_lone_member_that_restarts_leads_in_a_later_term() throws Exception {
         RatisConsensus before = voyage.found("a");
         long term = before.leadingTerm().orElseThrow();
-        Roster agreed = before.record(began(before, 1), LIMIT).orElseThrow();
+        MembershipState agreed = before.record(began(before, 1), LIMIT).orElseThrow();
         voyage.stop("a");
 
         RatisConsensus after = voyage.open("a");
@@ -222,7 +222,7 @@ class RatisConsensusTest {
     void a_restarted_member_knows_the_roster_before_anybody_leads() throws Exception {
         voyage.three();
         RatisConsensus leader = voyage.get("a");
-        Roster agreed = leader.record(began(leader, 3), LIMIT).orElseThrow();
+        MembershipState agreed = leader.record(began(leader, 3), LIMIT).orElseThrow();
         until(() -> voyage.get("b").roster().equals(agreed));
 
         voyage.stop("b");

@@ -22,10 +22,10 @@ import java.util.stream.Stream;
 import org.apache.ratis.util.TimeDuration;
 import org.nakhoda.api.settings.FreePorts;
 import org.nakhoda.db.MastersAuthority;
-import org.nakhoda.db.masters.Change;
-import org.nakhoda.db.masters.Consensus;
-import org.nakhoda.db.masters.Member;
-import org.nakhoda.db.masters.Roster;
+import org.nakhoda.db.ha.Consensus;
+import org.nakhoda.db.ha.Member;
+import org.nakhoda.db.ha.MembershipChange;
+import org.nakhoda.db.ha.MembershipState;
 
 /** Masters of one group in this process, each with ports, certificate and directory of its own. */
 final class Voyage implements AutoCloseable {
@@ -65,7 +65,7 @@ final class Voyage implements AutoCloseable {
         }
 
         @Override
-        public void agreed(Roster roster) {
+        public void agreed(MembershipState roster) {
             threads.add(Thread.currentThread());
             all.add(roster);
         }
@@ -166,7 +166,7 @@ final class Voyage implements AutoCloseable {
     void admit(String name) throws Exception {
         RatisConsensus leader = leader();
         RatisConsensus joining = open(name);
-        assertThat(leader.record(new Change.Joined(leader.roster().version(), member(name)), LIMIT))
+        assertThat(leader.record(new MembershipChange.Joined(leader.roster().version(), member(name)), LIMIT))
                 .isPresent();
         leader.addLearner(member(name), LIMIT);
         until(() -> leader.caughtUp(name));

@@ -16,8 +16,8 @@ import org.nakhoda.api.quantity.ResourceList;
 import org.nakhoda.api.quota.Quota;
 import org.nakhoda.apiserver.admission.quota.Charge.Ruling;
 import org.nakhoda.apiserver.admission.quota.QuotaObjects.Read;
-import org.nakhoda.db.store.Outcome;
 import org.nakhoda.db.store.StoreException;
+import org.nakhoda.db.store.WriteOutcome;
 
 /**
  * The charges of one namespace. Whoever comes first decides for all who wait, so that many writes at a time cost one update
@@ -131,14 +131,14 @@ final class NamespaceUsage {
     @GuardedBy("decisionLock")
     private void bookLocked(
             Map<Charge, Map<String, ResourceList>> tentative, Map<String, Read> read, Map<String, Quota> quotas) {
-        Map<String, CompletableFuture<Outcome>> writes = new LinkedHashMap<>();
+        Map<String, CompletableFuture<WriteOutcome>> writes = new LinkedHashMap<>();
         quotas.forEach((name, quota) -> {
             if (!quota.used().equals(read.get(name).quota().used())) {
                 writes.put(name, objects.write(read.get(name), quota));
             }
         });
         writes.forEach((name, write) -> {
-            if (joined(write) instanceof Outcome.Committed) {
+            if (joined(write) instanceof WriteOutcome.Committed) {
                 tentative.forEach((charge, additions) -> {
                     if (additions.containsKey(name)) {
                         charge.book(name, additions.get(name));
@@ -171,12 +171,12 @@ final class NamespaceUsage {
                 Quota less = quota.withUsed(quota.used()
                         .minus(booking.getValue().only(quota.used()::has))
                         .max(quota.used().minus(quota.used())));
-                return joined(objects.write(read, less)) instanceof Outcome.Committed;
+                return joined(objects.write(read, less)) instanceof WriteOutcome.Committed;
             });
         }
     }
 
-    private static Outcome joined(CompletableFuture<Outcome> write) {
+    private static WriteOutcome joined(CompletableFuture<WriteOutcome> write) {
         try {
             return write.join();
         } catch (CompletionException e) {

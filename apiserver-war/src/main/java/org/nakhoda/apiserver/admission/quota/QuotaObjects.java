@@ -15,9 +15,9 @@ import org.nakhoda.api.quota.Quota;
 import org.nakhoda.api.quota.RelatedObjects;
 import org.nakhoda.apiserver.representation.Encoding;
 import org.nakhoda.db.store.ClusterStore;
-import org.nakhoda.db.store.Outcome;
 import org.nakhoda.db.store.StoredObject;
 import org.nakhoda.db.store.Write;
+import org.nakhoda.db.store.WriteOutcome;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -53,7 +53,7 @@ final class QuotaObjects implements RelatedObjects {
     }
 
     /** Writes what is used by now, unless somebody else has written the quota since it was read. */
-    CompletableFuture<Outcome> write(Read read, Quota quota) {
+    CompletableFuture<WriteOutcome> write(Read read, Quota quota) {
         ObjectNode changed = read.tree.deepCopy();
         JsonTree.child(changed, "status").set("used", quota.used().toJson());
         return store.commit(new Write.Update(

@@ -10,7 +10,7 @@ import org.nakhoda.api.settings.Settings;
 
 /** Asks an external database whether it can hold a cluster, by the store's own program: the launcher knows no SQL. */
 public final class DatabaseTrial {
-    private static final String MAIN_CLASS = "org.nakhoda.db.DatabaseTrial";
+    private static final String MAIN_CLASS = "org.nakhoda.db.DatabasePreflight";
     private static final String HEAP = "64m";
 
     private DatabaseTrial() {}

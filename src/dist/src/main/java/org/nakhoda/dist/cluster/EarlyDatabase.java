@@ -15,7 +15,7 @@ final class EarlyDatabase {
     /** The dictionary of the packed programs alone is 64 MB. */
     private static final String HEAP = "192m";
 
-    private static final String MAIN_CLASS = "org.nakhoda.db.postgres.DatabaseFolder";
+    private static final String MAIN_CLASS = "org.nakhoda.db.postgres.PostgresDirectory";
 
     private EarlyDatabase() {}
 

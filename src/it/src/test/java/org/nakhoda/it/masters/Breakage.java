@@ -30,7 +30,7 @@ enum Breakage {
     /** Who is elected takes its own database for the primary, and fences nobody off the old one before. */
     FENCING {
         private final Mutation mutation = new Mutation(
-                "org/nakhoda/db/masters/Promotion.java",
+                "org/nakhoda/db/ha/Promotion.java",
                 "Map<String, Replica.Position> fenced = fence(term);",
                 "Map<String, Replica.Position> fenced = Map.of(self.name(), own.fence(term).orElseThrow());");
 

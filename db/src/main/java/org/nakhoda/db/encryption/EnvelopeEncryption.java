@@ -1,0 +1,88 @@
+package org.nakhoda.db.encryption;
+
+import java.nio.ByteBuffer;
+import java.security.GeneralSecurityException;
+import java.security.MessageDigest;
+import java.security.SecureRandom;
+import java.util.Arrays;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import javax.crypto.AEADBadTagException;
+import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
+import org.apache.ratis.thirdparty.com.google.protobuf.InvalidProtocolBufferException;
+import org.nakhoda.api.encryption.EncryptionKey;
+import org.nakhoda.api.encryption.EncryptionProvider;
+import org.nakhoda.api.encryption.KeyId;
+import org.nakhoda.api.encryption.KmsPlugin;
+import org.nakhoda.api.meta.ResourceKey;
+import org.nakhoda.db.encryption.KmsClient.Wrapped;
+
+/**
+ * Encryption through KMS plugins. A master makes a data key when it starts and has the plugin wrap it, so that no write waits for the
+ * plugin. A message is the wrapped key's length, the wrapped key, and an {@code aesgcm} message under the data key.
+ */
+final class EnvelopeEncryption {
+    private static final int SECRET_BYTES = 32;
+
+    private final Map<KmsPlugin, Wrapped> writing = new ConcurrentHashMap<>();
+
+    /** One for each start of a master whose documents are still there. */
+    private final Map<Wrapped, EncryptionKey> dataKeys = new ConcurrentHashMap<>();
+
+    /** Makes the data key with which {@link #encrypt} works; returns the plugin's key that wraps it. */
+    KeyId prepare(KmsPlugin plugin) {
+        return writing.computeIfAbsent(plugin, this::newDataKey).key();
+    }
+
+    /** A plugin that may encrypt and not decrypt is found out before anything depends on it. */
+    private Wrapped newDataKey(KmsPlugin plugin) {
+        byte[] secret = new byte[SECRET_BYTES];
+        new SecureRandom().nextBytes(secret);
+        Wrapped wrapped = new KmsClient(plugin).wrap(secret);
+        if (!MessageDigest.isEqual(dataKey(plugin, wrapped).secret(), secret)) {
+            throw new KmsException(plugin, "does not give back what it has encrypted");
+        }
+        return wrapped;
+    }
+
+    byte[] encrypt(KmsPlugin plugin, ResourceKey object, byte[] plain) {
+        Wrapped wrapped = writing.get(plugin);
+        byte[] key = wrapped.answer().toByteArray();
+        byte[] text = Ciphers.encrypt(dataKeys.get(wrapped), object, plain);
+        return ByteBuffer.allocate(Integer.BYTES + key.length + text.length)
+                .putInt(key.length)
+                .put(key)
+                .put(text)
+                .array();
+    }
+
+    byte[] decrypt(KmsPlugin plugin, KeyId key, ResourceKey object, byte[] message) throws GeneralSecurityException {
+        ByteBuffer parts = ByteBuffer.wrap(message);
+        int length = parts.remaining() < Integer.BYTES ? -1 : parts.getInt();
+        if (length < 0 || length > parts.remaining()) {
+            throw new GeneralSecurityException("the message is cut off");
+        }
+        EncryptionKey dataKey = dataKey(plugin, new Wrapped(key, ByteString.copyFrom(parts, length)));
+        try {
+            return Ciphers.decrypt(dataKey, object, Arrays.copyOfRange(message, parts.position(), message.length));
+        } catch (AEADBadTagException e) {
+            // not taken for damage: a plugin with the wrong key may answer with nonsense instead of refusing
+            throw new KmsException(plugin, "gives a data key that does not open " + object);
+        }
+    }
+
+    private EncryptionKey dataKey(KmsPlugin plugin, Wrapped wrapped) {
+        return dataKeys.computeIfAbsent(wrapped, unknown -> {
+            byte[] secret;
+            try {
+                secret = new KmsClient(plugin).unwrap(unknown);
+            } catch (InvalidProtocolBufferException e) {
+                throw new IllegalArgumentException("this is no wrapped key", e);
+            }
+            if (secret.length != SECRET_BYTES) {
+                throw new KmsException(plugin, "does not give back what it has encrypted");
+            }
+            return new EncryptionKey(EncryptionProvider.AESGCM, plugin.name(), secret);
+        });
+    }
+}

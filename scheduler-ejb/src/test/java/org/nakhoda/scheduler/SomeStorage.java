@@ -16,10 +16,10 @@ import java.util.OptionalInt;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.nakhoda.client.queue.ObjectName;
-import org.nakhoda.scheduler.plugin.Storage;
+import org.nakhoda.scheduler.plugin.StorageLister;
 
 /** Storage of a story's own making; empty at first. */
-public final class SomeStorage implements Storage {
+public final class SomeStorage implements StorageLister {
     /** By node; for all drivers. */
     public final Map<String, Integer> limits = new HashMap<>();
 

@@ -36,23 +36,23 @@ import org.nakhoda.api.schedulerconfig.SchedulerConfiguration;
 import org.nakhoda.api.selector.LabelSelector;
 import org.nakhoda.client.connect.ClientSerialization;
 import org.nakhoda.client.queue.ObjectName;
-import org.nakhoda.scheduler.cycle.Disruptions;
-import org.nakhoda.scheduler.cycle.Reporter;
+import org.nakhoda.scheduler.cycle.Preemptor;
 import org.nakhoda.scheduler.cycle.Scheduler;
+import org.nakhoda.scheduler.cycle.SchedulingReporter;
 import org.nakhoda.scheduler.device.DeviceCache;
-import org.nakhoda.scheduler.device.ExtendedClaim;
-import org.nakhoda.scheduler.explain.Explanation;
-import org.nakhoda.scheduler.explain.Simulation;
+import org.nakhoda.scheduler.device.ExtendedResourceClaim;
+import org.nakhoda.scheduler.explain.SchedulingExplanation;
+import org.nakhoda.scheduler.explain.SchedulingSimulation;
 import org.nakhoda.scheduler.extender.HttpExtender;
 import org.nakhoda.scheduler.framework.BindingPlugin;
 import org.nakhoda.scheduler.framework.ClusterEvent;
-import org.nakhoda.scheduler.framework.Decision;
 import org.nakhoda.scheduler.framework.Extender;
-import org.nakhoda.scheduler.plugin.ClaimChoice;
+import org.nakhoda.scheduler.framework.SchedulingDecision;
+import org.nakhoda.scheduler.plugin.ClaimBindingChoice;
 import org.nakhoda.scheduler.plugin.DynamicResources;
+import org.nakhoda.scheduler.profile.PluginContext;
 import org.nakhoda.scheduler.profile.Profiles;
-import org.nakhoda.scheduler.profile.Surroundings;
-import org.nakhoda.scheduler.queue.Standing;
+import org.nakhoda.scheduler.queue.QueuePlacement;
 import org.nakhoda.scheduler.snapshot.PodInfo;
 import tools.jackson.databind.JsonNode;
 
@@ -60,7 +60,7 @@ import tools.jackson.databind.JsonNode;
  * A whole scheduler on one thread, and what stands at its edge to the API. Objects are written in YAML's flow style. Time stands still
  * unless it is moved, so that a pod which waits is woken by events or not at all.
  */
-public final class Stage implements Reporter, Disruptions, BindingPlugin, DynamicResources.Binder {
+public final class Stage implements SchedulingReporter, Preemptor, BindingPlugin, DynamicResources.Binder {
     public final SomeStorage storage = new SomeStorage();
     public final DeviceCache devices = new DeviceCache();
     public final List<PodDisruptionBudget> budgets = new ArrayList<>();
@@ -70,7 +70,7 @@ public final class Stage implements Reporter, Disruptions, BindingPlugin, Dynami
     /** Are terminating until they are {@linkplain #delete deleted}. */
     public final List<String> victims = new ArrayList<>();
 
-    public final List<ClaimChoice> chosenVolumes = new ArrayList<>();
+    public final List<ClaimBindingChoice> chosenVolumes = new ArrayList<>();
     public final Map<String, Optional<String>> nominations = new HashMap<>();
 
     /** What claims to volumes wait for. */
@@ -84,10 +84,10 @@ public final class Stage implements Reporter, Disruptions, BindingPlugin, Dynami
 
     public Instant now = Instant.parse("2026-01-01T00:00:00Z");
 
-    private final Map<String, Decision> decisions = new HashMap<>();
+    private final Map<String, SchedulingDecision> decisions = new HashMap<>();
     private final Map<String, String> messages = new ConcurrentHashMap<>();
     private final SchedulerConfiguration configuration;
-    private final Surroundings around;
+    private final PluginContext around;
     private final Scheduler scheduler;
     private int version;
 
@@ -99,7 +99,7 @@ public final class Stage implements Reporter, Disruptions, BindingPlugin, Dynami
     public Stage(String configuration) {
         this.configuration = SchedulerConfiguration.parse(
                 "apiVersion: kubescheduler.config.k8s.io/v1\nkind: KubeSchedulerConfiguration\n" + configuration);
-        this.around = new Surroundings(
+        this.around = new PluginContext(
                 storage,
                 devices,
                 pod -> LabelSelector.parse(service),
@@ -268,8 +268,8 @@ public final class Stage implements Reporter, Disruptions, BindingPlugin, Dynami
 
     /** Each node's reasons and what would help, as the subresource gets them. */
     public List<String> remedies(String pod) {
-        Decision.Unschedulable refused = (Decision.Unschedulable) decisions.get(pod);
-        JsonNode told = new Explanation(PodInfo.of(pods.get(pod)), now)
+        SchedulingDecision.Unschedulable refused = (SchedulingDecision.Unschedulable) decisions.get(pod);
+        JsonNode told = new SchedulingExplanation(PodInfo.of(pods.get(pod)), now)
                 .unschedulable(refused, "", Optional.empty())
                 .json();
         return told.at("/decisions/0/refusals")
@@ -280,8 +280,8 @@ public final class Stage implements Reporter, Disruptions, BindingPlugin, Dynami
                 .toList();
     }
 
-    public Decision.Placed placed(String pod) {
-        return (Decision.Placed) decisions.get(pod);
+    public SchedulingDecision.Placed placed(String pod) {
+        return (SchedulingDecision.Placed) decisions.get(pod);
     }
 
     /** One plugin's, times its weight, by node. */
@@ -289,11 +289,11 @@ public final class Stage implements Reporter, Disruptions, BindingPlugin, Dynami
         return placed(pod).candidates().stream()
                 .filter(one -> one.scores().containsKey(plugin))
                 .collect(Collectors.toMap(
-                        Decision.Candidate::node, one -> one.scores().get(plugin)));
+                        SchedulingDecision.Candidate::node, one -> one.scores().get(plugin)));
     }
 
-    public Simulation imagine() {
-        return new Simulation(
+    public SchedulingSimulation imagine() {
+        return new SchedulingSimulation(
                 scheduler.copyOfCluster(),
                 scheduler.pending(),
                 new Profiles(configuration, around),
@@ -312,7 +312,7 @@ public final class Stage implements Reporter, Disruptions, BindingPlugin, Dynami
     }
 
     @Override
-    public void make(ExtendedClaim extended, PodInfo pod) {
+    public void make(ExtendedResourceClaim extended, PodInfo pod) {
         if (devices.claim(ObjectName.of(extended.claim())).isEmpty()) {
             put(extended.claim());
         }
@@ -345,7 +345,7 @@ public final class Stage implements Reporter, Disruptions, BindingPlugin, Dynami
     }
 
     @Override
-    public void scheduled(PodInfo pod, Decision.Placed decision) {
+    public void scheduled(PodInfo pod, SchedulingDecision.Placed decision) {
         decisions.put(pod.name(), decision);
     }
 
@@ -357,9 +357,9 @@ public final class Stage implements Reporter, Disruptions, BindingPlugin, Dynami
     @Override
     public void unschedulable(
             PodInfo pod,
-            Decision.Unschedulable decision,
+            SchedulingDecision.Unschedulable decision,
             Optional<String> nominated,
-            Standing standing,
+            QueuePlacement standing,
             Set<ClusterEvent.Kind> wakesOn) {
         decisions.put(pod.name(), decision);
         messages.put(pod.name(), decision.message());

@@ -16,9 +16,9 @@ import org.nakhoda.client.meta.Timestamps;
 import org.nakhoda.client.queue.ObjectName;
 import org.nakhoda.client.write.MergePatch;
 import org.nakhoda.client.write.RawObjects;
+import org.nakhoda.scheduler.device.AllocatedDeviceShare;
 import org.nakhoda.scheduler.device.DeviceCache;
-import org.nakhoda.scheduler.device.ExtendedClaim;
-import org.nakhoda.scheduler.device.Holding;
+import org.nakhoda.scheduler.device.ExtendedResourceClaim;
 import org.nakhoda.scheduler.plugin.DynamicResources;
 import org.nakhoda.scheduler.snapshot.PodInfo;
 import tools.jackson.databind.JsonNode;
@@ -40,7 +40,7 @@ public final class DeviceBinder implements DynamicResources.Binder {
     }
 
     @Override
-    public void make(ExtendedClaim extended, PodInfo pod) {
+    public void make(ExtendedResourceClaim extended, PodInfo pod) {
         if (cache.claim(ObjectName.of(extended.claim())).isEmpty()) {
             cache.setClaim(
                     client.resource(extended.claim())
@@ -74,7 +74,10 @@ public final class DeviceBinder implements DynamicResources.Binder {
 
     private ResourceClaim write(ResourceClaim claim, AllocationResult devices, PodInfo pod) {
         AllocationResult has = DeviceCache.allocation(claim);
-        if (has != null && !Holding.of(has).toList().equals(Holding.of(devices).toList())) {
+        if (has != null
+                && !AllocatedDeviceShare.of(has)
+                        .toList()
+                        .equals(AllocatedDeviceShare.of(devices).toList())) {
             throw new IllegalStateException("the resource claim " + ObjectName.of(claim) + " has got other devices");
         }
         List<ResourceClaimConsumerReference> consumers = new ArrayList<>(DeviceCache.consumers(claim));

@@ -8,15 +8,15 @@ import java.util.Set;
 import java.util.concurrent.Executor;
 import org.nakhoda.api.schedulerconfig.SchedulerConfiguration;
 import org.nakhoda.scheduler.framework.ClusterEvent.OfPod;
-import org.nakhoda.scheduler.framework.Decision;
-import org.nakhoda.scheduler.framework.WayOut;
+import org.nakhoda.scheduler.framework.PostFilterResult;
+import org.nakhoda.scheduler.framework.SchedulingDecision;
+import org.nakhoda.scheduler.profile.PluginContext;
 import org.nakhoda.scheduler.profile.Profile;
 import org.nakhoda.scheduler.profile.Profiles;
-import org.nakhoda.scheduler.profile.Surroundings;
+import org.nakhoda.scheduler.queue.QueuePlacement;
 import org.nakhoda.scheduler.queue.SchedulingQueue;
-import org.nakhoda.scheduler.queue.Standing;
-import org.nakhoda.scheduler.snapshot.ClusterCache;
 import org.nakhoda.scheduler.snapshot.PodInfo;
+import org.nakhoda.scheduler.snapshot.SchedulerCache;
 import org.nakhoda.scheduler.snapshot.Snapshot;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -28,13 +28,13 @@ import org.slf4j.LoggerFactory;
 public final class Scheduler {
     private static final Logger LOG = LoggerFactory.getLogger(Scheduler.class);
 
-    private final ClusterCache cache = new ClusterCache();
+    private final SchedulerCache cache = new SchedulerCache();
     private final Profiles profiles;
     private final SchedulingQueue queue;
-    private final Sightings sightings;
-    private final Bindings bindings;
-    private final Reporter reporter;
-    private final Disruptions disruptions;
+    private final SchedulerEventHandlers sightings;
+    private final BindingCycle bindings;
+    private final SchedulingReporter reporter;
+    private final Preemptor disruptions;
     private final Executor writes;
 
     /** Where the next search begins. */
@@ -42,26 +42,26 @@ public final class Scheduler {
 
     public Scheduler(
             SchedulerConfiguration configuration,
-            Surroundings around,
-            Reporter reporter,
-            Disruptions disruptions,
+            PluginContext around,
+            SchedulingReporter reporter,
+            Preemptor disruptions,
             Executor writes,
             InstantSource clock) {
         this.profiles = new Profiles(configuration, around);
         this.queue = new SchedulingQueue(clock, profiles, configuration.firstBackoff(), configuration.longestBackoff());
-        this.sightings = new Sightings(cache, queue, profiles);
-        this.bindings = new Bindings(cache, queue, reporter, writes);
+        this.sightings = new SchedulerEventHandlers(cache, queue, profiles);
+        this.bindings = new BindingCycle(cache, queue, reporter, writes);
         this.reporter = reporter;
         this.disruptions = disruptions;
         this.writes = writes;
     }
 
-    public Sightings sightings() {
+    public SchedulerEventHandlers sightings() {
         return sightings;
     }
 
     /** The cluster as it is known now, to be changed at will. */
-    public ClusterCache copyOfCluster() {
+    public SchedulerCache copyOfCluster() {
         return cache.copy();
     }
 
@@ -84,7 +84,7 @@ public final class Scheduler {
     private void schedule(PodInfo pod) {
         Snapshot snapshot = cache.snapshot();
         Profile profile = profiles.of(pod);
-        Decision decision;
+        SchedulingDecision decision;
         try {
             decision = profile.framework().decide(pod, snapshot, position);
         } catch (RuntimeException e) {
@@ -93,7 +93,7 @@ public final class Scheduler {
             reporter.failed(pod, String.valueOf(e.getMessage()));
             return;
         }
-        if (decision instanceof Decision.Placed placed) {
+        if (decision instanceof SchedulingDecision.Placed placed) {
             position = (position + placed.feasible() + placed.rejections().size()) % placed.nodeCount();
             bindings.begin(pod, placed, profile.binders());
             if (snapshot.nominations()
@@ -103,19 +103,20 @@ public final class Scheduler {
                 queue.wake(OfPod.freed(pod));
             }
         } else {
-            refuse(pod, (Decision.Unschedulable) decision, snapshot);
+            refuse(pod, (SchedulingDecision.Unschedulable) decision, snapshot);
         }
     }
 
-    private void refuse(PodInfo pod, Decision.Unschedulable decision, Snapshot snapshot) {
+    private void refuse(PodInfo pod, SchedulingDecision.Unschedulable decision, Snapshot snapshot) {
         Set<String> plugins = decision.plugins();
         Optional<String> before = snapshot.nominations().of(pod);
-        Optional<String> nominated = decision.wayOut() instanceof WayOut.Preemption preemption
+        Optional<String> nominated = decision.wayOut() instanceof PostFilterResult.Preemption preemption
                 ? Optional.of(preemption.node())
-                : before.filter(node -> !(decision.wayOut() instanceof WayOut.None none) || none.keepsNomination());
+                : before.filter(
+                        node -> !(decision.wayOut() instanceof PostFilterResult.None none) || none.keepsNomination());
         // before the queue is asked whether the pod is still there, as for a binding
         nominated.ifPresentOrElse(node -> cache.nominate(pod, node), () -> cache.withdraw(pod.uid()));
-        Optional<Standing> standing = queue.rejected(pod, plugins);
+        Optional<QueuePlacement> standing = queue.rejected(pod, plugins);
         if (standing.isEmpty()) {
             cache.withdraw(pod.uid());
             return;
@@ -124,14 +125,14 @@ public final class Scheduler {
         if (before.isPresent() && !before.equals(nominated)) {
             queue.wake(OfPod.freed(pod));
         }
-        if (decision.wayOut() instanceof WayOut.Preemption preemption) {
+        if (decision.wayOut() instanceof PostFilterResult.Preemption preemption) {
             preempt(pod, preemption, snapshot);
-        } else if (decision.wayOut() instanceof WayOut.Deallocation deallocation) {
+        } else if (decision.wayOut() instanceof PostFilterResult.Deallocation deallocation) {
             writes.execute(() -> disrupt(pod, () -> disruptions.deallocate(deallocation.claim()), () -> {}));
         }
     }
 
-    private void preempt(PodInfo pod, WayOut.Preemption preemption, Snapshot snapshot) {
+    private void preempt(PodInfo pod, PostFilterResult.Preemption preemption, Snapshot snapshot) {
         for (PodInfo other : snapshot.nominations().on(preemption.node())) {
             if (other.priority() < pod.priority()) {
                 cache.withdraw(other.uid());

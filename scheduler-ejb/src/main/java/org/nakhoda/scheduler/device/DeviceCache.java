@@ -28,21 +28,21 @@ public final class DeviceCache {
     private final Map<String, DeviceClass> classes = new ConcurrentHashMap<>();
     private final Map<ObjectName, ResourceClaim> claims = new ConcurrentHashMap<>();
 
-    private final Preparations preparations = new Preparations(this::claim);
+    private final BindingConditionWaiter preparations = new BindingConditionWaiter(this::claim);
 
     /** Several also of a device that is not shared: the watch may show its new claim before the old one has let go. */
-    private final Map<DeviceId, List<Holding>> held = new ConcurrentHashMap<>();
+    private final Map<DeviceId, List<AllocatedDeviceShare>> held = new ConcurrentHashMap<>();
 
     /** By pool, then by name. */
     @GuardedBy("lock")
     private final Map<String, Map<String, ResourceSliceSpec>> slices = new HashMap<>();
 
     @GuardedBy("lock")
-    private final Map<String, Pool> pools = new TreeMap<>();
+    private final Map<String, DevicePool> pools = new TreeMap<>();
 
     /** Under the empty name those that are not of one node; null when it is out of date. */
     @GuardedBy("lock")
-    private Map<String, List<Pool>> poolsByNode;
+    private Map<String, List<DevicePool>> poolsByNode;
 
     public void setClass(DeviceClass deviceClass, boolean exists) {
         classes.compute(deviceClass.getMetadata().getName(), (name, before) -> exists ? deviceClass : null);
@@ -58,7 +58,7 @@ public final class DeviceCache {
                 slices.remove(pool);
                 pools.remove(pool);
             } else {
-                pools.put(pool, Pool.of(ofPool.values()));
+                pools.put(pool, DevicePool.of(ofPool.values()));
             }
             poolsByNode = null;
         }
@@ -89,14 +89,15 @@ public final class DeviceCache {
             return;
         }
         claims.compute(ObjectName.of(claim), (name, known) -> exists ? claim : null);
-        Holding.of(exists ? allocation(claim) : null).forEach(one -> change(one.device(), all -> all.add(one)));
-        Holding.of(before == null ? null : allocation(before))
+        AllocatedDeviceShare.of(exists ? allocation(claim) : null)
+                .forEach(one -> change(one.device(), all -> all.add(one)));
+        AllocatedDeviceShare.of(before == null ? null : allocation(before))
                 .forEach(one -> change(one.device(), all -> all.remove(one)));
     }
 
     /** Readers take no lock, so a list is replaced. */
-    private void change(DeviceId device, Consumer<List<Holding>> change) {
-        List<Holding> all = new ArrayList<>(holdings(device));
+    private void change(DeviceId device, Consumer<List<AllocatedDeviceShare>> change) {
+        List<AllocatedDeviceShare> all = new ArrayList<>(holdings(device));
         change.accept(all);
         held.compute(device, (id, before) -> all.isEmpty() ? null : all);
     }
@@ -115,7 +116,7 @@ public final class DeviceCache {
     }
 
     public static boolean isReached(AllocationResult allocation, NodeInfo node) {
-        return Offer.reaches(node, allocation.getNodeSelector());
+        return PublishedDevice.reaches(node, allocation.getNodeSelector());
     }
 
     public Optional<ResourceClaim> claim(ObjectName name) {
@@ -139,22 +140,22 @@ public final class DeviceCache {
                 .map(ObjectMeta::getName);
     }
 
-    public Preparations preparations() {
+    public BindingConditionWaiter preparations() {
         return preparations;
     }
 
-    List<Holding> holdings(DeviceId device) {
+    List<AllocatedDeviceShare> holdings(DeviceId device) {
         return held.getOrDefault(device, List.of());
     }
 
     /** Those of which the node may reach a device; its own first. */
-    List<Pool> pools(String node) {
+    List<DevicePool> pools(String node) {
         synchronized (lock) {
             if (poolsByNode == null) {
                 poolsByNode = new HashMap<>();
-                for (Pool pool : pools.values()) {
+                for (DevicePool pool : pools.values()) {
                     List<String> nodes = pool.offers().stream()
-                            .map(Offer::nodeName)
+                            .map(PublishedDevice::nodeName)
                             .distinct()
                             .toList();
                     String place = nodes.size() == 1 && nodes.get(0) != null ? nodes.get(0) : "";
@@ -163,7 +164,7 @@ public final class DeviceCache {
                             .add(pool);
                 }
             }
-            List<Pool> found = new ArrayList<>(poolsByNode.getOrDefault(node, List.of()));
+            List<DevicePool> found = new ArrayList<>(poolsByNode.getOrDefault(node, List.of()));
             found.addAll(poolsByNode.getOrDefault("", List.of()));
             return found;
         }

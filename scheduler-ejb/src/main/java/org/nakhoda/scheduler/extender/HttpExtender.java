@@ -1,6 +1,6 @@
 package org.nakhoda.scheduler.extender;
 
-import static org.nakhoda.scheduler.extender.ExtenderServer.field;
+import static org.nakhoda.scheduler.extender.ExtenderHttpClient.field;
 
 import java.util.HashMap;
 import java.util.HashSet;
@@ -15,8 +15,8 @@ import org.nakhoda.api.catalogue.JsonTree;
 import org.nakhoda.api.json.Json;
 import org.nakhoda.api.schedulerconfig.ExtenderConfiguration;
 import org.nakhoda.scheduler.framework.Extender;
-import org.nakhoda.scheduler.framework.Feasibility;
-import org.nakhoda.scheduler.framework.WayOut;
+import org.nakhoda.scheduler.framework.FilterResult;
+import org.nakhoda.scheduler.framework.PostFilterResult;
 import org.nakhoda.scheduler.snapshot.NodeInfo;
 import org.nakhoda.scheduler.snapshot.PodInfo;
 import org.nakhoda.scheduler.snapshot.Snapshot;
@@ -34,7 +34,7 @@ public final class HttpExtender implements Extender {
     private static final int SCALE = 10;
 
     private final ExtenderConfiguration configuration;
-    private final ExtenderServer server;
+    private final ExtenderHttpClient server;
     private final Function<PodInfo, JsonNode> pods;
     private final Function<String, JsonNode> nodes;
 
@@ -42,7 +42,7 @@ public final class HttpExtender implements Extender {
     public HttpExtender(
             ExtenderConfiguration configuration, Function<PodInfo, JsonNode> pods, Function<String, JsonNode> nodes) {
         this.configuration = configuration;
-        this.server = new ExtenderServer(configuration);
+        this.server = new ExtenderHttpClient(configuration);
         this.pods = pods;
         this.nodes = nodes;
     }
@@ -89,8 +89,8 @@ public final class HttpExtender implements Extender {
     }
 
     @Override
-    public Map<String, Feasibility.Rejected> filter(PodInfo pod, List<NodeInfo> feasible) {
-        Map<String, Feasibility.Rejected> rejected = new HashMap<>();
+    public Map<String, FilterResult.Rejected> filter(PodInfo pod, List<NodeInfo> feasible) {
+        Map<String, FilterResult.Rejected> rejected = new HashMap<>();
         ask(configuration.filterVerb(), pod, configuration.ignorable(), question -> show(feasible, question))
                 .ifPresent(answer -> {
                     Set<String> kept = new HashSet<>();
@@ -107,7 +107,8 @@ public final class HttpExtender implements Extender {
                                 String reason = forGood.asString(field(answer, "FailedNodes")
                                         .path(name)
                                         .asString("node(s) were refused by an extender"));
-                                rejected.put(name, new Feasibility.Rejected(List.of(reason), !forGood.isMissingNode()));
+                                rejected.put(
+                                        name, new FilterResult.Rejected(List.of(reason), !forGood.isMissingNode()));
                             });
                 });
         return rejected;
@@ -124,7 +125,8 @@ public final class HttpExtender implements Extender {
     }
 
     @Override
-    public List<WayOut.Preemption> preempt(PodInfo pod, List<WayOut.Preemption> candidates, Snapshot snapshot) {
+    public List<PostFilterResult.Preemption> preempt(
+            PodInfo pod, List<PostFilterResult.Preemption> candidates, Snapshot snapshot) {
         return ask(
                         configuration.preemptVerb(),
                         pod,
@@ -138,10 +140,10 @@ public final class HttpExtender implements Extender {
                 .orElse(candidates);
     }
 
-    private void showVictims(List<WayOut.Preemption> candidates, ObjectNode question) {
+    private void showVictims(List<PostFilterResult.Preemption> candidates, ObjectNode question) {
         boolean brief = configuration.nodeCacheCapable();
         ObjectNode byNode = question.putObject(brief ? "NodeNameToMetaVictims" : "NodeNameToVictims");
-        for (WayOut.Preemption one : candidates) {
+        for (PostFilterResult.Preemption one : candidates) {
             ArrayNode victims = byNode.putObject(one.node())
                     .put("NumPDBViolations", one.violations())
                     .putArray("Pods");
@@ -151,12 +153,13 @@ public final class HttpExtender implements Extender {
         }
     }
 
-    private static WayOut.Preemption agreed(WayOut.Preemption proposed, JsonNode answer, Snapshot snapshot) {
+    private static PostFilterResult.Preemption agreed(
+            PostFilterResult.Preemption proposed, JsonNode answer, Snapshot snapshot) {
         Set<String> uids = field(answer, "Pods")
                 .valueStream()
                 .map(one -> field(one, "UID").asString(""))
                 .collect(Collectors.toSet());
-        return new WayOut.Preemption(
+        return new PostFilterResult.Preemption(
                 proposed.node(),
                 snapshot.node(proposed.node()).orElseThrow().pods().stream()
                         .filter(pod -> uids.contains(pod.uid()))

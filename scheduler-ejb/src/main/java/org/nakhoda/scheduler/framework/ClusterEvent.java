@@ -5,7 +5,7 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import org.nakhoda.client.queue.ObjectName;
-import org.nakhoda.scheduler.snapshot.NodeFacts;
+import org.nakhoda.scheduler.snapshot.NodeAttributes;
 import org.nakhoda.scheduler.snapshot.PodInfo;
 
 /** A change in the cluster that may wake waiting pods. */
@@ -40,19 +40,19 @@ public sealed interface ClusterEvent {
     }
 
     /** @param before empty if the node is new */
-    record NodeChanged(Optional<NodeFacts> before, NodeFacts after) implements ClusterEvent {
+    record NodeChanged(Optional<NodeAttributes> before, NodeAttributes after) implements ClusterEvent {
         @Override
         public Kind kind() {
             return Kind.NODE;
         }
 
         /** Whether the node is new, or this part of it. */
-        public boolean in(Function<NodeFacts, Object> part) {
+        public boolean in(Function<NodeAttributes, Object> part) {
             return before.isEmpty() || !part.apply(before.get()).equals(part.apply(after));
         }
 
         /** Whether something holds of the node that did not. */
-        public boolean became(Predicate<NodeFacts> fit) {
+        public boolean became(Predicate<NodeAttributes> fit) {
             return fit.test(after) && before.filter(fit).isEmpty();
         }
     }

@@ -12,11 +12,12 @@ import org.nakhoda.scheduler.snapshot.Snapshot;
  */
 public interface Extender extends BindingPlugin {
     /** @return those of the nodes that it rejects, by name */
-    Map<String, Feasibility.Rejected> filter(PodInfo pod, List<NodeInfo> nodes);
+    Map<String, FilterResult.Rejected> filter(PodInfo pod, List<NodeInfo> nodes);
 
     /** @return what it adds to the nodes' sums, by name */
     Map<String, Long> prioritize(PodInfo pod, List<NodeInfo> nodes);
 
     /** @return those of the candidates that it agrees to, with the victims that it wants */
-    List<WayOut.Preemption> preempt(PodInfo pod, List<WayOut.Preemption> candidates, Snapshot snapshot);
+    List<PostFilterResult.Preemption> preempt(
+            PodInfo pod, List<PostFilterResult.Preemption> candidates, Snapshot snapshot);
 }

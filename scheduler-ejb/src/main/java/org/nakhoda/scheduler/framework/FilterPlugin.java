@@ -15,9 +15,9 @@ public interface FilterPlugin extends Plugin {
 
     /** Judges nodes for one pod in one cycle; also those that preemption imagines, see {@link NodeInfo#actual}. */
     interface NodeFilter {
-        NodeFilter SKIP = of(node -> true, Feasibility.FITS, node -> "");
+        NodeFilter SKIP = of(node -> true, FilterResult.FITS, node -> "");
 
-        Feasibility filter(NodeInfo node);
+        FilterResult filter(NodeInfo node);
 
         /** What would have to change about a node that was rejected, in a few words. Asked later, and on any thread. */
         String remedy(NodeInfo node);
@@ -33,11 +33,11 @@ public interface FilterPlugin extends Plugin {
         }
 
         /** One that has a single reason. */
-        static NodeFilter of(Predicate<NodeInfo> fits, Feasibility otherwise, Function<NodeInfo, String> remedy) {
+        static NodeFilter of(Predicate<NodeInfo> fits, FilterResult otherwise, Function<NodeInfo, String> remedy) {
             return new NodeFilter() {
                 @Override
-                public Feasibility filter(NodeInfo node) {
-                    return fits.test(node) ? Feasibility.FITS : otherwise;
+                public FilterResult filter(NodeInfo node) {
+                    return fits.test(node) ? FilterResult.FITS : otherwise;
                 }
 
                 @Override
@@ -51,8 +51,8 @@ public interface FilterPlugin extends Plugin {
     /** A pre-filter's answer when no node can help: the reason lies with the pod, and no node is looked at. */
     record Refusal(String reason) implements NodeFilter {
         @Override
-        public Feasibility filter(NodeInfo node) {
-            return Feasibility.unresolvable(reason);
+        public FilterResult filter(NodeInfo node) {
+            return FilterResult.unresolvable(reason);
         }
 
         @Override

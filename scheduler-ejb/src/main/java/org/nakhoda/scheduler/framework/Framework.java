@@ -5,8 +5,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.StringJoiner;
-import org.nakhoda.scheduler.framework.Decision.Rejection;
 import org.nakhoda.scheduler.framework.FilterPlugin.NodeFilter;
+import org.nakhoda.scheduler.framework.SchedulingDecision.Rejection;
 import org.nakhoda.scheduler.snapshot.NodeInfo;
 import org.nakhoda.scheduler.snapshot.PodInfo;
 import org.nakhoda.scheduler.snapshot.Snapshot;
@@ -27,8 +27,8 @@ public record Framework(
     public record Weighted(ScorePlugin plugin, int weight) {}
 
     /** @param from the position of the node to look at first, any number: moving it on gives all nodes their chance */
-    public Decision decide(PodInfo pod, Snapshot snapshot, int from) {
-        Attempt attempt = new Attempt(pod, snapshot, filters);
+    public SchedulingDecision decide(PodInfo pod, Snapshot snapshot, int from) {
+        SchedulingAttempt attempt = new SchedulingAttempt(pod, snapshot, filters);
         List<Rejection> rejections = new ArrayList<>();
         List<NodeInfo> feasible = snapshot.nominations()
                 .of(pod)
@@ -39,9 +39,10 @@ public record Framework(
         int nodeCount = snapshot.nodes().size();
         if (feasible.isEmpty()) {
             rejections.addAll(attempt.passedOver());
-            return new Decision.Unschedulable(nodeCount, rejections, attempt.refusal(), wayOut(attempt, rejections));
+            return new SchedulingDecision.Unschedulable(
+                    nodeCount, rejections, attempt.refusal(), wayOut(attempt, rejections));
         }
-        Ranking ranking = new Ranking(feasible);
+        NodeScores ranking = new NodeScores(feasible);
         for (Weighted scorer : scorers) {
             scorer.plugin()
                     .score(pod, feasible, snapshot)
@@ -54,12 +55,13 @@ public record Framework(
                         extender.name(), ScorePlugin.each(feasible, node -> scores.getOrDefault(node.name(), 0L)), 1);
             }
         }
-        List<Decision.Candidate> best = ranking.best();
-        return new Decision.Placed(
+        List<SchedulingDecision.Candidate> best = ranking.best();
+        return new SchedulingDecision.Placed(
                 snapshot.node(best.get(0).node()).orElseThrow(), nodeCount, feasible.size(), best, rejections);
     }
 
-    private List<NodeInfo> feasible(Attempt attempt, List<NodeInfo> nodes, int from, List<Rejection> rejections) {
+    private List<NodeInfo> feasible(
+            SchedulingAttempt attempt, List<NodeInfo> nodes, int from, List<Rejection> rejections) {
         int enough = enough(nodes.size());
         List<NodeInfo> feasible = new ArrayList<>(enough);
         int position = nodes.isEmpty() ? 0 : Math.floorMod(from, nodes.size());
@@ -82,9 +84,9 @@ public record Framework(
     }
 
     private static void ask(Extender extender, PodInfo pod, List<NodeInfo> feasible, List<Rejection> rejections) {
-        Map<String, Feasibility.Rejected> refused = extender.filter(pod, feasible);
+        Map<String, FilterResult.Rejected> refused = extender.filter(pod, feasible);
         for (NodeInfo node : feasible) {
-            Feasibility.Rejected verdict = refused.get(node.name());
+            FilterResult.Rejected verdict = refused.get(node.name());
             if (verdict != null) {
                 NodeFilter by = new FilterPlugin.Refusal("the extender has to accept it");
                 rejections.add(new Rejection(node, extender.name(), verdict, by));
@@ -101,12 +103,12 @@ public record Framework(
         return Math.max(ALWAYS_LOOKED_FOR, nodes * share / 100);
     }
 
-    private WayOut wayOut(Attempt attempt, List<Rejection> rejections) {
+    private PostFilterResult wayOut(SchedulingAttempt attempt, List<Rejection> rejections) {
         StringJoiner why = new StringJoiner(", ");
         boolean keepsNomination = true;
         for (PostFilterPlugin plugin : postFilters) {
-            WayOut found = plugin.postFilter(attempt, rejections);
-            if (!(found instanceof WayOut.None none)) {
+            PostFilterResult found = plugin.postFilter(attempt, rejections);
+            if (!(found instanceof PostFilterResult.None none)) {
                 return found;
             }
             if (!none.why().isEmpty()) {
@@ -114,6 +116,6 @@ public record Framework(
             }
             keepsNomination &= none.keepsNomination();
         }
-        return new WayOut.None(why.toString(), keepsNomination);
+        return new PostFilterResult.None(why.toString(), keepsNomination);
     }
 }

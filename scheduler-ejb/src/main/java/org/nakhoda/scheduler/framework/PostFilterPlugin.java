@@ -4,5 +4,5 @@ import java.util.List;
 
 /** PostFilter: looks for a way out when no node fits. It only plans; the first that finds one ends the search. */
 public interface PostFilterPlugin extends Plugin {
-    WayOut postFilter(Attempt attempt, List<Decision.Rejection> rejections);
+    PostFilterResult postFilter(SchedulingAttempt attempt, List<SchedulingDecision.Rejection> rejections);
 }

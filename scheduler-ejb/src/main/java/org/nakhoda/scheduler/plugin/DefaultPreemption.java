@@ -16,13 +16,13 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 import org.nakhoda.api.schedulerconfig.PluginArguments;
 import org.nakhoda.client.queue.ObjectName;
-import org.nakhoda.scheduler.framework.Attempt;
-import org.nakhoda.scheduler.framework.Decision.Rejection;
-import org.nakhoda.scheduler.framework.Decision.Unschedulable;
 import org.nakhoda.scheduler.framework.Extender;
 import org.nakhoda.scheduler.framework.PostFilterPlugin;
-import org.nakhoda.scheduler.framework.WayOut;
-import org.nakhoda.scheduler.framework.WayOut.Preemption;
+import org.nakhoda.scheduler.framework.PostFilterResult;
+import org.nakhoda.scheduler.framework.PostFilterResult.Preemption;
+import org.nakhoda.scheduler.framework.SchedulingAttempt;
+import org.nakhoda.scheduler.framework.SchedulingDecision.Rejection;
+import org.nakhoda.scheduler.framework.SchedulingDecision.Unschedulable;
 import org.nakhoda.scheduler.snapshot.NodeInfo;
 import org.nakhoda.scheduler.snapshot.PodInfo;
 import org.nakhoda.scheduler.snapshot.PodSelection;
@@ -59,17 +59,18 @@ public final class DefaultPreemption implements PostFilterPlugin {
     }
 
     @Override
-    public WayOut postFilter(Attempt attempt, List<Rejection> rejections) {
+    public PostFilterResult postFilter(SchedulingAttempt attempt, List<Rejection> rejections) {
         PodInfo pod = attempt.pod();
         if ("Never".equals(pod.spec().getPreemptionPolicy())) {
-            return new WayOut.None("preemption: not eligible due to preemptionPolicy=Never.", true);
+            return new PostFilterResult.None("preemption: not eligible due to preemptionPolicy=Never.", true);
         }
         List<NodeInfo> hopeful = rejections.stream()
                 .filter(rejection -> !rejection.verdict().unresolvable())
                 .map(rejection -> rejection.of().actual())
                 .toList();
         if (awaitsVictims(attempt, hopeful)) {
-            return new WayOut.None("preemption: not eligible due to a terminating pod on the nominated node.", true);
+            return new PostFilterResult.None(
+                    "preemption: not eligible due to a terminating pod on the nominated node.", true);
         }
         List<String> reasons = new ArrayList<>(
                 Collections.nCopies(rejections.size() - hopeful.size(), "Preemption is not helpful for scheduling"));
@@ -77,7 +78,7 @@ public final class DefaultPreemption implements PostFilterPlugin {
         if (candidates.isEmpty()) {
             String why =
                     Unschedulable.available(attempt.snapshot().nodes().size(), Unschedulable.counted(reasons.stream()));
-            return new WayOut.None("preemption: " + why, false);
+            return new PostFilterResult.None("preemption: " + why, false);
         }
         for (Extender extender : extenders) {
             candidates = extender.preempt(pod, candidates, attempt.snapshot());
@@ -89,11 +90,11 @@ public final class DefaultPreemption implements PostFilterPlugin {
                         one.victims().stream().sorted(MOST_IMPORTANT_FIRST).toList(),
                         one.violations()))
                 .min(LEAST_HARM_FIRST)
-                .map(WayOut.class::cast)
-                .orElse(new WayOut.None("preemption: no candidate node for preemption", true));
+                .map(PostFilterResult.class::cast)
+                .orElse(new PostFilterResult.None("preemption: no candidate node for preemption", true));
     }
 
-    private static boolean awaitsVictims(Attempt attempt, List<NodeInfo> hopeful) {
+    private static boolean awaitsVictims(SchedulingAttempt attempt, List<NodeInfo> hopeful) {
         return attempt
                 .snapshot()
                 .nominations()
@@ -107,7 +108,7 @@ public final class DefaultPreemption implements PostFilterPlugin {
     }
 
     /** @param reasons is told why nodes are none */
-    private List<Preemption> candidates(Attempt attempt, List<NodeInfo> hopeful, List<String> reasons) {
+    private List<Preemption> candidates(SchedulingAttempt attempt, List<NodeInfo> hopeful, List<String> reasons) {
         int enough = Math.max(hopeful.size() * arguments.candidatesPercentage() / 100, arguments.candidates());
         Map<String, List<PodDisruptionBudget>> known = new HashMap<>();
         List<Preemption> found = new ArrayList<>();
@@ -143,7 +144,8 @@ public final class DefaultPreemption implements PostFilterPlugin {
     }
 
     /** Puts the pods back one by one, those first that a budget guards; who would keep the pod out is a victim. */
-    private static Preemption spare(Attempt attempt, NodeInfo emptied, List<PodInfo> weaker, Set<String> guarded) {
+    private static Preemption spare(
+            SchedulingAttempt attempt, NodeInfo emptied, List<PodInfo> weaker, Set<String> guarded) {
         List<PodInfo> victims = new ArrayList<>();
         NodeInfo node = emptied;
         for (PodInfo other : weaker.stream()

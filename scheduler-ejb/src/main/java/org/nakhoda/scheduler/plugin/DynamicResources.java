@@ -13,18 +13,18 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import org.nakhoda.client.queue.ObjectName;
-import org.nakhoda.scheduler.device.Allocation;
+import org.nakhoda.scheduler.device.DeviceAllocation;
 import org.nakhoda.scheduler.device.DeviceCache;
-import org.nakhoda.scheduler.device.ExtendedClaim;
-import org.nakhoda.scheduler.framework.Attempt;
+import org.nakhoda.scheduler.device.ExtendedResourceClaim;
 import org.nakhoda.scheduler.framework.BindingPlugin;
 import org.nakhoda.scheduler.framework.ClusterEvent;
-import org.nakhoda.scheduler.framework.Decision;
 import org.nakhoda.scheduler.framework.FilterPlugin;
 import org.nakhoda.scheduler.framework.PostFilterPlugin;
+import org.nakhoda.scheduler.framework.PostFilterResult;
+import org.nakhoda.scheduler.framework.SchedulingAttempt;
+import org.nakhoda.scheduler.framework.SchedulingDecision;
 import org.nakhoda.scheduler.framework.ScorePlugin;
-import org.nakhoda.scheduler.framework.WayOut;
-import org.nakhoda.scheduler.snapshot.NodeFacts;
+import org.nakhoda.scheduler.snapshot.NodeAttributes;
 import org.nakhoda.scheduler.snapshot.NodeInfo;
 import org.nakhoda.scheduler.snapshot.PodInfo;
 import org.nakhoda.scheduler.snapshot.Snapshot;
@@ -37,7 +37,7 @@ public final class DynamicResources implements FilterPlugin, ScorePlugin, PostFi
     /** Writes claims. The cache knows what was written on return. */
     public interface Binder {
         /** Makes the claim unless it is there, and names it in the pod's status. */
-        void make(ExtendedClaim extended, PodInfo pod);
+        void make(ExtendedResourceClaim extended, PodInfo pod);
 
         /** Gives the claim these devices unless it has them, and reserves it for the pod. */
         void bind(ObjectName claim, AllocationResult devices, PodInfo pod);
@@ -48,7 +48,7 @@ public final class DynamicResources implements FilterPlugin, ScorePlugin, PostFi
     private final Duration bindingTimeout;
 
     /** To pods that are not bound yet, by their uids. */
-    private final Map<String, DeviceNeeds.Promise> promised = new ConcurrentHashMap<>();
+    private final Map<String, PodDeviceRequirements.Promise> promised = new ConcurrentHashMap<>();
 
     /** @param bindingTimeout for devices that a driver has to attach */
     public DynamicResources(DeviceCache cache, Binder binder, Duration bindingTimeout) {
@@ -59,14 +59,14 @@ public final class DynamicResources implements FilterPlugin, ScorePlugin, PostFi
 
     @Override
     public NodeFilter preFilter(PodInfo pod, Snapshot snapshot) {
-        return DeviceNeeds.concern(pod, cache) ? needs(pod) : NodeFilter.SKIP;
+        return PodDeviceRequirements.concern(pod, cache) ? needs(pod) : NodeFilter.SKIP;
     }
 
     private NodeFilter needs(PodInfo pod) {
         Map<ObjectName, AllocationResult> ofOthers = new HashMap<>();
         promised.values().forEach(promise -> ofOthers.putAll(promise.devices()));
         try {
-            return new DeviceNeeds(pod, cache, ofOthers);
+            return new PodDeviceRequirements(pod, cache, ofOthers);
         } catch (NoSuchElementException e) {
             return new Refusal(e.getMessage());
         }
@@ -74,10 +74,10 @@ public final class DynamicResources implements FilterPlugin, ScorePlugin, PostFi
 
     @Override
     public Optional<long[]> score(PodInfo pod, List<NodeInfo> feasible, Snapshot snapshot) {
-        if (preFilter(pod, snapshot) instanceof DeviceNeeds needs && needs.hasAlternatives()) {
-            long[] scores = ScorePlugin.each(
-                    feasible,
-                    node -> needs.allocation(node).map(Allocation::preference).orElse(0L));
+        if (preFilter(pod, snapshot) instanceof PodDeviceRequirements needs && needs.hasAlternatives()) {
+            long[] scores = ScorePlugin.each(feasible, node -> needs.allocation(node)
+                    .map(DeviceAllocation::preference)
+                    .orElse(0L));
             return Optional.of(ScorePlugin.scaleToMax(scores, false));
         }
         return Optional.empty();
@@ -85,31 +85,32 @@ public final class DynamicResources implements FilterPlugin, ScorePlugin, PostFi
 
     /** A claim that nobody else uses, and that keeps the pod from a node, may get other devices. */
     @Override
-    public WayOut postFilter(Attempt attempt, List<Decision.Rejection> rejections) {
+    public PostFilterResult postFilter(SchedulingAttempt attempt, List<SchedulingDecision.Rejection> rejections) {
         PodInfo pod = attempt.pod();
-        for (Decision.Rejection rejection : rejections) {
-            if (rejection.by() instanceof DeviceNeeds needs) {
+        for (SchedulingDecision.Rejection rejection : rejections) {
+            if (rejection.by() instanceof PodDeviceRequirements needs) {
                 Optional<ResourceClaim> idle = needs.hindrance(rejection.of())
                         .filter(name -> promised.values().stream()
                                 .noneMatch(one -> one.devices().containsKey(name)))
                         .flatMap(cache::claim)
-                        .filter(claim ->
-                                DeviceCache.consumers(claim).size() == (DeviceNeeds.isReservedFor(claim, pod) ? 1 : 0));
+                        .filter(claim -> DeviceCache.consumers(claim).size()
+                                == (PodDeviceRequirements.isReservedFor(claim, pod) ? 1 : 0));
                 if (idle.isPresent()) {
-                    return new WayOut.Deallocation(idle.get());
+                    return new PostFilterResult.Deallocation(idle.get());
                 }
             }
         }
-        return new WayOut.None(
-                DeviceNeeds.concern(pod, cache) ? "still not schedulable" : "no new claims to deallocate", true);
+        return new PostFilterResult.None(
+                PodDeviceRequirements.concern(pod, cache) ? "still not schedulable" : "no new claims to deallocate",
+                true);
     }
 
     @Override
     public void reserve(PodInfo pod, NodeInfo node) {
-        if (!DeviceNeeds.concern(pod, cache)) {
+        if (!PodDeviceRequirements.concern(pod, cache)) {
             return;
         }
-        if (!(needs(pod) instanceof DeviceNeeds needs)) {
+        if (!(needs(pod) instanceof PodDeviceRequirements needs)) {
             throw new IllegalStateException("the pod's resource claims have changed");
         }
         promised.put(
@@ -121,7 +122,7 @@ public final class DynamicResources implements FilterPlugin, ScorePlugin, PostFi
 
     @Override
     public CompletionStage<Void> preBind(PodInfo pod, String node) {
-        DeviceNeeds.Promise promise = promised.get(pod.uid());
+        PodDeviceRequirements.Promise promise = promised.get(pod.uid());
         if (promise == null) {
             return CompletableFuture.completedStage(null);
         }
@@ -146,10 +147,10 @@ public final class DynamicResources implements FilterPlugin, ScorePlugin, PostFi
     public boolean mayHelp(ClusterEvent event, PodInfo pod) {
         if (event instanceof ClusterEvent.OfPod freed) {
             // its binding has failed; the claims of one that was bound tell of themselves
-            return freed.any(other -> other.wishes() != null && DeviceNeeds.concern(other, cache));
+            return freed.any(other -> other.wishes() != null && PodDeviceRequirements.concern(other, cache));
         }
         return !(event instanceof ClusterEvent.NodeChanged node)
-                || node.in(NodeFacts::labels)
-                || node.in(NodeFacts::allocatable);
+                || node.in(NodeAttributes::labels)
+                || node.in(NodeAttributes::allocatable);
     }
 }

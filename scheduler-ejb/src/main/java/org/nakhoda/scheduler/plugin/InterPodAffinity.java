@@ -13,23 +13,23 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.nakhoda.api.schedulerconfig.PluginArguments;
 import org.nakhoda.scheduler.framework.ClusterEvent;
-import org.nakhoda.scheduler.framework.Feasibility;
 import org.nakhoda.scheduler.framework.FilterPlugin;
+import org.nakhoda.scheduler.framework.FilterResult;
 import org.nakhoda.scheduler.framework.ScorePlugin;
-import org.nakhoda.scheduler.snapshot.NodeFacts;
+import org.nakhoda.scheduler.snapshot.NodeAttributes;
 import org.nakhoda.scheduler.snapshot.NodeInfo;
+import org.nakhoda.scheduler.snapshot.PodAffinityTerms;
+import org.nakhoda.scheduler.snapshot.PodAffinityTerms.Term;
 import org.nakhoda.scheduler.snapshot.PodInfo;
 import org.nakhoda.scheduler.snapshot.PodSelection;
-import org.nakhoda.scheduler.snapshot.PodTerms;
-import org.nakhoda.scheduler.snapshot.PodTerms.Term;
 import org.nakhoda.scheduler.snapshot.Snapshot;
 
 /** Affinity and anti-affinity between pods. Anti-affinity holds both ways: a pod that is there keeps newcomers away, too. */
 public final class InterPodAffinity implements FilterPlugin, ScorePlugin {
-    private static final Feasibility ALONE = Feasibility.unresolvable("node(s) didn't match pod affinity rules");
-    private static final Feasibility SHUNS = Feasibility.rejected("node(s) didn't match pod anti-affinity rules");
-    private static final Feasibility SHUNNED =
-            Feasibility.rejected("node(s) didn't satisfy existing pods anti-affinity rules");
+    private static final FilterResult ALONE = FilterResult.unresolvable("node(s) didn't match pod affinity rules");
+    private static final FilterResult SHUNS = FilterResult.rejected("node(s) didn't match pod anti-affinity rules");
+    private static final FilterResult SHUNNED =
+            FilterResult.rejected("node(s) didn't satisfy existing pods anti-affinity rules");
 
     private final PluginArguments.PodAffinity arguments;
 
@@ -40,13 +40,14 @@ public final class InterPodAffinity implements FilterPlugin, ScorePlugin {
     @Override
     public NodeFilter preFilter(PodInfo pod, Snapshot snapshot) {
         Map<String, String> namespace = snapshot.labelsOfNamespace(pod.namespace());
-        Census shunning = new Census(snapshot.anyTerms() ? snapshot.nodes() : List.of(), (node, sums) -> {
-            for (PodInfo other : node.podsWithTerms()) {
-                for (Term term : other.terms().apart()) {
-                    sums.add(node, term.key(), term.matches(pod, namespace) ? 1 : 0);
-                }
-            }
-        });
+        TopologyCounts shunning =
+                new TopologyCounts(snapshot.anyTerms() ? snapshot.nodes() : List.of(), (node, sums) -> {
+                    for (PodInfo other : node.podsWithTerms()) {
+                        for (Term term : other.terms().apart()) {
+                            sums.add(node, term.key(), term.matches(pod, namespace) ? 1 : 0);
+                        }
+                    }
+                });
         return pod.terms().together().isEmpty()
                         && pod.terms().apart().isEmpty()
                         && shunning.isEmpty()
@@ -56,15 +57,15 @@ public final class InterPodAffinity implements FilterPlugin, ScorePlugin {
     }
 
     private static final class Neighbours implements NodeFilter {
-        private final PodTerms terms;
-        private final Census companions;
-        private final Census shunned;
-        private final Census shunning;
+        private final PodAffinityTerms terms;
+        private final TopologyCounts companions;
+        private final TopologyCounts shunned;
+        private final TopologyCounts shunning;
 
         /** Pods that ask for each other have to begin somewhere. */
         private final boolean mayBeFirst;
 
-        Neighbours(PodInfo pod, Snapshot snapshot, Census shunning) {
+        Neighbours(PodInfo pod, Snapshot snapshot, TopologyCounts shunning) {
             this.terms = pod.terms();
             this.shunning = shunning;
             // a companion is one that all terms select
@@ -79,14 +80,14 @@ public final class InterPodAffinity implements FilterPlugin, ScorePlugin {
         }
 
         @Override
-        public Feasibility filter(NodeInfo node) {
+        public FilterResult filter(NodeInfo node) {
             if (!hasCompany(node)) {
                 return ALONE;
             }
             if (shunned.read(node, sums -> sums.at(node)) > 0) {
                 return SHUNS;
             }
-            return shunning.read(node, sums -> sums.at(node)) > 0 ? SHUNNED : Feasibility.FITS;
+            return shunning.read(node, sums -> sums.at(node)) > 0 ? SHUNNED : FilterResult.FITS;
         }
 
         private boolean hasCompany(NodeInfo node) {
@@ -101,12 +102,12 @@ public final class InterPodAffinity implements FilterPlugin, ScorePlugin {
                     || mayBeFirst
                             && (node.actual() == node
                                     ? companions.isEmpty()
-                                    : companions.read(node, Domains::total) == 0);
+                                    : companions.read(node, TopologyDomainCounts::total) == 0);
         }
 
         @Override
         public String remedy(NodeInfo node) {
-            Feasibility verdict = filter(node);
+            FilterResult verdict = filter(node);
             if (verdict.equals(SHUNNED)) {
                 return "a pod near it keeps this one away, and has to go";
             }
@@ -124,12 +125,12 @@ public final class InterPodAffinity implements FilterPlugin, ScorePlugin {
         }
     }
 
-    private static Census census(
+    private static TopologyCounts census(
             List<Term> terms, Function<Term, PodSelection> selecting, ToIntFunction<Term> weight, Snapshot snapshot) {
-        return new Census(terms.isEmpty() ? List.of() : snapshot.nodes(), counting(terms, selecting, weight));
+        return new TopologyCounts(terms.isEmpty() ? List.of() : snapshot.nodes(), counting(terms, selecting, weight));
     }
 
-    private static BiConsumer<NodeInfo, Domains> counting(
+    private static BiConsumer<NodeInfo, TopologyDomainCounts> counting(
             List<Term> terms, Function<Term, PodSelection> selecting, ToIntFunction<Term> weight) {
         List<PodSelection> selections = terms.stream().map(selecting).toList();
         return (node, sums) -> {
@@ -149,7 +150,7 @@ public final class InterPodAffinity implements FilterPlugin, ScorePlugin {
             return Optional.empty();
         }
         Map<String, String> namespace = snapshot.labelsOfNamespace(pod.namespace());
-        Domains weights = Domains.of(
+        TopologyDomainCounts weights = TopologyDomainCounts.of(
                 snapshot.nodes(),
                 counting(own, term -> snapshot.shared(term.selection(snapshot)), Term::weight)
                         .andThen((node, sums) -> addWishesOfOthers(pod, namespace, node, sums)));
@@ -163,7 +164,8 @@ public final class InterPodAffinity implements FilterPlugin, ScorePlugin {
         return Optional.of(scores);
     }
 
-    private void addWishesOfOthers(PodInfo pod, Map<String, String> namespace, NodeInfo node, Domains sums) {
+    private void addWishesOfOthers(
+            PodInfo pod, Map<String, String> namespace, NodeInfo node, TopologyDomainCounts sums) {
         for (PodInfo other : node.podsWithTerms()) {
             for (Term term : other.terms().together()) {
                 sums.add(node, term.key(), term.matches(pod, namespace) ? arguments.hardWeight() : 0);
@@ -193,7 +195,7 @@ public final class InterPodAffinity implements FilterPlugin, ScorePlugin {
                             && (selects(pod.terms().apart(), other)
                                     || selects(other.terms().apart(), pod)));
         }
-        return !(event instanceof ClusterEvent.NodeChanged node) || node.in(NodeFacts::labels);
+        return !(event instanceof ClusterEvent.NodeChanged node) || node.in(NodeAttributes::labels);
     }
 
     private static boolean selects(List<Term> terms, PodInfo pod) {

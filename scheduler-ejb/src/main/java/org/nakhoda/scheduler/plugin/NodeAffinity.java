@@ -14,20 +14,20 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.nakhoda.client.pod.RequiredNodeAffinity;
 import org.nakhoda.scheduler.framework.ClusterEvent;
-import org.nakhoda.scheduler.framework.Feasibility;
 import org.nakhoda.scheduler.framework.FilterPlugin;
+import org.nakhoda.scheduler.framework.FilterResult;
 import org.nakhoda.scheduler.framework.ScorePlugin;
-import org.nakhoda.scheduler.snapshot.NodeFacts;
+import org.nakhoda.scheduler.snapshot.NodeAttributes;
 import org.nakhoda.scheduler.snapshot.NodeInfo;
 import org.nakhoda.scheduler.snapshot.PodInfo;
 import org.nakhoda.scheduler.snapshot.Snapshot;
 
 /** {@code nodeSelector} and node affinity: the required terms filter, the preferred ones score by their weights. */
 public final class NodeAffinity implements FilterPlugin, ScorePlugin {
-    private static final Feasibility OF_POD =
-            Feasibility.unresolvable("node(s) didn't match Pod's node affinity/selector");
-    private static final Feasibility ENFORCED =
-            Feasibility.unresolvable("node(s) didn't match scheduler-enforced node affinity");
+    private static final FilterResult OF_POD =
+            FilterResult.unresolvable("node(s) didn't match Pod's node affinity/selector");
+    private static final FilterResult ENFORCED =
+            FilterResult.unresolvable("node(s) didn't match scheduler-enforced node affinity");
 
     private final PodSpec added;
 
@@ -49,8 +49,10 @@ public final class NodeAffinity implements FilterPlugin, ScorePlugin {
         }
         return new NodeFilter() {
             @Override
-            public Feasibility filter(NodeInfo node) {
-                return !allows(added, node.facts()) ? ENFORCED : allows(spec, node.facts()) ? Feasibility.FITS : OF_POD;
+            public FilterResult filter(NodeInfo node) {
+                return !allows(added, node.facts())
+                        ? ENFORCED
+                        : allows(spec, node.facts()) ? FilterResult.FITS : OF_POD;
             }
 
             @Override
@@ -70,7 +72,7 @@ public final class NodeAffinity implements FilterPlugin, ScorePlugin {
                 || RequiredNodeAffinity.required(spec).isPresent();
     }
 
-    private static boolean allows(PodSpec spec, NodeFacts node) {
+    private static boolean allows(PodSpec spec, NodeAttributes node) {
         return RequiredNodeAffinity.allows(spec, node.name(), node.labels());
     }
 

@@ -3,15 +3,16 @@ package org.nakhoda.scheduler.plugin;
 import java.util.Set;
 import java.util.TreeSet;
 import org.nakhoda.scheduler.framework.ClusterEvent;
-import org.nakhoda.scheduler.framework.Feasibility;
 import org.nakhoda.scheduler.framework.FilterPlugin;
-import org.nakhoda.scheduler.snapshot.NodeFacts;
+import org.nakhoda.scheduler.framework.FilterResult;
+import org.nakhoda.scheduler.snapshot.NodeAttributes;
 import org.nakhoda.scheduler.snapshot.PodInfo;
 import org.nakhoda.scheduler.snapshot.Snapshot;
 
 /** A pod that needs something of its node's agent which not all can do goes to one that says it can. */
 public final class NodeDeclaredFeatures implements FilterPlugin {
-    private static final Feasibility LACKING = Feasibility.unresolvable("node(s) didn't match Pod's required features");
+    private static final FilterResult LACKING =
+            FilterResult.unresolvable("node(s) didn't match Pod's required features");
 
     @Override
     public NodeFilter preFilter(PodInfo pod, Snapshot snapshot) {
@@ -31,6 +32,6 @@ public final class NodeDeclaredFeatures implements FilterPlugin {
 
     @Override
     public boolean mayHelp(ClusterEvent event, PodInfo pod) {
-        return event instanceof ClusterEvent.NodeChanged node && node.in(NodeFacts::features);
+        return event instanceof ClusterEvent.NodeChanged node && node.in(NodeAttributes::features);
     }
 }

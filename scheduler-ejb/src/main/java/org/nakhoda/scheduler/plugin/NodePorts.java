@@ -5,15 +5,15 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import org.nakhoda.client.pod.HostPort;
 import org.nakhoda.scheduler.framework.ClusterEvent;
-import org.nakhoda.scheduler.framework.Feasibility;
 import org.nakhoda.scheduler.framework.FilterPlugin;
+import org.nakhoda.scheduler.framework.FilterResult;
 import org.nakhoda.scheduler.snapshot.PodInfo;
 import org.nakhoda.scheduler.snapshot.Snapshot;
 
 /** A host port is free on the node, or the pod does not go there. */
 public final class NodePorts implements FilterPlugin {
-    private static final Feasibility TAKEN =
-            Feasibility.rejected("node(s) didn't have free ports for the requested pod ports");
+    private static final FilterResult TAKEN =
+            FilterResult.rejected("node(s) didn't have free ports for the requested pod ports");
 
     @Override
     public NodeFilter preFilter(PodInfo pod, Snapshot snapshot) {

@@ -8,11 +8,11 @@ import java.util.Set;
 import org.nakhoda.api.schedulerconfig.PluginArguments;
 import org.nakhoda.scheduler.device.DeviceCache;
 import org.nakhoda.scheduler.framework.ClusterEvent;
-import org.nakhoda.scheduler.framework.Feasibility;
 import org.nakhoda.scheduler.framework.FilterPlugin;
+import org.nakhoda.scheduler.framework.FilterResult;
 import org.nakhoda.scheduler.framework.ScorePlugin;
 import org.nakhoda.scheduler.snapshot.ExtendedRequest;
-import org.nakhoda.scheduler.snapshot.NodeFacts;
+import org.nakhoda.scheduler.snapshot.NodeAttributes;
 import org.nakhoda.scheduler.snapshot.NodeInfo;
 import org.nakhoda.scheduler.snapshot.PodInfo;
 import org.nakhoda.scheduler.snapshot.Resources;
@@ -56,13 +56,13 @@ public final class NodeResourcesFit implements FilterPlugin, ScorePlugin {
         }
 
         @Override
-        public Feasibility filter(NodeInfo node) {
+        public FilterResult filter(NodeInfo node) {
             boolean fits = !isCrowded(node);
             for (int i = 0; fits && i < amounts.length; i++) {
                 fits = missing(amounts[i], node) <= 0;
             }
             if (fits) {
-                return Feasibility.FITS;
+                return FilterResult.FITS;
             }
             List<String> reasons = new ArrayList<>(isCrowded(node) ? List.of("Too many pods") : List.of());
             boolean never = false;
@@ -72,7 +72,7 @@ public final class NodeResourcesFit implements FilterPlugin, ScorePlugin {
                     never |= wanted.units() > node.allocatable().of(wanted.resource());
                 }
             }
-            return new Feasibility.Rejected(reasons, never);
+            return new FilterResult.Rejected(reasons, never);
         }
 
         private static boolean isCrowded(NodeInfo node) {
@@ -167,7 +167,7 @@ public final class NodeResourcesFit implements FilterPlugin, ScorePlugin {
     @Override
     public boolean mayHelp(ClusterEvent event, PodInfo pod) {
         return !(event instanceof ClusterEvent.NodeChanged node)
-                || node.in(NodeFacts::allocatable)
-                || node.in(NodeFacts::allowedPods);
+                || node.in(NodeAttributes::allocatable)
+                || node.in(NodeAttributes::allowedPods);
     }
 }

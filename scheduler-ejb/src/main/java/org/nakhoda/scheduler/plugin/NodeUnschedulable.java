@@ -5,8 +5,8 @@ import io.fabric8.kubernetes.api.model.TaintBuilder;
 import java.util.Set;
 import org.nakhoda.client.pod.Tolerations;
 import org.nakhoda.scheduler.framework.ClusterEvent;
-import org.nakhoda.scheduler.framework.Feasibility;
 import org.nakhoda.scheduler.framework.FilterPlugin;
+import org.nakhoda.scheduler.framework.FilterResult;
 import org.nakhoda.scheduler.snapshot.PodInfo;
 import org.nakhoda.scheduler.snapshot.Snapshot;
 
@@ -18,7 +18,7 @@ public final class NodeUnschedulable implements FilterPlugin {
             .build();
     private static final NodeFilter OPEN = NodeFilter.of(
             node -> !node.facts().unschedulable(),
-            Feasibility.unresolvable("node(s) were unschedulable"),
+            FilterResult.unresolvable("node(s) were unschedulable"),
             node -> "it is cordoned: kubectl uncordon " + node.name());
 
     @Override

@@ -9,19 +9,19 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.nakhoda.scheduler.framework.ClusterEvent;
-import org.nakhoda.scheduler.framework.Feasibility;
 import org.nakhoda.scheduler.framework.FilterPlugin;
+import org.nakhoda.scheduler.framework.FilterResult;
 import org.nakhoda.scheduler.snapshot.NodeInfo;
 import org.nakhoda.scheduler.snapshot.PodInfo;
 import org.nakhoda.scheduler.snapshot.Snapshot;
 
 /** A node takes no more volumes of a CSI driver than its CSINode says. One that several pods use counts once. */
 public final class NodeVolumeLimits implements FilterPlugin {
-    private static final Feasibility FULL = Feasibility.rejected("node(s) exceed max volume count");
+    private static final FilterResult FULL = FilterResult.rejected("node(s) exceed max volume count");
 
-    private final Storage storage;
+    private final StorageLister storage;
 
-    public NodeVolumeLimits(Storage storage) {
+    public NodeVolumeLimits(StorageLister storage) {
         this.storage = storage;
     }
 

@@ -10,10 +10,10 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.nakhoda.api.selector.LabelSelector;
 import org.nakhoda.scheduler.framework.ClusterEvent;
-import org.nakhoda.scheduler.framework.Feasibility;
 import org.nakhoda.scheduler.framework.FilterPlugin;
+import org.nakhoda.scheduler.framework.FilterResult;
 import org.nakhoda.scheduler.framework.ScorePlugin;
-import org.nakhoda.scheduler.snapshot.NodeFacts;
+import org.nakhoda.scheduler.snapshot.NodeAttributes;
 import org.nakhoda.scheduler.snapshot.NodeInfo;
 import org.nakhoda.scheduler.snapshot.PodInfo;
 import org.nakhoda.scheduler.snapshot.PodSelection;
@@ -22,12 +22,12 @@ import org.nakhoda.scheduler.snapshot.Snapshot;
 /** Spreads the pods of a workload over nodes, zones or other domains: as the pod says, or else by the profile's defaults. */
 public final class PodTopologySpread implements FilterPlugin, ScorePlugin {
     private static final String REASON = "node(s) didn't match pod topology spread constraints";
-    private static final Feasibility SKEWED = Feasibility.rejected(REASON);
-    private static final Feasibility UNLABELLED = Feasibility.unresolvable(REASON + " (missing required label)");
+    private static final FilterResult SKEWED = FilterResult.rejected(REASON);
+    private static final FilterResult UNLABELLED = FilterResult.unresolvable(REASON + " (missing required label)");
     private static final String HARD = "DoNotSchedule";
     private static final String SOFT = "ScheduleAnyway";
     private static final List<TopologySpreadConstraint> SYSTEM =
-            List.of(soft(NodeFacts.HOSTNAME, 3), soft(NodeFacts.ZONE, 5));
+            List.of(soft(NodeAttributes.HOSTNAME, 3), soft(NodeAttributes.ZONE, 5));
 
     private final Optional<List<TopologySpreadConstraint>> defaults;
     private final Function<PodInfo, LabelSelector> siblings;
@@ -50,43 +50,43 @@ public final class PodTopologySpread implements FilterPlugin, ScorePlugin {
                 .build();
     }
 
-    private List<Spread> spreads(PodInfo pod, String when, Snapshot snapshot) {
+    private List<SpreadConstraint> spreads(PodInfo pod, String when, Snapshot snapshot) {
         List<TopologySpreadConstraint> own = pod.spec().getTopologySpreadConstraints();
         List<TopologySpreadConstraint> stated = (own.isEmpty() ? defaults.orElse(SYSTEM) : own)
                 .stream().filter(one -> when.equals(one.getWhenUnsatisfiable())).toList();
         if (!own.isEmpty() || stated.isEmpty()) {
             return stated.stream()
-                    .map(one -> Spread.of(one, PodSelection.selector(one.getLabelSelector()), pod, snapshot))
+                    .map(one -> SpreadConstraint.of(one, PodSelection.selector(one.getLabelSelector()), pod, snapshot))
                     .toList();
         }
         LabelSelector selector = siblings.apply(pod);
         return selector.isEverything()
                 ? List.of()
                 : stated.stream()
-                        .map(one -> Spread.of(one, selector, pod, snapshot))
+                        .map(one -> SpreadConstraint.of(one, selector, pod, snapshot))
                         .toList();
     }
 
     @Override
     public NodeFilter preFilter(PodInfo pod, Snapshot snapshot) {
-        List<Spread> spreads = spreads(pod, HARD, snapshot);
+        List<SpreadConstraint> spreads = spreads(pod, HARD, snapshot);
         return spreads.isEmpty()
                 ? NodeFilter.SKIP
                 : new Skews(spreads.stream()
-                        .map(spread -> new Skew(spread, spreads, pod, snapshot))
+                        .map(spread -> new SpreadSkew(spread, spreads, pod, snapshot))
                         .toList());
     }
 
-    private record Skews(List<Skew> all) implements NodeFilter {
+    private record Skews(List<SpreadSkew> all) implements NodeFilter {
         @Override
-        public Feasibility filter(NodeInfo node) {
-            Skew broken = broken(node);
-            return broken == null ? Feasibility.FITS : broken.domain(node) == null ? UNLABELLED : SKEWED;
+        public FilterResult filter(NodeInfo node) {
+            SpreadSkew broken = broken(node);
+            return broken == null ? FilterResult.FITS : broken.domain(node) == null ? UNLABELLED : SKEWED;
         }
 
         /** Null if none is. */
-        private Skew broken(NodeInfo node) {
-            for (Skew skew : all) {
+        private SpreadSkew broken(NodeInfo node) {
+            for (SpreadSkew skew : all) {
                 if (skew.domain(node) == null || skew.excess(node) > 0) {
                     return skew;
                 }
@@ -96,8 +96,8 @@ public final class PodTopologySpread implements FilterPlugin, ScorePlugin {
 
         @Override
         public String remedy(NodeInfo node) {
-            Skew skew = broken(node);
-            Spread spread = skew.spread();
+            SpreadSkew skew = broken(node);
+            SpreadConstraint spread = skew.spread();
             return skew.domain(node) == null
                     ? "it has to have the label " + spread.key()
                     : "%s=%s would have %d too many of the pods with %s, for a maxSkew of %d"
@@ -111,23 +111,23 @@ public final class PodTopologySpread implements FilterPlugin, ScorePlugin {
 
         @Override
         public double distance(NodeInfo node) {
-            Skew skew = broken(node);
+            SpreadSkew skew = broken(node);
             return skew.domain(node) == null ? 0 : skew.excess(node);
         }
     }
 
     @Override
     public Optional<long[]> score(PodInfo pod, List<NodeInfo> feasible, Snapshot snapshot) {
-        List<Spread> spreads = spreads(pod, SOFT, snapshot);
+        List<SpreadConstraint> spreads = spreads(pod, SOFT, snapshot);
         if (spreads.isEmpty()) {
             return Optional.empty();
         }
         // Kubernetes' own defaults also spread over nodes that are in no zone
         boolean lenient =
                 defaults.isEmpty() && pod.spec().getTopologySpreadConstraints().isEmpty();
-        Predicate<NodeInfo> scored = node -> lenient || Spread.hasAllKeys(node, spreads);
+        Predicate<NodeInfo> scored = node -> lenient || SpreadConstraint.hasAllKeys(node, spreads);
         double[] crowding = new double[feasible.size()];
-        for (Spread spread : spreads) {
+        for (SpreadConstraint spread : spreads) {
             addCrowding(spread, pod, scored, feasible, snapshot, crowding);
         }
         long least = Long.MAX_VALUE;
@@ -146,14 +146,14 @@ public final class PodTopologySpread implements FilterPlugin, ScorePlugin {
 
     /** A pod weighs more where there are many domains to choose from. */
     private static void addCrowding(
-            Spread spread,
+            SpreadConstraint spread,
             PodInfo pod,
             Predicate<NodeInfo> scored,
             List<NodeInfo> feasible,
             Snapshot snapshot,
             double[] crowding) {
-        boolean byNode = spread.key().equals(NodeFacts.HOSTNAME);
-        Domains pods = Domains.of(byNode ? List.of() : snapshot.nodes(), (node, sums) -> {
+        boolean byNode = spread.key().equals(NodeAttributes.HOSTNAME);
+        TopologyDomainCounts pods = TopologyDomainCounts.of(byNode ? List.of() : snapshot.nodes(), (node, sums) -> {
             int count = spread.count(node);
             if (count > 0 && scored.test(node) && spread.includes(node, pod)) {
                 sums.add(node, spread.key(), count);
@@ -192,8 +192,8 @@ public final class PodTopologySpread implements FilterPlugin, ScorePlugin {
             return changed.any(other -> other.namespace().equals(pod.namespace()) && mayCount(other, pod));
         }
         return !(event instanceof ClusterEvent.NodeChanged node)
-                || node.in(NodeFacts::labels)
-                || node.in(NodeFacts::taints);
+                || node.in(NodeAttributes::labels)
+                || node.in(NodeAttributes::taints);
     }
 
     private static boolean mayCount(PodInfo other, PodInfo pod) {

@@ -8,17 +8,17 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.nakhoda.client.pod.Tolerations;
 import org.nakhoda.scheduler.framework.ClusterEvent;
-import org.nakhoda.scheduler.framework.Feasibility;
 import org.nakhoda.scheduler.framework.FilterPlugin;
+import org.nakhoda.scheduler.framework.FilterResult;
 import org.nakhoda.scheduler.framework.ScorePlugin;
-import org.nakhoda.scheduler.snapshot.NodeFacts;
+import org.nakhoda.scheduler.snapshot.NodeAttributes;
 import org.nakhoda.scheduler.snapshot.NodeInfo;
 import org.nakhoda.scheduler.snapshot.PodInfo;
 import org.nakhoda.scheduler.snapshot.Snapshot;
 
 /** Keeps pods off nodes whose taints they do not tolerate, and prefers nodes with few soft taints. */
 public final class TaintToleration implements FilterPlugin, ScorePlugin {
-    private static final Feasibility TAINTED = Feasibility.unresolvable("node(s) had untolerated taint(s)");
+    private static final FilterResult TAINTED = FilterResult.unresolvable("node(s) had untolerated taint(s)");
 
     @Override
     public NodeFilter preFilter(PodInfo pod, Snapshot snapshot) {
@@ -27,12 +27,12 @@ public final class TaintToleration implements FilterPlugin, ScorePlugin {
                 .collect(Collectors.joining(" and ", "the pod has to tolerate ", "")));
     }
 
-    static boolean admits(NodeFacts node, PodInfo pod) {
+    static boolean admits(NodeAttributes node, PodInfo pod) {
         return node.taints().isEmpty()
                 || untolerated(node, pod, false).findAny().isEmpty();
     }
 
-    private static Stream<Taint> untolerated(NodeFacts node, PodInfo pod, boolean soft) {
+    private static Stream<Taint> untolerated(NodeAttributes node, PodInfo pod, boolean soft) {
         return node.taints().stream()
                 .filter(taint -> Tolerations.PREFER_NO_SCHEDULE.equals(taint.getEffect()) == soft)
                 .filter(taint -> !Tolerations.tolerate(pod.spec().getTolerations(), taint));

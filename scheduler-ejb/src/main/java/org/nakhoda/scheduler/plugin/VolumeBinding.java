@@ -14,9 +14,9 @@ import org.nakhoda.client.meta.OwnerReferences;
 import org.nakhoda.client.volume.PodVolumeClaims;
 import org.nakhoda.scheduler.framework.BindingPlugin;
 import org.nakhoda.scheduler.framework.ClusterEvent;
-import org.nakhoda.scheduler.framework.Feasibility;
 import org.nakhoda.scheduler.framework.FilterPlugin;
-import org.nakhoda.scheduler.snapshot.NodeFacts;
+import org.nakhoda.scheduler.framework.FilterResult;
+import org.nakhoda.scheduler.snapshot.NodeAttributes;
 import org.nakhoda.scheduler.snapshot.NodeInfo;
 import org.nakhoda.scheduler.snapshot.PodInfo;
 import org.nakhoda.scheduler.snapshot.Snapshot;
@@ -30,23 +30,23 @@ public final class VolumeBinding implements FilterPlugin, BindingPlugin {
     @FunctionalInterface
     public interface Binder {
         /** @return completes when all of the claims are bound, and exceptionally if one cannot be */
-        CompletionStage<Void> bind(List<ClaimChoice> choices, String node, Duration timeout);
+        CompletionStage<Void> bind(List<ClaimBindingChoice> choices, String node, Duration timeout);
     }
 
     static final Set<ClusterEvent.Kind> WAKES_ON = Set.of(
             ClusterEvent.Kind.NODE, ClusterEvent.Kind.CLAIM, ClusterEvent.Kind.STORAGE, ClusterEvent.Kind.POD_FREED);
 
-    private final Storage storage;
+    private final StorageLister storage;
     private final Binder binder;
     private final Duration timeout;
 
     /** By the uids of pods that are not bound yet. */
     private final Map<String, Promise> promised = new ConcurrentHashMap<>();
 
-    private record Promise(NodeInfo node, List<ClaimChoice> choices) {}
+    private record Promise(NodeInfo node, List<ClaimBindingChoice> choices) {}
 
     /** @param timeout for claims to be bound */
-    public VolumeBinding(Storage storage, Binder binder, Duration timeout) {
+    public VolumeBinding(StorageLister storage, Binder binder, Duration timeout) {
         this.storage = storage;
         this.binder = binder;
         this.timeout = timeout;
@@ -62,7 +62,7 @@ public final class VolumeBinding implements FilterPlugin, BindingPlugin {
         if (fault.isPresent()) {
             return new Refusal(fault.get());
         }
-        Optional<VolumeNeeds> needs = needs(pod);
+        Optional<PodVolumeRequirements> needs = needs(pod);
         return needs.isEmpty() ? new Refusal("pod has unbound immediate PersistentVolumeClaims") : needs.get();
     }
 
@@ -93,8 +93,8 @@ public final class VolumeBinding implements FilterPlugin, BindingPlugin {
                 : Optional.empty();
     }
 
-    private Optional<VolumeNeeds> needs(PodInfo pod) {
-        return VolumeNeeds.of(
+    private Optional<PodVolumeRequirements> needs(PodInfo pod) {
+        return PodVolumeRequirements.of(
                 pod,
                 storage,
                 promised.values().stream()
@@ -105,8 +105,8 @@ public final class VolumeBinding implements FilterPlugin, BindingPlugin {
     @Override
     public void reserve(PodInfo pod, NodeInfo node) {
         if (!pod.claims().isEmpty()) {
-            VolumeNeeds needs = needs(pod)
-                    .filter(now -> now.filter(node).equals(Feasibility.FITS))
+            PodVolumeRequirements needs = needs(pod)
+                    .filter(now -> now.filter(node).equals(FilterResult.FITS))
                     .orElseThrow(
                             () -> new IllegalStateException("the pod's volumes cannot be had on this node any more"));
             promised.put(pod.uid(), new Promise(node, needs.choose(node)));
@@ -151,6 +151,6 @@ public final class VolumeBinding implements FilterPlugin, BindingPlugin {
         if (event instanceof ClusterEvent.OfPod freed) {
             return freed.any(other -> !other.claims().isEmpty());
         }
-        return !(event instanceof ClusterEvent.NodeChanged node) || node.in(NodeFacts::labels);
+        return !(event instanceof ClusterEvent.NodeChanged node) || node.in(NodeAttributes::labels);
     }
 }

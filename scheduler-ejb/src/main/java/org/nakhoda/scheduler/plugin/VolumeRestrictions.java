@@ -8,23 +8,23 @@ import java.util.stream.Stream;
 import org.nakhoda.client.queue.ObjectName;
 import org.nakhoda.client.volume.PodVolumeClaims;
 import org.nakhoda.scheduler.framework.ClusterEvent;
-import org.nakhoda.scheduler.framework.Feasibility;
 import org.nakhoda.scheduler.framework.FilterPlugin;
-import org.nakhoda.scheduler.snapshot.Disk;
+import org.nakhoda.scheduler.framework.FilterResult;
+import org.nakhoda.scheduler.snapshot.InlineDisk;
 import org.nakhoda.scheduler.snapshot.NodeInfo;
 import org.nakhoda.scheduler.snapshot.PodInfo;
 import org.nakhoda.scheduler.snapshot.Snapshot;
 
-/** Keeps a claim of access mode ReadWriteOncePod to one pod of the whole cluster, and a {@link Disk} to one writer of a node. */
+/** Keeps a claim of access mode ReadWriteOncePod to one pod of the whole cluster, and a {@link InlineDisk} to one writer of a node. */
 public final class VolumeRestrictions implements FilterPlugin {
-    private static final Feasibility NO_DISK = Feasibility.rejected("node(s) had no available disk");
-    private static final Feasibility IN_USE = Feasibility.rejected(
+    private static final FilterResult NO_DISK = FilterResult.rejected("node(s) had no available disk");
+    private static final FilterResult IN_USE = FilterResult.rejected(
             "node(s) unavailable due to PersistentVolumeClaim with ReadWriteOncePod access mode already"
                     + " in-use by another pod");
 
-    private final Storage storage;
+    private final StorageLister storage;
 
-    public VolumeRestrictions(Storage storage) {
+    public VolumeRestrictions(StorageLister storage) {
         this.storage = storage;
     }
 
@@ -44,7 +44,7 @@ public final class VolumeRestrictions implements FilterPlugin {
                         .toList();
         return new NodeFilter() {
             @Override
-            public Feasibility filter(NodeInfo node) {
+            public FilterResult filter(NodeInfo node) {
                 if (!pod.disks().isEmpty() && node.pods().stream().anyMatch(other -> sharesDisk(pod, other))) {
                     return NO_DISK;
                 }
@@ -52,7 +52,7 @@ public final class VolumeRestrictions implements FilterPlugin {
                         ? 0
                         : users(node, exclusive).count()
                                 - users(node.actual(), exclusive).count();
-                return users.size() + difference > 0 ? IN_USE : Feasibility.FITS;
+                return users.size() + difference > 0 ? IN_USE : FilterResult.FITS;
             }
 
             @Override

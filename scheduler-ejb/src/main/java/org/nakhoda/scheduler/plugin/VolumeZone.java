@@ -4,8 +4,8 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.nakhoda.scheduler.framework.ClusterEvent;
-import org.nakhoda.scheduler.framework.Feasibility;
 import org.nakhoda.scheduler.framework.FilterPlugin;
+import org.nakhoda.scheduler.framework.FilterResult;
 import org.nakhoda.scheduler.snapshot.NodeInfo;
 import org.nakhoda.scheduler.snapshot.PodInfo;
 import org.nakhoda.scheduler.snapshot.Snapshot;
@@ -15,9 +15,9 @@ public final class VolumeZone implements FilterPlugin {
     private static final String OLD = "failure-domain.beta.kubernetes.io/";
     private static final String NEW = "topology.kubernetes.io/";
     private static final List<String> KEYS = List.of(NEW + "zone", NEW + "region", OLD + "zone", OLD + "region");
-    private static final Feasibility ELSEWHERE = Feasibility.unresolvable("node(s) had no available volume zone");
+    private static final FilterResult ELSEWHERE = FilterResult.unresolvable("node(s) had no available volume zone");
 
-    private final Storage storage;
+    private final StorageLister storage;
 
     private record Place(String key, List<String> values) {
         boolean has(NodeInfo node) {
@@ -26,7 +26,7 @@ public final class VolumeZone implements FilterPlugin {
         }
     }
 
-    public VolumeZone(Storage storage) {
+    public VolumeZone(StorageLister storage) {
         this.storage = storage;
     }
 

@@ -46,7 +46,7 @@ import tools.jackson.databind.JsonNode;
  */
 public record Profile(
         Framework framework, List<QueuePlugin> gates, List<BindingPlugin> binders, Map<String, Plugin> byName) {
-    static Profile of(ProfileConfiguration wanted, Surroundings around) {
+    static Profile of(ProfileConfiguration wanted, PluginContext around) {
         Map<DefaultPlugin, Optional<Plugin>> made = new EnumMap<>(DefaultPlugin.class);
         Points points = new Points(
                 wanted, plugin -> made.computeIfAbsent(plugin, key -> make(key, wanted.arguments(), around)));
@@ -82,7 +82,7 @@ public record Profile(
     }
 
     /** Empty for what needs no plugin: the queue has one order, and a pod that names its node never comes to it. */
-    private static Optional<Plugin> make(DefaultPlugin plugin, PluginArguments arguments, Surroundings around) {
+    private static Optional<Plugin> make(DefaultPlugin plugin, PluginArguments arguments, PluginContext around) {
         return Optional.ofNullable(
                 switch (plugin) {
                     case PRIORITY_SORT, NODE_NAME -> null;

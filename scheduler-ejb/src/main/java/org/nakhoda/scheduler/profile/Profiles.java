@@ -20,7 +20,7 @@ public final class Profiles implements SchedulingQueue.Rules {
 
     private final Map<String, Profile> byName = new HashMap<>();
 
-    public Profiles(SchedulerConfiguration configuration, Surroundings around) {
+    public Profiles(SchedulerConfiguration configuration, PluginContext around) {
         configuration.profiles().forEach(profile -> byName.put(profile.schedulerName(), Profile.of(profile, around)));
     }
 

@@ -81,7 +81,7 @@ public final class SchedulingQueue {
     private final NavigableSet<QueuedPod> woken = new TreeSet<>(QueuedPod.ORDER);
 
     @GuardedBy("lock")
-    private final Waiting waiting = new Waiting();
+    private final UnschedulablePods waiting = new UnschedulablePods();
 
     /** What has happened since each attempt began that is going on. */
     @GuardedBy("lock")
@@ -177,7 +177,7 @@ public final class SchedulingQueue {
      *
      * @return empty if the pod was removed meanwhile
      */
-    public Optional<Standing> rejected(PodInfo tried, Set<String> plugins) {
+    public Optional<QueuePlacement> rejected(PodInfo tried, Set<String> plugins) {
         lock.lock();
         try {
             Place place = places.get(tried.uid());
@@ -185,7 +185,7 @@ public final class SchedulingQueue {
                 return Optional.empty();
             }
             QueuedPod rejected = place.queued().rejected(plugins, clock.instant());
-            Standing standing = new Standing(
+            QueuePlacement standing = new QueuePlacement(
                     rejected.refusals(),
                     ready.size(),
                     ready.stream()

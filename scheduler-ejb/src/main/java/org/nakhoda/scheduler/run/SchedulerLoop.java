@@ -85,7 +85,7 @@ public final class SchedulerLoop {
         public void run() {
             try (KubernetesClient client = controlPlane.clientFor(USER);
                     Informers informers = new Informers(client, executor)) {
-                new Run(configuration, client, informers, executor, clock).until(() -> stopping);
+                new SchedulerInstance(configuration, client, informers, executor, clock).until(() -> stopping);
             } catch (InterruptedException e) {
                 Thread.currentThread().interrupt();
             } catch (RejectedExecutionException e) {

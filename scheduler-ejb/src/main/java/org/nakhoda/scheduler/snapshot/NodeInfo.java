@@ -16,7 +16,7 @@ import java.util.function.Predicate;
 public final class NodeInfo {
     private static final int COUNTS_REMEMBERED = 4;
 
-    private final NodeFacts facts;
+    private final NodeAttributes facts;
     private final List<PodInfo> pods;
     private final List<PodInfo> podsWithTerms;
     private final Resources requested;
@@ -30,11 +30,11 @@ public final class NodeInfo {
 
     private record Count(PodSelection of, int pods) {}
 
-    NodeInfo(NodeFacts facts, Collection<PodInfo> pods) {
+    NodeInfo(NodeAttributes facts, Collection<PodInfo> pods) {
         this(facts, List.copyOf(pods), null);
     }
 
-    private NodeInfo(NodeFacts facts, List<PodInfo> pods, NodeInfo actual) {
+    private NodeInfo(NodeAttributes facts, List<PodInfo> pods, NodeInfo actual) {
         this.facts = facts;
         this.pods = pods;
         this.actual = actual == null ? this : actual;
@@ -68,7 +68,7 @@ public final class NodeInfo {
         return actual;
     }
 
-    public NodeFacts facts() {
+    public NodeAttributes facts() {
         return facts;
     }
 

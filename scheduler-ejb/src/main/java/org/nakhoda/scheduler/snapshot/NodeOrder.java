@@ -13,10 +13,10 @@ import java.util.TreeMap;
  * @param images on how many nodes each is
  */
 record NodeOrder(Map<String, Integer> positions, Map<String, Integer> images) {
-    static NodeOrder of(Collection<NodeFacts> nodes) {
+    static NodeOrder of(Collection<NodeAttributes> nodes) {
         Map<String, Queue<String>> zones = new TreeMap<>();
         Map<String, Integer> images = new HashMap<>();
-        for (NodeFacts node : nodes) {
+        for (NodeAttributes node : nodes) {
             zones.computeIfAbsent(node.zone(), zone -> new ArrayDeque<>()).add(node.name());
             node.images().keySet().forEach(image -> images.merge(image, 1, Integer::sum));
         }
@@ -28,7 +28,7 @@ record NodeOrder(Map<String, Integer> positions, Map<String, Integer> images) {
         return new NodeOrder(positions, images);
     }
 
-    static boolean outlives(NodeFacts before, NodeFacts after) {
+    static boolean outlives(NodeAttributes before, NodeAttributes after) {
         return before.zone().equals(after.zone())
                 && before.images().keySet().equals(after.images().keySet());
     }

@@ -40,9 +40,9 @@ public record PodInfo(
         Resources scored,
         Set<HostPort> hostPorts,
         List<PodVolumeClaims.Use> claims,
-        List<Disk> disks,
-        PodTerms terms,
-        Wishes wishes) {
+        List<InlineDisk> disks,
+        PodAffinityTerms terms,
+        PendingPodConstraints wishes) {
 
     /** The reason of the condition that a victim of preemption is given. */
     public static final String PREEMPTED = "PreemptionByScheduler";
@@ -81,9 +81,9 @@ public record PodInfo(
                 scored(needs, stated, requests),
                 HostPort.of(spec),
                 List.copyOf(PodVolumeClaims.of(pod)),
-                Disk.of(spec),
-                PodTerms.of(pod),
-                node == null ? Wishes.of(pod) : null);
+                InlineDisk.of(spec),
+                PodAffinityTerms.of(pod),
+                node == null ? PendingPodConstraints.of(pod) : null);
     }
 
     private static Life life(Pod pod, PodStatus status) {
@@ -111,7 +111,7 @@ public record PodInfo(
                 disks, terms, wishes);
     }
 
-    /** While it waits; see {@link Wishes#pod}. */
+    /** While it waits; see {@link PendingPodConstraints#pod}. */
     public PodSpec spec() {
         return wishes.pod().getSpec();
     }

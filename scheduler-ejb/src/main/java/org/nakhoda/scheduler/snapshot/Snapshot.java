@@ -15,7 +15,7 @@ public final class Snapshot {
     private final List<NodeInfo> nodes;
     private final NodeOrder order;
     private final Map<String, Map<String, String>> namespaces;
-    private final Nominations nominations;
+    private final NominatedPods nominations;
     private final boolean anyTerms;
     private final Map<PodSelection, PodSelection> selections;
 
@@ -24,7 +24,7 @@ public final class Snapshot {
             NodeInfo[] nodes,
             NodeOrder order,
             Map<String, Map<String, String>> namespaces,
-            Nominations nominations,
+            NominatedPods nominations,
             boolean anyTerms,
             Map<PodSelection, PodSelection> selections) {
         this.nodes = Collections.unmodifiableList(Arrays.asList(nodes));
@@ -59,11 +59,11 @@ public final class Snapshot {
                 .toList();
     }
 
-    public Nominations nominations() {
+    public NominatedPods nominations() {
         return nominations;
     }
 
-    /** False if no pod on a node has {@link PodTerms}. */
+    /** False if no pod on a node has {@link PodAffinityTerms}. */
     public boolean anyTerms() {
         return anyTerms;
     }

@@ -13,7 +13,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.nakhoda.scheduler.Stage;
-import org.nakhoda.scheduler.snapshot.NodeFacts;
+import org.nakhoda.scheduler.snapshot.NodeAttributes;
 
 /**
  * Clusters in which random things happen, held against {@link SlowJudge}. The clock stands still, so a pod that is not woken by the
@@ -100,12 +100,12 @@ class RandomClustersTest {
                 spec(sometimes(30, "tolerations: [{key: k, operator: Exists}]")),
                 spec("affinity: {podAffinity: %s, podAntiAffinity: %s}".formatted(terms(15), terms(15))),
                 spec("topologySpreadConstraints: [%s %s]"
-                        .formatted(sometimes(30, spread("zone")), sometimes(15, spread(NodeFacts.HOSTNAME)))));
+                        .formatted(sometimes(30, spread("zone")), sometimes(15, spread(NodeAttributes.HOSTNAME)))));
     }
 
     private String terms(int percent) {
         Supplier<String> term = () -> "{labelSelector: {matchLabels: {app: %s}}, topologyKey: %s, %s},"
-                .formatted(app(), oneOf("zone", NodeFacts.HOSTNAME), sometimes(30, "namespaceSelector: {}"));
+                .formatted(app(), oneOf("zone", NodeAttributes.HOSTNAME), sometimes(30, "namespaceSelector: {}"));
         return "{requiredDuringSchedulingIgnoredDuringExecution: [%s %s]}"
                 .formatted(sometimes(percent, term.get()), sometimes(percent / 3, term.get()));
     }

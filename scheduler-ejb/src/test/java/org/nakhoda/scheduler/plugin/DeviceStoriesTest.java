@@ -19,8 +19,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.nakhoda.client.queue.ObjectName;
 import org.nakhoda.scheduler.Stage;
+import org.nakhoda.scheduler.device.BindingConditionWaiter;
 import org.nakhoda.scheduler.device.DeviceCache;
-import org.nakhoda.scheduler.device.Preparations;
 
 class DeviceStoriesTest {
     private static final String ANY = "{name: gpu, exactly: {deviceClassName: gpu, %s}}";
@@ -349,7 +349,7 @@ class DeviceStoriesTest {
         slice("n1", "{name: far, " + ATTACHED + "}");
         claim("c", "");
         ObjectName name = new ObjectName("default", "c");
-        Preparations preparations = stage.devices.preparations();
+        BindingConditionWaiter preparations = stage.devices.preparations();
 
         assertThatThrownBy(preparations.ready(name, Duration.ofMillis(1))::join)
                 .hasMessageContaining("device binding timeout");

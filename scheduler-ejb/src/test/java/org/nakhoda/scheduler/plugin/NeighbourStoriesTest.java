@@ -13,12 +13,12 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.nakhoda.scheduler.Stage;
-import org.nakhoda.scheduler.framework.Decision;
-import org.nakhoda.scheduler.snapshot.NodeFacts;
+import org.nakhoda.scheduler.framework.SchedulingDecision;
+import org.nakhoda.scheduler.snapshot.NodeAttributes;
 
 /** Affinity between pods and spreading, on nodes a1 and a2 of zone a and b1 of zone b. */
 class NeighbourStoriesTest {
-    private static final String ZONE = NodeFacts.ZONE;
+    private static final String ZONE = NodeAttributes.ZONE;
 
     private final Stage stage = zones(new Stage());
 
@@ -65,7 +65,7 @@ class NeighbourStoriesTest {
 
         assertThat(stage.where("one")).isEqualTo("a1");
         assertThat(stage.placed("two").rejections())
-                .extracting(Decision.Rejection::node)
+                .extracting(SchedulingDecision.Rejection::node)
                 .containsExactly("b1");
     }
 

@@ -17,7 +17,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.nakhoda.client.volume.VolumeAnnotations;
 import org.nakhoda.scheduler.Stage;
-import org.nakhoda.scheduler.snapshot.NodeFacts;
+import org.nakhoda.scheduler.snapshot.NodeAttributes;
 
 class VolumeStoriesTest {
     private final Stage stage = new Stage().node("n1").node("n2");
@@ -167,14 +167,14 @@ class VolumeStoriesTest {
 
     @Test
     void a_volume_with_the_older_labels_stays_in_its_zones() {
-        stage.node("n1", labels(NodeFacts.ZONE + ": a")).node("n2", labels(NodeFacts.ZONE + ": b"));
+        stage.node("n1", labels(NodeAttributes.ZONE + ": a")).node("n2", labels(NodeAttributes.ZONE + ": b"));
         stage.put(
                 PersistentVolume.class,
                 "{metadata: {name: v, labels: {failure-domain.beta.kubernetes.io/zone: c__d}}, spec: {}}");
 
         assertThat(bound("data", "v").pod("web", using("data")).why("web"))
                 .contains(" 2 node(s) had no available volume zone.");
-        assertThat(stage.node("n3", labels(NodeFacts.ZONE + ": d")).where("web"))
+        assertThat(stage.node("n3", labels(NodeAttributes.ZONE + ": d")).where("web"))
                 .isEqualTo("n3");
     }
 

@@ -71,8 +71,9 @@ class SchedulingQueueTest implements SchedulingQueue.Rules {
         queue.wake(HELPFUL);
         assertThat(next()).isEqualTo("stuck");
 
-        Standing standing = queue.rejected(pod("stuck", 0), PLUGINS).orElseThrow();
-        assertThat(standing).isEqualTo(new Standing(2, 0, List.of(), 0, now.plusSeconds(2), now.plusSeconds(300)));
+        QueuePlacement standing = queue.rejected(pod("stuck", 0), PLUGINS).orElseThrow();
+        assertThat(standing)
+                .isEqualTo(new QueuePlacement(2, 0, List.of(), 0, now.plusSeconds(2), now.plusSeconds(300)));
         now = standing.notAfter();
         assertThat(next()).isEqualTo("stuck");
     }

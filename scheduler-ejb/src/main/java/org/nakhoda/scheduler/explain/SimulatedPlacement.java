@@ -1,0 +1,17 @@
+package org.nakhoda.scheduler.explain;
+
+/**
+ * What would become of one pod.
+ *
+ * @param from the node that it is on; empty for none
+ * @param to the node that it would get; empty for none
+ * @param message why, where that is not plain
+ */
+public record SimulatedPlacement(Fate fate, String namespace, String name, String from, String to, String message) {
+    public enum Fate {
+        WAITS,
+        EVICTED,
+        MOVES,
+        STARTS
+    }
+}

@@ -1,0 +1,154 @@
+package org.nakhoda.scheduler.explain;
+
+import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.KubernetesClientException;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Locale;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executor;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Supplier;
+import org.nakhoda.api.catalogue.JsonTree;
+import org.nakhoda.api.json.Json;
+import org.nakhoda.api.scheduling.WhatIfKind;
+import org.nakhoda.client.informer.ExtractInformer;
+import org.nakhoda.client.informer.Lister;
+import org.nakhoda.client.write.RawObjects;
+import org.nakhoda.client.write.UidPreconditionDelete;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
+
+/** Answers the objects of the kind WhatIf in their status, one at a time, and deletes those that nobody has cleared away. */
+public final class WhatIfController implements AutoCloseable {
+    private static final Logger LOG = LoggerFactory.getLogger(WhatIfController.class);
+    private static final Duration KEPT = Duration.ofMinutes(10);
+    private static final int MOST_LISTED = 1000;
+
+    private final KubernetesClient client;
+    private final RawObjects objects;
+    private final SimulatedScaling scaling;
+    private final Supplier<SchedulingSimulation> simulations;
+    private final Executor executor;
+    private final InstantSource clock;
+    private final ExtractInformer<JsonNode> questions;
+    private final Set<String> answered = ConcurrentHashMap.newKeySet();
+    private final AtomicBoolean looking = new AtomicBoolean();
+
+    public WhatIfController(
+            KubernetesClient client,
+            Lister<Pod> pods,
+            Supplier<SchedulingSimulation> simulations,
+            Executor executor,
+            InstantSource clock) {
+        this.client = client;
+        this.objects = new RawObjects(client);
+        this.scaling = new SimulatedScaling(client, pods);
+        this.simulations = simulations;
+        this.executor = executor;
+        this.clock = clock;
+        this.questions = new ExtractInformer<>(
+                client, WhatIfKind.PATH, executor, json -> Optional.of(Json.parse(json)), this::look);
+    }
+
+    public void start() {
+        questions.start();
+    }
+
+    /** Sees to what there is, on another thread. To be called now and then, too: time passes, and writes fail. */
+    public void look() {
+        if (!questions.all().isEmpty() && looking.compareAndSet(false, true)) {
+            executor.execute(() -> {
+                try {
+                    questions.all().forEach(this::seeTo);
+                    answered.retainAll(questions.all().stream()
+                            .map(one -> JsonTree.text(one, "metadata", "uid"))
+                            .toList());
+                } finally {
+                    looking.set(false);
+                }
+            });
+        }
+    }
+
+    private void seeTo(JsonNode question) {
+        String uid = JsonTree.text(question, "metadata", "uid");
+        String path = WhatIfKind.PATH + "/" + JsonTree.text(question, "metadata", "name");
+        try {
+            if (JsonTree.text(question, "status", "phase").isEmpty() && !answered.contains(uid)) {
+                ObjectNode patch = Json.object();
+                patch.putObject("metadata").put("uid", uid);
+                objects.mergePatch(path + "/status", patch.set("status", answer(question.path("spec"))));
+                answered.add(uid);
+            } else if (!question.path("metadata").has("deletionTimestamp")
+                    && Instant.parse(JsonTree.text(question, "metadata", "creationTimestamp"))
+                            .plus(KEPT)
+                            .isBefore(clock.instant())) {
+                UidPreconditionDelete.plain().at(path, uid, client);
+            }
+        } catch (KubernetesClientException e) {
+            LOG.debug("{} is seen to later: {}", path, e.getMessage());
+        }
+    }
+
+    private ObjectNode answer(JsonNode spec) {
+        List<SimulatedPlacement> outcomes;
+        try {
+            SchedulingSimulation simulation = simulations.get();
+            if (spec.has("drain")) {
+                simulation.drain(JsonTree.text(spec, "drain"));
+            } else if (spec.has("addNodeLike")) {
+                simulation.addNodeLike(JsonTree.text(spec, "addNodeLike"));
+            } else if (spec.has("removeZone")) {
+                simulation.removeZone(JsonTree.text(spec, "removeZone"));
+            } else {
+                scaling.apply(spec.path("scale"), simulation);
+            }
+            outcomes = simulation.run();
+        } catch (RuntimeException e) {
+            LOG.debug("no answer to {}", spec, e);
+            return Json.object()
+                    .put("phase", WhatIfKind.FAILED)
+                    .put("message", Objects.requireNonNullElse(e.getMessage(), e.toString()));
+        }
+        ObjectNode status = Json.object().put("phase", WhatIfKind.ANSWERED);
+        for (SimulatedPlacement.Fate fate : SimulatedPlacement.Fate.values()) {
+            status.put(
+                    word(fate),
+                    outcomes.stream().filter(one -> one.fate() == fate).count());
+        }
+        outcomes.stream()
+                .sorted(Comparator.comparing(SimulatedPlacement::fate))
+                .limit(MOST_LISTED)
+                .forEach(one -> status.withArrayProperty("pods")
+                        .addObject()
+                        .put("fate", word(one.fate()))
+                        .put("namespace", one.namespace())
+                        .put("name", one.name())
+                        .put("from", one.from())
+                        .put("to", one.to())
+                        .put(
+                                "message",
+                                one.message()
+                                        .substring(0, Math.min(one.message().length(), 600))));
+        return status;
+    }
+
+    private static String word(SimulatedPlacement.Fate fate) {
+        return fate.name().toLowerCase(Locale.ROOT);
+    }
+
+    @Override
+    public void close() {
+        questions.stop();
+    }
+}

@@ -21,7 +21,7 @@ public record ControllerContext(
         Executor executor,
         InstantSource clock,
         ReconcileObserver observer,
-        ClusterFacts facts) {
+        ControllerManagerConfig facts) {
 
     /** @param account the controller's service account in kube-system, such as {@code deployment-controller} */
     public KubernetesClient clientFor(String account) {

@@ -13,51 +13,51 @@ import org.nakhoda.client.ControlPlane;
 import org.nakhoda.client.informer.Informers;
 import org.nakhoda.client.reconcile.ControllerRunner;
 import org.nakhoda.client.reconcile.ReconcileObserver;
-import org.nakhoda.controllers.attachment.AttachmentController;
-import org.nakhoda.controllers.autoscaling.AutoscalingController;
-import org.nakhoda.controllers.certificates.NodeClientApproval;
-import org.nakhoda.controllers.certificates.NodeServingApproval;
-import org.nakhoda.controllers.certificates.RequestCleanup;
-import org.nakhoda.controllers.certificates.SigningController;
+import org.nakhoda.controllers.attachment.AttachDetachController;
+import org.nakhoda.controllers.autoscaling.HorizontalPodAutoscalerController;
+import org.nakhoda.controllers.certificates.CsrCleanerController;
+import org.nakhoda.controllers.certificates.CsrSigningController;
+import org.nakhoda.controllers.certificates.NodeClientCsrApprover;
+import org.nakhoda.controllers.certificates.NodeServingCsrApprover;
 import org.nakhoda.controllers.cronjob.CronJobController;
-import org.nakhoda.controllers.customresource.CustomResourceCleanup;
+import org.nakhoda.controllers.customresource.CrdFinalizerController;
 import org.nakhoda.controllers.daemonset.DaemonSetController;
 import org.nakhoda.controllers.deployment.DeploymentController;
 import org.nakhoda.controllers.disruption.DisruptionController;
-import org.nakhoda.controllers.disruption.SparedPods;
-import org.nakhoda.controllers.endpoint.EndpointMirrorController;
+import org.nakhoda.controllers.disruption.StaleDisruptionConditionController;
 import org.nakhoda.controllers.endpoint.EndpointSliceController;
+import org.nakhoda.controllers.endpoint.EndpointSliceMirroringController;
 import org.nakhoda.controllers.endpoint.EndpointsController;
-import org.nakhoda.controllers.garbage.GarbageCollector;
-import org.nakhoda.controllers.job.FinishedJobs;
-import org.nakhoda.controllers.job.ForgottenPods;
+import org.nakhoda.controllers.garbagecollector.GarbageCollector;
 import org.nakhoda.controllers.job.JobController;
+import org.nakhoda.controllers.job.OrphanPodFinalizerController;
+import org.nakhoda.controllers.job.TtlAfterFinishedController;
 import org.nakhoda.controllers.loadbalancer.LoadBalancerController;
 import org.nakhoda.controllers.namespace.NamespaceController;
-import org.nakhoda.controllers.node.CacheLifetimeController;
 import org.nakhoda.controllers.node.NodeCidrController;
 import org.nakhoda.controllers.node.NodeLifecycleController;
+import org.nakhoda.controllers.node.NodeTtlController;
 import org.nakhoda.controllers.node.TaintEvictionController;
-import org.nakhoda.controllers.pod.FinishedPods;
-import org.nakhoda.controllers.pod.PodGarbageController;
-import org.nakhoda.controllers.protection.AttributesClassProtection;
-import org.nakhoda.controllers.protection.ClaimProtection;
-import org.nakhoda.controllers.protection.VolumeProtection;
+import org.nakhoda.controllers.pod.PodGcController;
+import org.nakhoda.controllers.pod.TerminatedPodCollector;
+import org.nakhoda.controllers.protection.PvProtection;
+import org.nakhoda.controllers.protection.PvcProtection;
+import org.nakhoda.controllers.protection.VolumeAttributesClassProtection;
 import org.nakhoda.controllers.replicaset.ReplicaSetController;
 import org.nakhoda.controllers.resourceclaim.ClaimReleaseController;
 import org.nakhoda.controllers.resourceclaim.DeviceTaintController;
 import org.nakhoda.controllers.resourceclaim.ResourceClaimController;
 import org.nakhoda.controllers.resourcequota.ResourceQuotaController;
-import org.nakhoda.controllers.role.AggregationController;
-import org.nakhoda.controllers.serviceaccount.AccountTokenController;
-import org.nakhoda.controllers.serviceaccount.DefaultAccountController;
-import org.nakhoda.controllers.serviceaccount.RootCaController;
-import org.nakhoda.controllers.serviceaccount.StaleTokenController;
+import org.nakhoda.controllers.role.ClusterRoleAggregationController;
+import org.nakhoda.controllers.serviceaccount.DefaultServiceAccountController;
+import org.nakhoda.controllers.serviceaccount.LegacyTokenCleaner;
+import org.nakhoda.controllers.serviceaccount.RootCaPublisher;
+import org.nakhoda.controllers.serviceaccount.ServiceAccountTokenController;
 import org.nakhoda.controllers.statefulset.StatefulSetController;
-import org.nakhoda.controllers.volume.ClaimController;
-import org.nakhoda.controllers.volume.EphemeralClaimController;
-import org.nakhoda.controllers.volume.ExpansionController;
-import org.nakhoda.controllers.volume.VolumeController;
+import org.nakhoda.controllers.volume.EphemeralVolumeController;
+import org.nakhoda.controllers.volume.PersistentVolumeClaimController;
+import org.nakhoda.controllers.volume.PersistentVolumeController;
+import org.nakhoda.controllers.volume.VolumeExpansionController;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -81,7 +81,7 @@ public final class ControllerManager implements AutoCloseable {
     private final Executor executor;
     private final InstantSource clock;
     private final ReconcileObserver observer;
-    private final ClusterFacts facts;
+    private final ControllerManagerConfig facts;
     private final boolean signingAlone;
 
     @GuardedBy("lifeLock")
@@ -105,7 +105,7 @@ public final class ControllerManager implements AutoCloseable {
             Executor executor,
             InstantSource clock,
             ReconcileObserver observer,
-            ClusterFacts facts) {
+            ControllerManagerConfig facts) {
         this(controlPlane, executor, clock, observer, facts, false);
     }
 
@@ -118,7 +118,7 @@ public final class ControllerManager implements AutoCloseable {
             Executor executor,
             InstantSource clock,
             ReconcileObserver observer,
-            ClusterFacts facts,
+            ControllerManagerConfig facts,
             boolean signingAlone) {
         this.controlPlane = controlPlane;
         this.executor = executor;
@@ -160,7 +160,7 @@ public final class ControllerManager implements AutoCloseable {
         ControllerContext context = new ControllerContext(
                 shared, account -> clientFor(ACCOUNTS + account), executor, clock, observer, facts);
         List<ControllerRunner<?>> all = new ArrayList<>();
-        facts.signer().ifPresent(authority -> all.addAll(SigningController.runners(context, authority)));
+        facts.signer().ifPresent(authority -> all.addAll(CsrSigningController.runners(context, authority)));
         if (!signingAlone) {
             addOthersLocked(all, context);
         }
@@ -171,44 +171,44 @@ public final class ControllerManager implements AutoCloseable {
     @GuardedBy("lifeLock")
     private void addOthersLocked(List<ControllerRunner<?>> all, ControllerContext context) {
         all.add(NamespaceController.runner(context));
-        all.add(CustomResourceCleanup.runner(context));
-        all.add(DefaultAccountController.runner(context));
-        all.add(AccountTokenController.runner(context, clientFor(USER)));
-        all.add(StaleTokenController.runner(context));
-        facts.certificateAuthority().ifPresent(authority -> all.add(RootCaController.runner(context, authority)));
+        all.add(CrdFinalizerController.runner(context));
+        all.add(DefaultServiceAccountController.runner(context));
+        all.add(ServiceAccountTokenController.runner(context, clientFor(USER)));
+        all.add(LegacyTokenCleaner.runner(context));
+        facts.certificateAuthority().ifPresent(authority -> all.add(RootCaPublisher.runner(context, authority)));
         facts.nodeCidrs().ifPresent(network -> all.add(NodeCidrController.runner(context, network)));
-        all.add(NodeClientApproval.runner(context));
-        all.add(NodeServingApproval.runner(context));
-        all.add(RequestCleanup.runner(context));
+        all.add(NodeClientCsrApprover.runner(context));
+        all.add(NodeServingCsrApprover.runner(context));
+        all.add(CsrCleanerController.runner(context));
         all.add(NodeLifecycleController.runner(context));
-        all.add(CacheLifetimeController.runner(context));
+        all.add(NodeTtlController.runner(context));
         all.add(TaintEvictionController.runner(context));
-        all.add(PodGarbageController.runner(context));
-        all.add(FinishedPods.runner(context));
+        all.add(PodGcController.runner(context));
+        all.add(TerminatedPodCollector.runner(context));
         all.addAll(ReplicaSetController.runners(context));
         all.add(DeploymentController.runner(context));
         all.add(StatefulSetController.runner(context));
         all.add(DaemonSetController.runner(context));
         all.add(JobController.runner(context));
-        all.add(ForgottenPods.runner(context));
-        all.add(FinishedJobs.runner(context));
+        all.add(OrphanPodFinalizerController.runner(context));
+        all.add(TtlAfterFinishedController.runner(context));
         all.add(CronJobController.runner(context));
         all.add(EndpointSliceController.runner(context));
         all.add(EndpointsController.runner(context));
-        all.add(EndpointMirrorController.runner(context));
+        all.add(EndpointSliceMirroringController.runner(context));
         facts.balancers().ifPresent(balancers -> all.add(LoadBalancerController.runner(context, balancers)));
         all.add(DisruptionController.runner(context));
-        all.add(SparedPods.runner(context));
-        all.add(AutoscalingController.runner(context));
-        all.add(AggregationController.runner(context));
-        all.add(ClaimController.runner(context));
-        all.add(VolumeController.runner(context));
-        all.add(ExpansionController.runner(context));
-        all.add(EphemeralClaimController.runner(context));
-        all.add(AttachmentController.runner(context));
-        all.add(ClaimProtection.runner(context));
-        all.add(VolumeProtection.runner(context));
-        all.add(AttributesClassProtection.runner(context));
+        all.add(StaleDisruptionConditionController.runner(context));
+        all.add(HorizontalPodAutoscalerController.runner(context));
+        all.add(ClusterRoleAggregationController.runner(context));
+        all.add(PersistentVolumeClaimController.runner(context));
+        all.add(PersistentVolumeController.runner(context));
+        all.add(VolumeExpansionController.runner(context));
+        all.add(EphemeralVolumeController.runner(context));
+        all.add(AttachDetachController.runner(context));
+        all.add(PvcProtection.runner(context));
+        all.add(PvProtection.runner(context));
+        all.add(VolumeAttributesClassProtection.runner(context));
         all.add(ResourceClaimController.runner(context));
         all.add(ClaimReleaseController.runner(context));
         all.add(DeviceTaintController.runner(context));

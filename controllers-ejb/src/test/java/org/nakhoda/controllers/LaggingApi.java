@@ -59,7 +59,7 @@ public final class LaggingApi {
                 tasks::add,
                 () -> Some.NOON.plusNanos(++ticks),
                 (controller, outcome, took, depth) -> outcomes.add(outcome),
-                new ClusterFacts(Optional.empty(), Optional.empty(), Optional.empty()));
+                new ControllerManagerConfig(Optional.empty(), Optional.empty(), Optional.empty()));
     }
 
     /** Starts a controller, which then sees all that there is. */

@@ -16,8 +16,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.nakhoda.apiserver.invm.InVmControlPlane;
 import org.nakhoda.client.reconcile.ReconcileObserver;
-import org.nakhoda.controllers.ClusterFacts;
 import org.nakhoda.controllers.ControllerManager;
+import org.nakhoda.controllers.ControllerManagerConfig;
 import tools.jackson.databind.JsonNode;
 
 /** What controllers make of Secrets that ask for an account's token, and of Endpoints that somebody wrote. */
@@ -38,7 +38,8 @@ class AccountsAndEndpointsTest {
                 RunningApi.executor(),
                 InstantSource.system(),
                 ReconcileObserver.NONE,
-                new ClusterFacts(Optional.empty(), Optional.of("-----BEGIN CERTIFICATE-----"), Optional.empty()));
+                new ControllerManagerConfig(
+                        Optional.empty(), Optional.of("-----BEGIN CERTIFICATE-----"), Optional.empty()));
         controllers.beat();
     }
 

@@ -44,9 +44,9 @@ import org.nakhoda.client.certificate.CertificateRequestWithKey;
 import org.nakhoda.client.certificate.NodeCertificate;
 import org.nakhoda.client.certificate.SignedKey;
 import org.nakhoda.client.reconcile.ReconcileObserver;
-import org.nakhoda.controllers.ClusterFacts;
 import org.nakhoda.controllers.ControllerManager;
-import org.nakhoda.controllers.certificates.ClusterAuthority;
+import org.nakhoda.controllers.ControllerManagerConfig;
+import org.nakhoda.controllers.certificates.ClusterCa;
 import tools.jackson.databind.JsonNode;
 
 class CertificatesTest {
@@ -83,10 +83,10 @@ class CertificatesTest {
                 RunningApi.executor(),
                 InstantSource.system(),
                 ReconcileObserver.NONE,
-                new ClusterFacts(
+                new ControllerManagerConfig(
                         Optional.empty(),
                         Optional.empty(),
-                        Optional.of(ClusterAuthority.load(folder.resolve("ca.crt"), folder.resolve("ca.key")))));
+                        Optional.of(ClusterCa.load(folder.resolve("ca.crt"), folder.resolve("ca.key")))));
         controllers.beat();
     }
 

@@ -7,8 +7,8 @@ import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.nakhoda.api.settings.IpRange;
-import org.nakhoda.controllers.ClusterFacts;
-import org.nakhoda.controllers.ClusterFacts.Balancers;
+import org.nakhoda.controllers.ControllerManagerConfig;
+import org.nakhoda.controllers.ControllerManagerConfig.Balancers;
 
 class LoadBalancersTest {
     private static final String NODE_ADDRESS = "192.0.2.77";
@@ -22,7 +22,7 @@ class LoadBalancersTest {
         api.post("/api/v1/namespaces", "{metadata: {name: " + namespace + "}}").expect(201);
         Balancers pool = new Balancers(List.of(IpRange.parse("198.51.100.8/31")), Set.of());
         try (RunningControllers controllers = new RunningControllers(
-                new ClusterFacts(Optional.empty(), Optional.empty(), Optional.empty(), Optional.of(pool)))) {
+                new ControllerManagerConfig(Optional.empty(), Optional.empty(), Optional.empty(), Optional.of(pool)))) {
             create("first", "");
             create("second", "");
             RunningControllers.eventually(
@@ -47,8 +47,8 @@ class LoadBalancersTest {
         String node = "/api/v1/nodes/" + namespace;
         String pods = "/api/v1/namespaces/" + namespace + "/pods";
         Balancers atNodes = new Balancers(List.of(), Set.of());
-        try (RunningControllers controllers = new RunningControllers(
-                new ClusterFacts(Optional.empty(), Optional.empty(), Optional.empty(), Optional.of(atNodes)))) {
+        try (RunningControllers controllers = new RunningControllers(new ControllerManagerConfig(
+                Optional.empty(), Optional.empty(), Optional.empty(), Optional.of(atNodes)))) {
             api.post(
                             "/api/v1/nodes",
                             "{metadata: {name: " + namespace

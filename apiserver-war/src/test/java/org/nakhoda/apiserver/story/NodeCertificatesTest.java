@@ -35,9 +35,9 @@ import org.nakhoda.apiserver.invm.InVmControlPlane;
 import org.nakhoda.apiserver.proxy.TestCertificates;
 import org.nakhoda.client.certificate.NodeNameGroup;
 import org.nakhoda.client.reconcile.ReconcileObserver;
-import org.nakhoda.controllers.ClusterFacts;
 import org.nakhoda.controllers.ControllerManager;
-import org.nakhoda.controllers.certificates.ClusterAuthority;
+import org.nakhoda.controllers.ControllerManagerConfig;
+import org.nakhoda.controllers.certificates.ClusterCa;
 
 /** What nodes and join tokens can have signed in a cluster with the masters a and b, of which b starts as an older release. */
 class NodeCertificatesTest {
@@ -76,8 +76,8 @@ class NodeCertificatesTest {
                 RunningApi.executor(),
                 InstantSource.system(),
                 ReconcileObserver.NONE,
-                new ClusterFacts(
-                        Optional.empty(), Optional.empty(), Optional.of(ClusterAuthority.load(certificate, key))));
+                new ControllerManagerConfig(
+                        Optional.empty(), Optional.empty(), Optional.of(ClusterCa.load(certificate, key))));
         controllers.beat();
     }
 

@@ -7,8 +7,8 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import org.nakhoda.apiserver.invm.InVmControlPlane;
 import org.nakhoda.client.reconcile.ReconcileObserver;
-import org.nakhoda.controllers.ClusterFacts;
 import org.nakhoda.controllers.ControllerManager;
+import org.nakhoda.controllers.ControllerManagerConfig;
 
 /** The controllers of the stories' server, for stories in which they play a part. */
 final class RunningControllers implements AutoCloseable {
@@ -17,10 +17,10 @@ final class RunningControllers implements AutoCloseable {
     private final ControllerManager manager;
 
     RunningControllers() {
-        this(new ClusterFacts(Optional.empty(), Optional.empty(), Optional.empty()));
+        this(new ControllerManagerConfig(Optional.empty(), Optional.empty(), Optional.empty()));
     }
 
-    RunningControllers(ClusterFacts facts) {
+    RunningControllers(ControllerManagerConfig facts) {
         manager = new ControllerManager(
                 new InVmControlPlane(RunningApi.server()::handle, () -> true, RunningApi.executor()),
                 RunningApi.executor(),

@@ -14,9 +14,9 @@ import org.nakhoda.apiserver.invm.InVmControlPlane;
 import org.nakhoda.client.informer.Informers;
 import org.nakhoda.client.reconcile.ControllerRunner;
 import org.nakhoda.client.reconcile.ReconcileObserver;
-import org.nakhoda.controllers.ClusterFacts;
 import org.nakhoda.controllers.ControllerContext;
-import org.nakhoda.controllers.serviceaccount.StaleTokenController;
+import org.nakhoda.controllers.ControllerManagerConfig;
+import org.nakhoda.controllers.serviceaccount.LegacyTokenCleaner;
 import tools.jackson.databind.JsonNode;
 
 /** Tokens that live in Secrets: their use is noted, and after years without any they end. */
@@ -94,13 +94,13 @@ class SecretTokensTest {
         private final ControllerRunner<?> runner;
 
         Cleaner(Duration ahead) {
-            runner = StaleTokenController.runner(new ControllerContext(
+            runner = LegacyTokenCleaner.runner(new ControllerContext(
                     informers,
                     account -> plane.clientFor("system:serviceaccount:kube-system:" + account),
                     RunningApi.executor(),
                     () -> Instant.now().plus(ahead),
                     ReconcileObserver.NONE,
-                    new ClusterFacts(Optional.empty(), Optional.empty(), Optional.empty())));
+                    new ControllerManagerConfig(Optional.empty(), Optional.empty(), Optional.empty())));
             runner.start();
             informers.start();
         }

@@ -29,8 +29,8 @@ import org.nakhoda.apiserver.memory.MemoryStore;
 import org.nakhoda.apiserver.proxy.TestPki;
 import org.nakhoda.apiserver.start.ApiServer;
 import org.nakhoda.client.reconcile.ReconcileObserver;
-import org.nakhoda.controllers.ClusterFacts;
 import org.nakhoda.controllers.ControllerManager;
+import org.nakhoda.controllers.ControllerManagerConfig;
 import org.nakhoda.db.ha.Member;
 import org.nakhoda.db.identity.MasterIdentity;
 import org.nakhoda.db.peer.ChangeStreamOutput;
@@ -96,7 +96,7 @@ final class SeveralMasters implements AutoCloseable {
                     executor,
                     InstantSource.system(),
                     ReconcileObserver.NONE,
-                    new ClusterFacts(Optional.empty(), Optional.empty(), Optional.empty()));
+                    new ControllerManagerConfig(Optional.empty(), Optional.empty(), Optional.empty()));
         }
 
         Path folder() {

@@ -13,22 +13,27 @@ import java.util.Optional;
  * @param fault what is wrong with the metrics; empty if nothing is
  */
 record Recommendation(
-        Optional<Integer> replicas, String metric, List<MetricStatus> statuses, Remark active, String fault) {
+        Optional<Integer> replicas,
+        String metric,
+        List<MetricStatus> statuses,
+        AutoscalerCondition active,
+        String fault) {
     /**
      * A metric that says nothing might ask for more than the others: these may add pods then, but remove none.
      *
      * @param present the present number of replicas
      */
-    static Recommendation of(List<Proposal> proposals, int present) {
-        List<MetricStatus> statuses = proposals.stream().map(Proposal::status).toList();
-        List<Failure> failures = proposals.stream()
+    static Recommendation of(List<ReplicaProposal> proposals, int present) {
+        List<MetricStatus> statuses =
+                proposals.stream().map(ReplicaProposal::status).toList();
+        List<MetricFailureReason> failures = proposals.stream()
                 .flatMap(proposal -> proposal.failure().stream())
                 .toList();
-        Optional<Failure> failure = failures.stream().findFirst();
+        Optional<MetricFailureReason> failure = failures.stream().findFirst();
         String fault = failure.map(first -> "invalid metrics (" + failures.size() + " invalid out of "
                         + proposals.size() + "), first error is: " + first.summary())
                 .orElse("");
-        Optional<Proposal> highest = proposals.stream()
+        Optional<ReplicaProposal> highest = proposals.stream()
                 .filter(proposal -> proposal.failure().isEmpty())
                 // of equals the first
                 .reduce((one, other) -> other.replicas() > one.replicas() ? other : one)
@@ -38,8 +43,8 @@ record Recommendation(
                     Optional.empty(),
                     "",
                     statuses,
-                    failure.map(Failure::remark)
-                            .orElse(Remark.active(false, "InvalidMetricSourceType", "there is no metric")),
+                    failure.map(MetricFailureReason::remark)
+                            .orElse(AutoscalerCondition.active(false, "InvalidMetricSourceType", "there is no metric")),
                     fault);
         }
         String metric = highest.get().metric();
@@ -47,7 +52,7 @@ record Recommendation(
                 Optional.of(highest.get().replicas()),
                 metric,
                 statuses,
-                Remark.active(
+                AutoscalerCondition.active(
                         true,
                         "ValidMetricFound",
                         "the HPA was able to successfully calculate a replica count from " + metric),

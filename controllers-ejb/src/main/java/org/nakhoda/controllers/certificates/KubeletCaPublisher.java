@@ -30,13 +30,13 @@ final class KubeletCaPublisher implements Reconciler<ObjectName> {
 
     private final Informer<ConfigMap> configMaps;
     private final KubernetesClient client;
-    private final ApiLocations locations;
-    private final ClusterAuthority kubeletCa;
+    private final ApiServerAddresses locations;
+    private final ClusterCa kubeletCa;
 
-    KubeletCaPublisher(ControllerContext context, ClusterAuthority kubeletCa) {
+    KubeletCaPublisher(ControllerContext context, ClusterCa kubeletCa) {
         this.configMaps = context.informers().selected(ConfigMap.class, Map.of("metadata.name", NAME.name()));
         this.client = context.clientFor("root-ca-cert-publisher");
-        this.locations = new ApiLocations(context.clientFor(SigningController.ACCOUNT));
+        this.locations = new ApiServerAddresses(context.clientFor(CsrSigningController.ACCOUNT));
         this.kubeletCa = kubeletCa;
     }
 
@@ -59,7 +59,7 @@ final class KubeletCaPublisher implements Reconciler<ObjectName> {
     }
 
     /** The kubelet CA, if new serving certificates come from it. Once it is published, a master that is down changes nothing. */
-    Optional<ClusterAuthority> inUse() {
+    Optional<ClusterCa> inUse() {
         boolean trusted = configMaps.get(NAME).isPresent()
                 || locations.masters().stream()
                         .allMatch(master -> master.featureLevel() >= MasterKind.LEVEL_KUBELET_CA);

@@ -32,8 +32,8 @@ import org.nakhoda.client.write.StatusEquality;
 import org.nakhoda.client.write.UidPreconditionDelete;
 import org.nakhoda.client.write.WriteErrors;
 import org.nakhoda.controllers.ControllerContext;
-import org.nakhoda.controllers.job.JobFacts;
-import org.nakhoda.controllers.job.OwnStatuses;
+import org.nakhoda.controllers.job.JobAccessors;
+import org.nakhoda.controllers.job.StatusExpectations;
 import org.nakhoda.controllers.pod.PodControl;
 import org.nakhoda.controllers.pod.PodOwners;
 
@@ -49,7 +49,7 @@ public final class CronJobController implements Reconciler<ObjectName> {
     private final KubernetesClient client;
     private final EventRecorder events;
     private final InstantSource clock;
-    private final OwnStatuses statuses = new OwnStatuses();
+    private final StatusExpectations statuses = new StatusExpectations();
 
     CronJobController(
             Lister<CronJob> cronJobs,
@@ -89,7 +89,7 @@ public final class CronJobController implements Reconciler<ObjectName> {
         }
         List<Job> runs = jobs.controlledBy(cronJob);
         List<Job> strangers = runs.stream()
-                .filter(job -> !JobFacts.isFinished(job) && !CronRuns.isActive(cronJob, job))
+                .filter(job -> !JobAccessors.isFinished(job) && !CronJobJobs.isActive(cronJob, job))
                 .toList();
         if (!strangers.isEmpty() && isLate(cronJob)) {
             // the cache is about to show that they are known
@@ -100,16 +100,16 @@ public final class CronJobController implements Reconciler<ObjectName> {
                 "UnexpectedJob",
                 "Saw a job that the controller did not create or forgot: "
                         + job.getMetadata().getName()));
-        CronRuns.forgotten(cronJob, runs).forEach(old -> delete(cronJob, old));
+        CronJobJobs.forgotten(cronJob, runs).forEach(old -> delete(cronJob, old));
         CronJobStatus status = observed(cronJob, runs);
         Result result = Result.done();
         KubernetesClientException refusal = null;
         if (!OwnerReferences.isTerminating(cronJob)) {
             try {
-                Due.zone(cronJob);
+                CronJobSchedule.zone(cronJob);
                 if (!Boolean.TRUE.equals(cronJob.getSpec().getSuspend())) {
                     Instant now = clock.instant();
-                    Due due = Due.of(cronJob, now);
+                    CronJobSchedule due = CronJobSchedule.of(cronJob, now);
                     if (due.last().isPresent()) {
                         status = serve(cronJob, status, due, due.last().get());
                     }
@@ -118,7 +118,7 @@ public final class CronJobController implements Reconciler<ObjectName> {
                                     Duration.between(now, next.toInstant()).plus(MARGIN)))
                             .orElse(Result.done());
                 }
-            } catch (Due.Unfit e) {
+            } catch (CronJobSchedule.Unfit e) {
                 events.warning(cronJob, e.reason(), e.getMessage());
             } catch (KubernetesClientException e) {
                 // what has been seen is to be written all the same, or it would be told again and again
@@ -157,19 +157,19 @@ public final class CronJobController implements Reconciler<ObjectName> {
                     .or(() -> present(known));
             if (run.isEmpty()) {
                 events.normal(cronJob, "MissingJob", "Active job went missing: " + known.getName());
-            } else if (JobFacts.isFinished(run.get())) {
+            } else if (JobAccessors.isFinished(run.get())) {
                 events.normal(
                         cronJob,
                         "SawCompletedJob",
                         "Saw completed job: " + known.getName() + ", condition: "
-                                + (JobFacts.isComplete(run.get()) ? "Complete" : "Failed"));
+                                + (JobAccessors.isComplete(run.get()) ? "Complete" : "Failed"));
             } else {
                 active.add(known);
             }
         }
         Optional<String> success = Stream.concat(
                         Stream.of(former.getLastSuccessfulTime()),
-                        runs.stream().filter(JobFacts::isComplete).map(job -> job.getStatus()
+                        runs.stream().filter(JobAccessors::isComplete).map(job -> job.getStatus()
                                 .getCompletionTime()))
                 .filter(Objects::nonNull)
                 .max(String::compareTo);
@@ -184,8 +184,8 @@ public final class CronJobController implements Reconciler<ObjectName> {
                 .filter(job -> job.getMetadata().getUid().equals(known.getUid()));
     }
 
-    private CronJobStatus serve(CronJob cronJob, CronJobStatus status, Due due, ZonedDateTime time) {
-        if (due.missed() > Due.MANY) {
+    private CronJobStatus serve(CronJob cronJob, CronJobStatus status, CronJobSchedule due, ZonedDateTime time) {
+        if (due.missed() > CronJobSchedule.MANY) {
             events.warning(
                     cronJob,
                     "TooManyMissedTimes",
@@ -205,10 +205,12 @@ public final class CronJobController implements Reconciler<ObjectName> {
             active.clear();
         }
         CronJobStatusBuilder next = new CronJobStatusBuilder(status);
-        create(cronJob, CronRuns.job(cronJob, time)).map(CronRuns::reference).ifPresent(run -> {
-            active.add(run);
-            next.withLastScheduleTime(Timestamps.time(time.toInstant()));
-        });
+        create(cronJob, CronJobJobs.job(cronJob, time))
+                .map(CronJobJobs::reference)
+                .ifPresent(run -> {
+                    active.add(run);
+                    next.withLastScheduleTime(Timestamps.time(time.toInstant()));
+                });
         return next.withActive(active).build();
     }
 

@@ -31,12 +31,12 @@ import org.nakhoda.client.reconcile.Reconciler;
 import org.nakhoda.client.reconcile.Result;
 import org.nakhoda.client.write.StatusEquality;
 import org.nakhoda.controllers.ControllerContext;
-import org.nakhoda.controllers.pod.Claims;
+import org.nakhoda.controllers.pod.ControllerRefManager;
 import org.nakhoda.controllers.pod.PodControl;
-import org.nakhoda.controllers.pod.PodFacts;
 import org.nakhoda.controllers.pod.PodOwners;
-import org.nakhoda.controllers.pod.PodWrites;
-import org.nakhoda.controllers.revision.TemplateHistory;
+import org.nakhoda.controllers.pod.PodStatusAccessors;
+import org.nakhoda.controllers.pod.TrackedPodControl;
+import org.nakhoda.controllers.revision.ControllerRevisionHistory;
 
 /** Keeps a pod of every DaemonSet on every node that fits. */
 public final class DaemonSetController implements Reconciler<ObjectName> {
@@ -49,9 +49,9 @@ public final class DaemonSetController implements Reconciler<ObjectName> {
     private final KubernetesClient client;
     private final EventRecorder events;
     private final PodControl podControl;
-    private final PodWrites writes;
-    private final TemplateHistory history;
-    private final FailurePace pace = new FailurePace();
+    private final TrackedPodControl writes;
+    private final ControllerRevisionHistory history;
+    private final FailedPodBackoff pace = new FailedPodBackoff();
     private final InstantSource clock;
 
     private DaemonSetController(
@@ -60,7 +60,7 @@ public final class DaemonSetController implements Reconciler<ObjectName> {
             Lister<Pod> pods,
             Lister<Node> nodes,
             KubernetesClient client,
-            PodWrites writes) {
+            TrackedPodControl writes) {
         this.sets = sets;
         this.pods = pods;
         this.nodes = nodes;
@@ -68,7 +68,8 @@ public final class DaemonSetController implements Reconciler<ObjectName> {
         this.events = context.events(client, "daemonset-controller");
         this.podControl = new PodControl(client, events);
         this.writes = writes;
-        this.history = new TemplateHistory(context.informers().of(ControllerRevision.class), client, DaemonPods.HASH);
+        this.history = new ControllerRevisionHistory(
+                context.informers().of(ControllerRevision.class), client, DaemonSetPodFactory.HASH);
         this.clock = context.clock();
     }
 
@@ -76,7 +77,7 @@ public final class DaemonSetController implements Reconciler<ObjectName> {
         var sets = context.informers().of(DaemonSet.class);
         var pods = context.informers().of(Pod.class);
         var nodes = context.informers().of(Node.class);
-        PodWrites writes = new PodWrites(pods, "DaemonSet", context.clock());
+        TrackedPodControl writes = new TrackedPodControl(pods, "DaemonSet", context.clock());
         return context.runner(
                         "daemonset",
                         new DaemonSetController(context, sets, pods, nodes, context.clientFor(ACCOUNT), writes))
@@ -110,13 +111,14 @@ public final class DaemonSetController implements Reconciler<ObjectName> {
         String hash = history.ensure(set, set.getSpec().getTemplate(), known)
                 .getMetadata()
                 .getLabels()
-                .get(DaemonPods.HASH);
+                .get(DaemonSetPodFactory.HASH);
         Map<String, List<Pod>> byNode = byNode(set, selector);
-        List<Site> sites = nodes.all().stream()
-                .map(node -> Site.of(
+        List<DaemonSetNode> sites = nodes.all().stream()
+                .map(node -> DaemonSetNode.of(
                         set, node, byNode.getOrDefault(node.getMetadata().getName(), List.of())))
                 .toList();
-        Budget budget = Budget.of(set, (int) sites.stream().filter(Site::runs).count());
+        RollingUpdateBudget budget = RollingUpdateBudget.of(
+                set, (int) sites.stream().filter(DaemonSetNode::runs).count());
         Instant now = clock.instant();
         Result result = Result.done();
         KubernetesClientException refusal = null;
@@ -128,11 +130,11 @@ public final class DaemonSetController implements Reconciler<ObjectName> {
                 refusal = e;
             }
         }
-        writeStatus(set, DaemonStatus.of(set, sites, hash, budget, now));
+        writeStatus(set, DaemonSetStatusCalculator.of(set, sites, hash, budget, now));
         if (refusal != null) {
             throw refusal;
         }
-        return PodFacts.untilNextAvailable(
+        return PodStatusAccessors.untilNextAvailable(
                         byNode.values().stream().flatMap(List::stream).toList(), budget.minReady(), now)
                 .map(Result::after)
                 .orElse(Result.done())
@@ -140,26 +142,26 @@ public final class DaemonSetController implements Reconciler<ObjectName> {
     }
 
     private BooleanSupplier stillWanted(DaemonSet set) {
-        return Claims.stillWanted(set, () -> client.resource(set).get());
+        return ControllerRefManager.stillWanted(set, () -> client.resource(set).get());
     }
 
     private Map<String, List<Pod>> byNode(DaemonSet set, LabelSelector selector) {
         Map<String, List<Pod>> result = new HashMap<>();
-        Claims.plan(
+        ControllerRefManager.plan(
                         set,
                         selector,
                         pods.controlledBy(set),
                         pods.orphansIn(set.getMetadata().getNamespace()),
                         pod -> true)
                 .settle(set, client, stillWanted(set))
-                .forEach(pod -> DaemonPods.node(pod)
+                .forEach(pod -> DaemonSetPodFactory.node(pod)
                         .ifPresent(node -> result.computeIfAbsent(node, name -> new ArrayList<>())
                                 .add(pod)));
         return result;
     }
 
-    private static List<Pod> strays(Map<String, List<Pod>> byNode, List<Site> sites) {
-        Set<String> names = sites.stream().map(Site::node).collect(Collectors.toSet());
+    private static List<Pod> strays(Map<String, List<Pod>> byNode, List<DaemonSetNode> sites) {
+        Set<String> names = sites.stream().map(DaemonSetNode::node).collect(Collectors.toSet());
         return byNode.entrySet().stream()
                 .filter(entry -> !names.contains(entry.getKey()))
                 .flatMap(entry -> entry.getValue().stream())
@@ -170,13 +172,13 @@ public final class DaemonSetController implements Reconciler<ObjectName> {
     private Result act(
             ObjectName key,
             DaemonSet set,
-            List<Site> sites,
+            List<DaemonSetNode> sites,
             List<Pod> strays,
             String hash,
-            Budget budget,
+            RollingUpdateBudget budget,
             Instant now) {
         List<Duration> pauses = new ArrayList<>();
-        DaemonPlan plan = DaemonPlan.upkeep(
+        DaemonSetPlan plan = DaemonSetPlan.upkeep(
                 sites,
                 strays,
                 hash,
@@ -189,15 +191,17 @@ public final class DaemonSetController implements Reconciler<ObjectName> {
                     return pause.isZero();
                 },
                 now);
-        if (plan.isNothing() && Budget.isRolling(set)) {
-            plan = DaemonPlan.update(sites, hash, budget, now);
+        if (plan.isNothing() && RollingUpdateBudget.isRolling(set)) {
+            plan = DaemonSetPlan.update(sites, hash, budget, now);
         }
         List<String> places = plan.create();
         writes.write(
                 key,
                 places.size(),
                 i -> podControl.create(
-                        set, set.getSpec().getTemplate(), pod -> DaemonPods.forNode(set, pod, hash, places.get(i))),
+                        set,
+                        set.getSpec().getTemplate(),
+                        pod -> DaemonSetPodFactory.forNode(set, pod, hash, places.get(i))),
                 plan.delete(),
                 pod -> delete(set, pod));
         return pauses.stream().min(Duration::compareTo).map(Result::after).orElse(Result.done());
@@ -206,10 +210,10 @@ public final class DaemonSetController implements Reconciler<ObjectName> {
     private boolean delete(DaemonSet set, Pod pod) {
         String which =
                 pod.getMetadata().getNamespace() + "/" + pod.getMetadata().getName() + " on node "
-                        + DaemonPods.node(pod).orElse("");
-        if (PodFacts.isFailed(pod)) {
+                        + DaemonSetPodFactory.node(pod).orElse("");
+        if (PodStatusAccessors.isFailed(pod)) {
             events.warning(set, "FailedDaemonPod", "Found failed daemon pod " + which + ", will try to kill it");
-        } else if (PodFacts.isSucceeded(pod)) {
+        } else if (PodStatusAccessors.isSucceeded(pod)) {
             events.normal(set, "SucceededDaemonPod", "Found succeeded daemon pod " + which + ", will try to delete it");
         }
         return podControl.delete(set, pod);
@@ -218,19 +222,19 @@ public final class DaemonSetController implements Reconciler<ObjectName> {
     private void forget(DaemonSet set, List<ControllerRevision> known, String hash, Map<String, List<Pod>> byNode) {
         Set<String> hashes = byNode.values().stream()
                 .flatMap(List::stream)
-                .map(pod -> pod.getMetadata().getLabels().getOrDefault(DaemonPods.HASH, ""))
+                .map(pod -> pod.getMetadata().getLabels().getOrDefault(DaemonSetPodFactory.HASH, ""))
                 .collect(Collectors.toSet());
         hashes.add(hash);
         Set<String> used = known.stream()
                 .filter(revision ->
-                        hashes.contains(revision.getMetadata().getLabels().get(DaemonPods.HASH)))
+                        hashes.contains(revision.getMetadata().getLabels().get(DaemonSetPodFactory.HASH)))
                 .map(revision -> revision.getMetadata().getName())
                 .collect(Collectors.toSet());
         // former templates that still have pods take their place in the history, too
         long stillUsed = known.stream()
                 .filter(revision -> used.contains(revision.getMetadata().getName()))
                 .filter(revision ->
-                        !hash.equals(revision.getMetadata().getLabels().get(DaemonPods.HASH)))
+                        !hash.equals(revision.getMetadata().getLabels().get(DaemonSetPodFactory.HASH)))
                 .count();
         Integer limit = set.getSpec().getRevisionHistoryLimit();
         history.forget(known, used, (limit == null ? HISTORY : limit) - (int) stillUsed);

@@ -27,9 +27,9 @@ import org.nakhoda.client.reconcile.Reconciler;
 import org.nakhoda.client.reconcile.Result;
 import org.nakhoda.client.write.StatusEquality;
 import org.nakhoda.controllers.ControllerContext;
-import org.nakhoda.controllers.pod.Claims;
-import org.nakhoda.controllers.pod.PodFacts;
+import org.nakhoda.controllers.pod.ControllerRefManager;
 import org.nakhoda.controllers.pod.PodOwners;
+import org.nakhoda.controllers.pod.PodStatusAccessors;
 
 /** Brings each Deployment's ReplicaSets a step closer to its template and size. */
 public final class DeploymentController implements Reconciler<ObjectName> {
@@ -94,7 +94,7 @@ public final class DeploymentController implements Reconciler<ObjectName> {
                 .flatMap(set -> PodOwners.controllerName(set, "Deployment").stream())
                 .filter(name -> deployments
                         .get(name)
-                        .filter(d -> !Replicas.isRolling(d))
+                        .filter(d -> !ReplicaArithmetic.isRolling(d))
                         .isPresent());
     }
 
@@ -113,42 +113,43 @@ public final class DeploymentController implements Reconciler<ObjectName> {
                     "This deployment is selecting all pods. A non-empty selector is required.");
             return Result.done();
         }
-        Generations generations = Generations.of(deployment, claim(deployment, selector));
+        DeploymentReplicaSets generations = DeploymentReplicaSets.of(deployment, claim(deployment, selector));
         Instant now = clock.instant();
         if (OwnerReferences.isTerminating(deployment)) {
-            return writeStatus(deployment, Progress.counted(deployment, generations, now));
+            return writeStatus(deployment, DeploymentStatusCalculator.counted(deployment, generations, now));
         }
-        Optional<DeploymentCondition> pausing = Progress.pausing(deployment, now);
+        Optional<DeploymentCondition> pausing = DeploymentStatusCalculator.pausing(deployment, now);
         if (pausing.isPresent()) {
             deployment = withCondition(deployment, pausing.get());
         }
         boolean paused = Boolean.TRUE.equals(deployment.getSpec().getPaused());
-        if (!paused && Rollback.isWanted(deployment)) {
+        if (!paused && AnnotationRollback.isWanted(deployment)) {
             return rollBack(writer.ensureCurrent(deployment, generations));
         }
-        if (paused || Scaling.isDue(deployment, generations.all())) {
+        if (paused || ProportionalScaling.isDue(deployment, generations.all())) {
             return scale(deployment, generations);
         }
-        return Replicas.isRolling(deployment)
+        return ReplicaArithmetic.isRolling(deployment)
                 ? rollingUpdate(deployment, generations)
                 : recreate(deployment, generations);
     }
 
     private List<ReplicaSet> claim(Deployment deployment, LabelSelector selector) {
-        return Claims.plan(
+        return ControllerRefManager.plan(
                         deployment,
                         selector,
                         sets.controlledBy(deployment),
                         sets.orphansIn(deployment.getMetadata().getNamespace()),
                         set -> true)
-                .settle(deployment, client, Claims.stillWanted(deployment, () -> client.resource(deployment)
+                .settle(deployment, client, ControllerRefManager.stillWanted(deployment, () -> client.resource(
+                                deployment)
                         .get()));
     }
 
     /** The change of the template brings about the next run. */
     private Result rollBack(ReplicaSetWriter.Current current) {
         Deployment deployment = current.deployment();
-        Rollback rollback = Rollback.of(deployment, current.generations());
+        AnnotationRollback rollback = AnnotationRollback.of(deployment, current.generations());
         client.resource(rollback.deployment()).update();
         if (rollback.isDone()) {
             events.normal(deployment, rollback.reason(), rollback.message());
@@ -158,30 +159,30 @@ public final class DeploymentController implements Reconciler<ObjectName> {
         return Result.done();
     }
 
-    private Result scale(Deployment deployment, Generations generations) {
+    private Result scale(Deployment deployment, DeploymentReplicaSets generations) {
         if (generations.current().isPresent()) {
             generations = writer.updateCurrent(deployment, generations);
         }
-        for (Resize step : Scaling.plan(deployment, generations)) {
+        for (ReplicaSetResize step : ProportionalScaling.plan(deployment, generations)) {
             writer.resize(deployment, step);
         }
         if (Boolean.TRUE.equals(deployment.getSpec().getPaused())) {
             writer.forgetOldRevisions(deployment, generations);
         }
-        return writeStatus(deployment, Progress.counted(deployment, generations, clock.instant()));
+        return writeStatus(deployment, DeploymentStatusCalculator.counted(deployment, generations, clock.instant()));
     }
 
-    private Result rollingUpdate(Deployment given, Generations found) {
+    private Result rollingUpdate(Deployment given, DeploymentReplicaSets found) {
         ReplicaSetWriter.Current current = writer.ensureCurrent(given, found);
         Deployment deployment = current.deployment();
-        Generations generations = current.generations();
+        DeploymentReplicaSets generations = current.generations();
         ReplicaSet set = generations.current().orElseThrow();
-        int size = RollingUpdate.currentSize(deployment, generations.all(), Replicas.wanted(set));
-        if (size != Replicas.wanted(set)) {
-            ReplicaSet resized = writer.resize(deployment, new Resize(set, size));
+        int size = RollingUpdate.currentSize(deployment, generations.all(), ReplicaArithmetic.wanted(set));
+        if (size != ReplicaArithmetic.wanted(set)) {
+            ReplicaSet resized = writer.resize(deployment, new ReplicaSetResize(set, size));
             return rolloutStatus(deployment, generations.withCurrent(resized));
         }
-        List<Resize> shrinking = RollingUpdate.shrinkOld(deployment, generations);
+        List<ReplicaSetResize> shrinking = RollingUpdate.shrinkOld(deployment, generations);
         if (!shrinking.isEmpty()) {
             shrinking.forEach(step -> writer.resize(deployment, step));
             return rolloutStatus(deployment, generations);
@@ -189,10 +190,10 @@ public final class DeploymentController implements Reconciler<ObjectName> {
         return finished(deployment, generations);
     }
 
-    private Result recreate(Deployment deployment, Generations generations) {
-        List<ReplicaSet> active = Replicas.active(generations.old());
+    private Result recreate(Deployment deployment, DeploymentReplicaSets generations) {
+        List<ReplicaSet> active = ReplicaArithmetic.active(generations.old());
         if (!active.isEmpty()) {
-            active.forEach(set -> writer.resize(deployment, new Resize(set, 0)));
+            active.forEach(set -> writer.resize(deployment, new ReplicaSetResize(set, 0)));
             return rolloutStatus(deployment, generations);
         }
         if (oldPodsAreLeft(generations)) {
@@ -200,52 +201,54 @@ public final class DeploymentController implements Reconciler<ObjectName> {
         }
         ReplicaSetWriter.Current current = writer.ensureCurrent(deployment, generations);
         ReplicaSet set = current.generations().current().orElseThrow();
-        int wanted = Replicas.wanted(current.deployment());
-        if (Replicas.wanted(set) != wanted) {
-            ReplicaSet resized = writer.resize(current.deployment(), new Resize(set, wanted));
+        int wanted = ReplicaArithmetic.wanted(current.deployment());
+        if (ReplicaArithmetic.wanted(set) != wanted) {
+            ReplicaSet resized = writer.resize(current.deployment(), new ReplicaSetResize(set, wanted));
             return rolloutStatus(current.deployment(), current.generations().withCurrent(resized));
         }
         return finished(current.deployment(), current.generations());
     }
 
-    private boolean oldPodsAreLeft(Generations generations) {
-        return Replicas.actual(generations.old()) > 0
+    private boolean oldPodsAreLeft(DeploymentReplicaSets generations) {
+        return ReplicaArithmetic.actual(generations.old()) > 0
                 || generations.old().stream()
                         .flatMap(set -> pods.controlledBy(set).stream())
-                        .anyMatch(pod -> !PodFacts.isFinished(pod));
+                        .anyMatch(pod -> !PodStatusAccessors.isFinished(pod));
     }
 
-    private Result finished(Deployment deployment, Generations generations) {
-        if (Progress.isComplete(deployment, Progress.former(deployment))) {
+    private Result finished(Deployment deployment, DeploymentReplicaSets generations) {
+        if (DeploymentStatusCalculator.isComplete(deployment, DeploymentStatusCalculator.former(deployment))) {
             writer.forgetOldRevisions(deployment, generations);
         }
         return rolloutStatus(deployment, generations);
     }
 
-    private Result rolloutStatus(Deployment deployment, Generations generations) {
-        return writeStatus(deployment, Progress.of(deployment, generations, clock.instant()));
+    private Result rolloutStatus(Deployment deployment, DeploymentReplicaSets generations) {
+        return writeStatus(deployment, DeploymentStatusCalculator.of(deployment, generations, clock.instant()));
     }
 
     private Result writeStatus(Deployment deployment, DeploymentStatus status) {
         // what the cache shows is what the server has: a condition set on the way here is not in it yet
-        DeploymentStatus stored =
-                deployments.get(ObjectName.of(deployment)).map(Progress::former).orElseGet(DeploymentStatus::new);
+        DeploymentStatus stored = deployments
+                .get(ObjectName.of(deployment))
+                .map(DeploymentStatusCalculator::former)
+                .orElseGet(DeploymentStatus::new);
         if (!StatusEquality.areEqual(client, status, stored)) {
             client.resource(new DeploymentBuilder(deployment).withStatus(status).build())
                     .updateStatus();
         }
         Instant now = clock.instant();
-        return Progress.checkAt(deployment, status)
+        return DeploymentStatusCalculator.checkAt(deployment, status)
                 .map(at -> Result.after(at.isAfter(now) ? Duration.between(now, at) : Duration.ofSeconds(1)))
                 .orElse(Result.done());
     }
 
     /** The Deployment as it will be once its status has been written with this condition. */
     static Deployment withCondition(Deployment deployment, DeploymentCondition condition) {
-        DeploymentStatus former = Progress.former(deployment);
+        DeploymentStatus former = DeploymentStatusCalculator.former(deployment);
         return new DeploymentBuilder(deployment)
                 .withStatus(new DeploymentStatusBuilder(former)
-                        .withConditions(Progress.with(former.getConditions(), condition))
+                        .withConditions(DeploymentStatusCalculator.with(former.getConditions(), condition))
                         .build())
                 .build();
     }

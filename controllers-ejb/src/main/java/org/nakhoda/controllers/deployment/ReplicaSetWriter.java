@@ -24,7 +24,7 @@ import org.nakhoda.client.write.MergePatch;
 import org.nakhoda.client.write.UidPreconditionDelete;
 import org.nakhoda.client.write.WriteErrors;
 import org.nakhoda.controllers.pod.PodControl;
-import org.nakhoda.controllers.pod.TemplateHash;
+import org.nakhoda.controllers.pod.PodTemplateHash;
 import tools.jackson.databind.node.ObjectNode;
 
 /** What is written to a Deployment's ReplicaSets. */
@@ -47,37 +47,39 @@ final class ReplicaSetWriter {
      *
      * @param deployment with the conditions and the revision that follow from it
      */
-    record Current(Deployment deployment, Generations generations) {}
+    record Current(Deployment deployment, DeploymentReplicaSets generations) {}
 
     /** Finds or makes the ReplicaSet of the Deployment's template and numbers it as the newest revision. */
-    Current ensureCurrent(Deployment deployment, Generations generations) {
+    Current ensureCurrent(Deployment deployment, DeploymentReplicaSets generations) {
         boolean exists = generations.current().isPresent();
-        Generations complete = exists
+        DeploymentReplicaSets complete = exists
                 ? updateCurrent(deployment, generations)
                 : generations.withCurrent(create(deployment, generations));
         ReplicaSet current = complete.current().orElseThrow();
         Deployment numbered = copyRevision(deployment, current);
         String name = current.getMetadata().getName();
-        if (Progress.deadline(numbered).isPresent()) {
-            boolean known = Progress.CONDITIONS
-                    .find(Progress.former(numbered).getConditions(), Progress.PROGRESSING)
+        if (DeploymentStatusCalculator.deadline(numbered).isPresent()) {
+            boolean known = DeploymentStatusCalculator.CONDITIONS
+                    .find(
+                            DeploymentStatusCalculator.former(numbered).getConditions(),
+                            DeploymentStatusCalculator.PROGRESSING)
                     .isPresent();
             if (!exists) {
                 numbered = DeploymentController.withCondition(
                         numbered,
-                        Progress.condition(
-                                Progress.PROGRESSING,
+                        DeploymentStatusCalculator.condition(
+                                DeploymentStatusCalculator.PROGRESSING,
                                 ConditionAccessor.TRUE,
-                                Progress.NEW_SET_CREATED,
+                                DeploymentStatusCalculator.NEW_SET_CREATED,
                                 "Created new replica set \"" + name + "\"",
                                 clock.instant()));
             } else if (!known) {
                 numbered = DeploymentController.withCondition(
                         numbered,
-                        Progress.condition(
-                                Progress.PROGRESSING,
+                        DeploymentStatusCalculator.condition(
+                                DeploymentStatusCalculator.PROGRESSING,
                                 ConditionAccessor.TRUE,
-                                Progress.NEW_SET_FOUND,
+                                DeploymentStatusCalculator.NEW_SET_FOUND,
                                 "Found new replica set \"" + name + "\"",
                                 clock.instant()));
             }
@@ -86,13 +88,14 @@ final class ReplicaSetWriter {
     }
 
     /** Brings the annotations of an existing current ReplicaSet, and its minReadySeconds, up to date. */
-    Generations updateCurrent(Deployment deployment, Generations generations) {
+    DeploymentReplicaSets updateCurrent(Deployment deployment, DeploymentReplicaSets generations) {
         ReplicaSet current = generations.current().orElseThrow();
-        Map<String, String> before = Revisions.annotations(current);
-        Map<String, String> after = Revisions.forCurrent(deployment, before, Revisions.next(generations.old()));
+        Map<String, String> before = RevisionAnnotations.annotations(current);
+        Map<String, String> after =
+                RevisionAnnotations.forCurrent(deployment, before, RevisionAnnotations.next(generations.old()));
         Integer minReady = deployment.getSpec().getMinReadySeconds();
-        boolean sameMinReady =
-                Replicas.orZero(minReady) == Replicas.orZero(current.getSpec().getMinReadySeconds());
+        boolean sameMinReady = ReplicaArithmetic.orZero(minReady)
+                == ReplicaArithmetic.orZero(current.getSpec().getMinReadySeconds());
         if (after.equals(before) && sameMinReady) {
             return generations;
         }
@@ -110,31 +113,31 @@ final class ReplicaSetWriter {
 
     /** By way of the status: a generation counts what people ask for. */
     private Deployment copyRevision(Deployment deployment, ReplicaSet current) {
-        String revision = Revisions.annotations(current).get(Revisions.REVISION);
-        if (Objects.equals(Revisions.annotations(deployment).get(Revisions.REVISION), revision)) {
+        String revision = RevisionAnnotations.annotations(current).get(RevisionAnnotations.REVISION);
+        if (Objects.equals(RevisionAnnotations.annotations(deployment).get(RevisionAnnotations.REVISION), revision)) {
             return deployment;
         }
         Deployment patched = MergePatch.of(deployment)
                 .ifUnchanged()
-                .metadata(metadata -> metadata.putObject("annotations").put(Revisions.REVISION, revision))
+                .metadata(metadata -> metadata.putObject("annotations").put(RevisionAnnotations.REVISION, revision))
                 .send(client, "status");
         return new DeploymentBuilder(patched).withStatus(deployment.getStatus()).build();
     }
 
-    private ReplicaSet create(Deployment deployment, Generations generations) {
-        Integer collisions = Progress.former(deployment).getCollisionCount();
+    private ReplicaSet create(Deployment deployment, DeploymentReplicaSets generations) {
+        Integer collisions = DeploymentStatusCalculator.former(deployment).getCollisionCount();
         PodTemplateSpec template = deployment.getSpec().getTemplate();
         Object tree = client.getKubernetesSerialization().convertValue(template, Map.class);
-        String hash = TemplateHash.of(tree, Replicas.orZero(collisions));
+        String hash = PodTemplateHash.of(tree, ReplicaArithmetic.orZero(collisions));
         ReplicaSet wanted = replicaSet(deployment, template, hash, generations);
         try {
             ReplicaSet created = client.resource(wanted).create();
-            if (Replicas.wanted(created) > 0) {
+            if (ReplicaArithmetic.wanted(created) > 0) {
                 events.normal(
                         deployment,
                         EVENT,
                         "Scaled up replica set %s from 0 to %d"
-                                .formatted(created.getMetadata().getName(), Replicas.wanted(created)));
+                                .formatted(created.getMetadata().getName(), ReplicaArithmetic.wanted(created)));
             }
             return created;
         } catch (KubernetesClientException e) {
@@ -149,21 +152,22 @@ final class ReplicaSetWriter {
     }
 
     private static ReplicaSet replicaSet(
-            Deployment deployment, PodTemplateSpec template, String hash, Generations generations) {
+            Deployment deployment, PodTemplateSpec template, String hash, DeploymentReplicaSets generations) {
         Map<String, String> labels = new TreeMap<>(
                 template.getMetadata() == null || template.getMetadata().getLabels() == null
                         ? Map.of()
                         : template.getMetadata().getLabels());
-        labels.put(TemplateHash.LABEL, hash);
+        labels.put(PodTemplateHash.LABEL, hash);
         LabelSelector selector = new LabelSelectorBuilder(deployment.getSpec().getSelector())
-                .addToMatchLabels(TemplateHash.LABEL, hash)
+                .addToMatchLabels(PodTemplateHash.LABEL, hash)
                 .build();
         return new ReplicaSetBuilder()
                 .withNewMetadata()
                 .withNamespace(deployment.getMetadata().getNamespace())
                 .withName(name(deployment.getMetadata().getName(), hash))
                 .withLabels(labels)
-                .withAnnotations(Revisions.forCurrent(deployment, Map.of(), Revisions.next(generations.old())))
+                .withAnnotations(RevisionAnnotations.forCurrent(
+                        deployment, Map.of(), RevisionAnnotations.next(generations.old())))
                 .withOwnerReferences(OwnerReferences.controllerReference(deployment))
                 .endMetadata()
                 .withNewSpec()
@@ -190,12 +194,15 @@ final class ReplicaSetWriter {
         ReplicaSet present = client.resource(wanted).get();
         if (present != null
                 && OwnerReferences.isControlledBy(present, deployment)
-                && Generations.of(deployment, List.of(present)).current().isPresent()) {
+                && DeploymentReplicaSets.of(deployment, List.of(present))
+                        .current()
+                        .isPresent()) {
             return present;
         }
-        int collisions = Replicas.orZero(Progress.former(deployment).getCollisionCount());
+        int collisions = ReplicaArithmetic.orZero(
+                DeploymentStatusCalculator.former(deployment).getCollisionCount());
         client.resource(new DeploymentBuilder(deployment)
-                        .withStatus(new DeploymentStatusBuilder(Progress.former(deployment))
+                        .withStatus(new DeploymentStatusBuilder(DeploymentStatusCalculator.former(deployment))
                                 .withCollisionCount(collisions + 1)
                                 .build())
                         .build())
@@ -206,32 +213,32 @@ final class ReplicaSetWriter {
     private void refused(Deployment deployment, ReplicaSet wanted, KubernetesClientException cause) {
         String message = "Failed to create new replica set \"%s\": %s"
                 .formatted(wanted.getMetadata().getName(), PodControl.reason(cause));
-        events.warning(deployment, Progress.SET_CREATE_ERROR, message);
-        if (Progress.deadline(deployment).isPresent()) {
+        events.warning(deployment, DeploymentStatusCalculator.SET_CREATE_ERROR, message);
+        if (DeploymentStatusCalculator.deadline(deployment).isPresent()) {
             Deployment failed = DeploymentController.withCondition(
                     deployment,
-                    Progress.condition(
-                            Progress.PROGRESSING,
+                    DeploymentStatusCalculator.condition(
+                            DeploymentStatusCalculator.PROGRESSING,
                             ConditionAccessor.FALSE,
-                            Progress.SET_CREATE_ERROR,
+                            DeploymentStatusCalculator.SET_CREATE_ERROR,
                             message,
                             clock.instant()));
-            if (!failed.getStatus().equals(Progress.former(deployment))) {
+            if (!failed.getStatus().equals(DeploymentStatusCalculator.former(deployment))) {
                 client.resource(failed).updateStatus();
             }
         }
     }
 
     /** Sets a ReplicaSet's size and notes for which size of the Deployment that was. */
-    ReplicaSet resize(Deployment deployment, Resize step) {
+    ReplicaSet resize(Deployment deployment, ReplicaSetResize step) {
         ReplicaSet set = step.set();
-        int before = Replicas.wanted(set);
-        String desired = Integer.toString(Replicas.wanted(deployment));
-        String most = Integer.toString(Replicas.wanted(deployment) + Replicas.maxSurge(deployment));
-        Map<String, String> annotations = Revisions.annotations(set);
+        int before = ReplicaArithmetic.wanted(set);
+        String desired = Integer.toString(ReplicaArithmetic.wanted(deployment));
+        String most = Integer.toString(ReplicaArithmetic.wanted(deployment) + ReplicaArithmetic.maxSurge(deployment));
+        Map<String, String> annotations = RevisionAnnotations.annotations(set);
         if (before == step.size()
-                && desired.equals(annotations.get(Revisions.DESIRED))
-                && most.equals(annotations.get(Revisions.MOST))) {
+                && desired.equals(annotations.get(RevisionAnnotations.DESIRED))
+                && most.equals(annotations.get(RevisionAnnotations.MOST))) {
             return set;
         }
         ReplicaSet resized = MergePatch.of(set)
@@ -254,11 +261,13 @@ final class ReplicaSetWriter {
     }
 
     private static void annotate(ObjectNode metadata, String desired, String most) {
-        metadata.putObject("annotations").put(Revisions.DESIRED, desired).put(Revisions.MOST, most);
+        metadata.putObject("annotations")
+                .put(RevisionAnnotations.DESIRED, desired)
+                .put(RevisionAnnotations.MOST, most);
     }
 
-    void forgetOldRevisions(Deployment deployment, Generations generations) {
-        Revisions.forgotten(deployment, generations.old())
+    void forgetOldRevisions(Deployment deployment, DeploymentReplicaSets generations) {
+        RevisionAnnotations.forgotten(deployment, generations.old())
                 .forEach(set -> UidPreconditionDelete.plain().of(set, client));
     }
 }

@@ -14,35 +14,35 @@ final class RollingUpdate {
 
     /** The size that the current set is to have now, whether it exists already or not. */
     static int currentSize(Deployment deployment, List<ReplicaSet> all, int currentSize) {
-        int wanted = Replicas.wanted(deployment);
-        if (!Replicas.isRolling(deployment) || currentSize >= wanted) {
+        int wanted = ReplicaArithmetic.wanted(deployment);
+        if (!ReplicaArithmetic.isRolling(deployment) || currentSize >= wanted) {
             return wanted;
         }
-        int room = wanted + Replicas.maxSurge(deployment) - Replicas.wanted(all);
+        int room = wanted + ReplicaArithmetic.maxSurge(deployment) - ReplicaArithmetic.wanted(all);
         return room <= 0 ? currentSize : currentSize + Math.min(room, wanted - currentSize);
     }
 
     /** How far the old sets may shrink now: unhealthy pods first, then as many as availability allows. */
-    static List<Resize> shrinkOld(Deployment deployment, Generations generations) {
+    static List<ReplicaSetResize> shrinkOld(Deployment deployment, DeploymentReplicaSets generations) {
         ReplicaSet current = generations.current().orElseThrow();
         List<ReplicaSet> old = generations.old();
-        if (Replicas.wanted(old) == 0) {
+        if (ReplicaArithmetic.wanted(old) == 0) {
             return List.of();
         }
         List<ReplicaSet> all = generations.all();
-        int leastAvailable = Replicas.wanted(deployment) - Replicas.maxUnavailable(deployment);
-        int currentUnavailable = Replicas.wanted(current) - Replicas.available(current);
-        int most = Replicas.wanted(all) - leastAvailable - currentUnavailable;
+        int leastAvailable = ReplicaArithmetic.wanted(deployment) - ReplicaArithmetic.maxUnavailable(deployment);
+        int currentUnavailable = ReplicaArithmetic.wanted(current) - ReplicaArithmetic.available(current);
+        int most = ReplicaArithmetic.wanted(all) - leastAvailable - currentUnavailable;
         if (most <= 0) {
             return List.of();
         }
-        int[] sizes = old.stream().mapToInt(Replicas::wanted).toArray();
+        int[] sizes = old.stream().mapToInt(ReplicaArithmetic::wanted).toArray();
         removeUnhealthy(old, sizes, most);
-        removeAvailable(sizes, Replicas.available(all) - leastAvailable);
-        List<Resize> plan = new ArrayList<>();
+        removeAvailable(sizes, ReplicaArithmetic.available(all) - leastAvailable);
+        List<ReplicaSetResize> plan = new ArrayList<>();
         for (int i = 0; i < sizes.length; i++) {
-            if (sizes[i] != Replicas.wanted(old.get(i))) {
-                plan.add(new Resize(old.get(i), sizes[i]));
+            if (sizes[i] != ReplicaArithmetic.wanted(old.get(i))) {
+                plan.add(new ReplicaSetResize(old.get(i), sizes[i]));
             }
         }
         return plan;
@@ -52,7 +52,7 @@ final class RollingUpdate {
     private static void removeUnhealthy(List<ReplicaSet> old, int[] sizes, int most) {
         int left = most;
         for (int i = 0; i < sizes.length && left > 0; i++) {
-            int unhealthy = sizes[i] - Replicas.available(old.get(i));
+            int unhealthy = sizes[i] - ReplicaArithmetic.available(old.get(i));
             int fewer = Math.max(0, Math.min(left, Math.min(unhealthy, sizes[i])));
             sizes[i] -= fewer;
             left -= fewer;

@@ -28,8 +28,8 @@ import org.nakhoda.client.reconcile.Reconciler;
 import org.nakhoda.client.reconcile.Result;
 import org.nakhoda.client.write.StatusEquality;
 import org.nakhoda.controllers.ControllerContext;
-import org.nakhoda.controllers.scale.GoText;
-import org.nakhoda.controllers.scale.Scales;
+import org.nakhoda.controllers.scale.GoSelectorFormat;
+import org.nakhoda.controllers.scale.ScaleClient;
 
 /** Tells in each PodDisruptionBudget how many of its pods may be evicted now. */
 public final class DisruptionController implements Reconciler<ObjectName> {
@@ -37,7 +37,7 @@ public final class DisruptionController implements Reconciler<ObjectName> {
 
     private final Lister<PodDisruptionBudget> budgets;
     private final Lister<Pod> pods;
-    private final WantedPods wanted;
+    private final ExpectedPodCount wanted;
     private final KubernetesClient client;
     private final EventRecorder events;
     private final InstantSource clock;
@@ -48,7 +48,7 @@ public final class DisruptionController implements Reconciler<ObjectName> {
     DisruptionController(
             Lister<PodDisruptionBudget> budgets,
             Lister<Pod> pods,
-            WantedPods wanted,
+            ExpectedPodCount wanted,
             KubernetesClient client,
             EventRecorder events,
             InstantSource clock) {
@@ -64,8 +64,10 @@ public final class DisruptionController implements Reconciler<ObjectName> {
         var budgets = context.informers().of(PodDisruptionBudget.class);
         var pods = context.informers().of(Pod.class);
         KubernetesClient client = context.clientFor(ACCOUNT);
-        WantedPods wanted = new WantedPods(
-                context.informers().of(Deployment.class), context.informers().of(ReplicaSet.class), new Scales(client));
+        ExpectedPodCount wanted = new ExpectedPodCount(
+                context.informers().of(Deployment.class),
+                context.informers().of(ReplicaSet.class),
+                new ScaleClient(client));
         EventRecorder events = context.events(client, "controllermanager");
         return context.runner(
                         "disruption", new DisruptionController(budgets, pods, wanted, client, events, context.clock()))
@@ -109,16 +111,16 @@ public final class DisruptionController implements Reconciler<ObjectName> {
         Instant now = clock.instant();
         PodDisruptionBudgetStatus status;
         try {
-            status = Allowance.of(budget, selected, expected(budget, selected), now);
-            Allowance.stayed(budget, selected, now)
+            status = DisruptionBudgetStatus.of(budget, selected, expected(budget, selected), now);
+            DisruptionBudgetStatus.stayed(budget, selected, now)
                     .forEach(pod -> events.warning(
                             pod, "NotDeleted", "Pod was expected by PDB " + key + " to be deleted but it wasn't"));
-        } catch (WantedPods.Unknown e) {
+        } catch (ExpectedPodCount.Unknown e) {
             events.warning(
                     budget,
                     "CalculateExpectedPodCountFailed",
                     "Failed to calculate the number of expected pods: " + e.getMessage());
-            status = Allowance.unknown(budget, e.getMessage(), now);
+            status = DisruptionBudgetStatus.unknown(budget, e.getMessage(), now);
         }
         if (!StatusEquality.areEqual(client, status, budget.getStatus())) {
             client.resource(new PodDisruptionBudgetBuilder(budget)
@@ -126,7 +128,9 @@ public final class DisruptionController implements Reconciler<ObjectName> {
                             .build())
                     .updateStatus();
         }
-        return Allowance.untilRecount(status, now).map(Result::after).orElse(Result.done());
+        return DisruptionBudgetStatus.untilRecount(status, now)
+                .map(Result::after)
+                .orElse(Result.done());
     }
 
     /** Nobody can evict a pod that has two budgets, and its owner should know before somebody has to. */
@@ -155,8 +159,8 @@ public final class DisruptionController implements Reconciler<ObjectName> {
         contested.put(key, uids);
     }
 
-    private int expected(PodDisruptionBudget budget, List<Pod> selected) throws WantedPods.Unknown {
-        if (!Allowance.isShare(budget)) {
+    private int expected(PodDisruptionBudget budget, List<Pod> selected) throws ExpectedPodCount.Unknown {
+        if (!DisruptionBudgetStatus.isShare(budget)) {
             return selected.size();
         }
         int sum = wanted.of(selected);
@@ -165,7 +169,7 @@ public final class DisruptionController implements Reconciler<ObjectName> {
                     budget,
                     "UnmanagedPods",
                     "Pods selected by this PodDisruptionBudget (selector: "
-                            + GoText.of(budget.getSpec().getSelector())
+                            + GoSelectorFormat.of(budget.getSpec().getSelector())
                             + ") were found to be unmanaged. As a result, the status of the PDB cannot be calculated"
                             + " correctly, which may result in undefined behavior. To account for these pods please set"
                             + " \".spec.minAvailable\" field of the PDB to an integer value.");

@@ -26,11 +26,11 @@ import org.nakhoda.client.component.ComponentLifecycle;
 import org.nakhoda.client.component.ControlPlaneComponent;
 import org.nakhoda.client.connect.ClientConfiguration;
 import org.nakhoda.client.reconcile.ReconcileObserver;
-import org.nakhoda.controllers.ClusterFacts;
-import org.nakhoda.controllers.ClusterFacts.Balancers;
-import org.nakhoda.controllers.ClusterFacts.NodeCidrs;
 import org.nakhoda.controllers.ControllerManager;
-import org.nakhoda.controllers.certificates.ClusterAuthority;
+import org.nakhoda.controllers.ControllerManagerConfig;
+import org.nakhoda.controllers.ControllerManagerConfig.Balancers;
+import org.nakhoda.controllers.ControllerManagerConfig.NodeCidrs;
+import org.nakhoda.controllers.certificates.ClusterCa;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -83,7 +83,7 @@ public class ControllerManagerBean {
     private static ComponentLifecycle.Work work(ComponentLifecycle.Place place) {
         Optional<Settings> settings = place.settings();
         Optional<Settings> ofMaster = settings.filter(it -> place.connection().isEmpty());
-        ClusterFacts facts = new ClusterFacts(
+        ControllerManagerConfig facts = new ControllerManagerConfig(
                 settings.map(it -> new NodeCidrs(it.clusterCidrs(), it.nodeCidrMask(), it.nodeCidrMaskIpv6())),
                 ofMaster.map(it -> read(it.dataDir().resolve("pki").resolve("ca.crt")))
                         .or(() -> place.connection().flatMap(ClientConfiguration::certificateAuthority)),
@@ -114,10 +114,10 @@ public class ControllerManagerBean {
     }
 
     /** The API server's process, and no other, may sign with the cluster's authority. */
-    private static Optional<ClusterAuthority> signer(Settings settings) {
+    private static Optional<ClusterCa> signer(Settings settings) {
         Path pki = settings.dataDir().resolve("pki");
         try {
-            return Optional.of(ClusterAuthority.load(pki.resolve("ca.crt"), pki.resolve("ca.key")));
+            return Optional.of(ClusterCa.load(pki.resolve("ca.crt"), pki.resolve("ca.key")));
         } catch (IOException | GeneralSecurityException e) {
             LOG.warn(
                     "no requests for certificates will be signed, for the authority in {} is of no use: {}",

@@ -27,7 +27,7 @@ import org.nakhoda.client.reconcile.KeySource;
 import org.nakhoda.client.reconcile.Reconciler;
 import org.nakhoda.client.reconcile.Result;
 import org.nakhoda.controllers.ControllerContext;
-import org.nakhoda.controllers.pod.PodFacts;
+import org.nakhoda.controllers.pod.PodStatusAccessors;
 
 /** Keeps the EndpointSlices of each Service with a selector: which pods, at which ports, ready or not. */
 public final class EndpointSliceController implements Reconciler<ObjectName> {
@@ -37,10 +37,10 @@ public final class EndpointSliceController implements Reconciler<ObjectName> {
     private final Lister<Service> services;
     private final Lister<Pod> pods;
     private final Lister<Node> nodes;
-    private final SliceWriter writer;
+    private final EndpointSliceWriter writer;
 
     private EndpointSliceController(
-            Lister<Service> services, Lister<Pod> pods, Lister<Node> nodes, SliceWriter writer) {
+            Lister<Service> services, Lister<Pod> pods, Lister<Node> nodes, EndpointSliceWriter writer) {
         this.services = services;
         this.pods = pods;
         this.nodes = nodes;
@@ -52,8 +52,8 @@ public final class EndpointSliceController implements Reconciler<ObjectName> {
         Informer<Pod> pods = context.informers().of(Pod.class);
         Informer<EndpointSlice> slices = context.informers().of(EndpointSlice.class);
         Informer<Node> nodes = context.informers().of(Node.class);
-        SliceWriter writer =
-                new SliceWriter(slices, context.clientFor("endpointslice-controller"), MANAGER, context.clock());
+        EndpointSliceWriter writer = new EndpointSliceWriter(
+                slices, context.clientFor("endpointslice-controller"), MANAGER, context.clock());
         EndpointSliceController controller = new EndpointSliceController(services, pods, nodes, writer);
         return context.runner("endpointslice", controller)
                 .fedBy(KeySource.of(services))
@@ -84,7 +84,7 @@ public final class EndpointSliceController implements Reconciler<ObjectName> {
             surplus.removeAll(ofFamily);
             writer.carryOut(
                     key,
-                    SlicePlan.of(
+                    EndpointSlicePlan.of(
                             ofFamily,
                             endpoints(service, selected, family.equals("IPv6")),
                             labels(service),
@@ -120,8 +120,8 @@ public final class EndpointSliceController implements Reconciler<ObjectName> {
         if (ServicePods.isHeadless(service)) {
             labels.put(HEADLESS, "");
         }
-        labels.put(SliceWriter.SERVICE_NAME, service.getMetadata().getName());
-        labels.put(SliceWriter.MANAGED_BY, MANAGER);
+        labels.put(EndpointSliceWriter.SERVICE_NAME, service.getMetadata().getName());
+        labels.put(EndpointSliceWriter.MANAGED_BY, MANAGER);
         return labels;
     }
 
@@ -136,7 +136,7 @@ public final class EndpointSliceController implements Reconciler<ObjectName> {
     }
 
     private static List<EndpointPort> ports(Service service, Pod pod) {
-        return SlicePlan.sorted(service.getSpec().getPorts().stream()
+        return EndpointSlicePlan.sorted(service.getSpec().getPorts().stream()
                 .flatMap(port -> ServicePods.targetPort(pod, port).stream().mapToObj(number -> port(port, number)))
                 .toList());
     }
@@ -152,8 +152,8 @@ public final class EndpointSliceController implements Reconciler<ObjectName> {
 
     private Endpoint endpoint(Service service, Pod pod, String address) {
         boolean terminating = OwnerReferences.isTerminating(pod);
-        boolean serving = ServicePods.publishesNotReady(service) || PodFacts.isReady(pod);
-        boolean ready = ServicePods.publishesNotReady(service) || PodFacts.isReady(pod) && !terminating;
+        boolean serving = ServicePods.publishesNotReady(service) || PodStatusAccessors.isReady(pod);
+        boolean ready = ServicePods.publishesNotReady(service) || PodStatusAccessors.isReady(pod) && !terminating;
         return new EndpointBuilder()
                 .withAddresses(address)
                 .withNewConditions()

@@ -30,7 +30,7 @@ import org.nakhoda.client.reconcile.Result;
 import org.nakhoda.client.write.UidPreconditionDelete;
 import org.nakhoda.client.write.WriteErrors;
 import org.nakhoda.controllers.ControllerContext;
-import org.nakhoda.controllers.pod.PodFacts;
+import org.nakhoda.controllers.pod.PodStatusAccessors;
 
 /**
  * Keeps the Endpoints of each Service with a selector, the older form of {@link EndpointSliceController}'s slices: one
@@ -140,7 +140,7 @@ public final class EndpointsController implements Reconciler<ObjectName> {
         List<Pod> byReadiness = selected.stream()
                 .filter(pod -> !OwnerReferences.isTerminating(pod))
                 .filter(pod -> ServicePods.address(pod, false).isPresent())
-                .sorted(Comparator.<Pod, Boolean>comparing(pod -> !PodFacts.isReady(pod))
+                .sorted(Comparator.<Pod, Boolean>comparing(pod -> !PodStatusAccessors.isReady(pod))
                         .thenComparing(pod -> pod.getMetadata().getName()))
                 .toList();
         for (Pod pod : byReadiness) {
@@ -153,7 +153,7 @@ public final class EndpointsController implements Reconciler<ObjectName> {
             room--;
             EndpointSubset subset = groups.computeIfAbsent(
                     ports, key -> new EndpointSubsetBuilder().withPorts(key).build());
-            boolean ready = ServicePods.publishesNotReady(service) || PodFacts.isReady(pod);
+            boolean ready = ServicePods.publishesNotReady(service) || PodStatusAccessors.isReady(pod);
             List<EndpointAddress> addresses =
                     new ArrayList<>(ready ? subset.getAddresses() : subset.getNotReadyAddresses());
             addresses.add(address(service, pod));

@@ -16,7 +16,7 @@ import org.nakhoda.api.selector.LabelSelector;
 import org.nakhoda.api.validation.AddressValidation;
 import org.nakhoda.client.informer.Lister;
 import org.nakhoda.client.queue.ObjectName;
-import org.nakhoda.controllers.pod.PodFacts;
+import org.nakhoda.controllers.pod.PodStatusAccessors;
 
 /** Which pods a Service selects and at which of their ports it reaches them. */
 final class ServicePods {
@@ -42,7 +42,7 @@ final class ServicePods {
         LabelSelector selector = LabelSelector.ofLabels(service.getSpec().getSelector());
         return pods.inNamespace(service.getMetadata().getNamespace()).stream()
                 .filter(pod -> selector.matches(labels(pod)))
-                .filter(pod -> !PodFacts.isFinished(pod))
+                .filter(pod -> !PodStatusAccessors.isFinished(pod))
                 .toList();
     }
 

@@ -8,7 +8,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalInt;
-import org.nakhoda.controllers.pod.PodFacts;
+import org.nakhoda.controllers.pod.PodStatusAccessors;
 
 /**
  * How often each index of a Job has failed, where each has a limit of its own. Every pod says how many failed before it, so
@@ -39,16 +39,16 @@ record IndexFailures(Job job, IndexSet hopeless, Map<Integer, Pod> held) {
             return new IndexFailures(job, known, Map.of());
         }
         List<Pod> failed = tracked.stream()
-                .filter(pod -> JobFacts.hasFailed(job, pod))
-                .filter(pod -> JobFacts.validIndex(job, pod).isPresent())
+                .filter(pod -> JobAccessors.hasFailed(job, pod))
+                .filter(pod -> JobAccessors.validIndex(job, pod).isPresent())
                 .toList();
         IndexSet hopeless = known.with(failed.stream()
                 .filter(pod -> isLast(job, pod))
                 .mapToInt(pod -> index(job, pod))
                 .toArray());
         IndexSet settled = hopeless.with(pods.stream()
-                .filter(PodFacts::isActive)
-                .flatMapToInt(pod -> JobFacts.validIndex(job, pod).stream())
+                .filter(PodStatusAccessors::isActive)
+                .flatMapToInt(pod -> JobAccessors.validIndex(job, pod).stream())
                 .toArray());
         Map<Integer, Pod> held = new HashMap<>();
         for (Pod pod : failed) {
@@ -62,17 +62,17 @@ record IndexFailures(Job job, IndexSet hopeless, Map<Integer, Pod> held) {
 
     /** Whether there is no further attempt after a failed pod. */
     private static boolean isLast(Job job, Pod pod) {
-        return PodFailures.failsIndex(job, pod)
-                || !PodFailures.isIgnored(job, pod)
+        return PodFailurePolicyMatcher.failsIndex(job, pod)
+                || !PodFailurePolicyMatcher.isIgnored(job, pod)
                         && number(pod, COUNT) >= job.getSpec().getBackoffLimitPerIndex();
     }
 
     private static int index(Job job, Pod pod) {
-        return JobFacts.validIndex(job, pod).getAsInt();
+        return JobAccessors.validIndex(job, pod).getAsInt();
     }
 
     private static Pod later(Pod one, Pod other) {
-        return before(one) <= before(other) && !PodEnd.of(other).isBefore(PodEnd.of(one)) ? other : one;
+        return before(one) <= before(other) && !PodFinishTime.of(other).isBefore(PodFinishTime.of(one)) ? other : one;
     }
 
     /** All failures of the pod's index before it. */
@@ -88,7 +88,7 @@ record IndexFailures(Job job, IndexSet hopeless, Map<Integer, Pod> held) {
 
     /** Whether a failed pod must stay as it is, because nobody else knows how often its index has failed. */
     boolean needs(Pod pod) {
-        OptionalInt index = JobFacts.index(pod);
+        OptionalInt index = JobAccessors.index(pod);
         return index.isPresent() && held.get(index.getAsInt()) == pod;
     }
 
@@ -98,7 +98,7 @@ record IndexFailures(Job job, IndexSet hopeless, Map<Integer, Pod> held) {
         if (last == null) {
             return Map.of(COUNT, "0");
         }
-        boolean forgiven = PodFailures.isIgnored(job, last);
+        boolean forgiven = PodFailurePolicyMatcher.isIgnored(job, last);
         int counted = number(last, COUNT) + (forgiven ? 0 : 1);
         int ignored = number(last, IGNORED) + (forgiven ? 1 : 0);
         return ignored == 0
@@ -109,6 +109,8 @@ record IndexFailures(Job job, IndexSet hopeless, Map<Integer, Pod> held) {
     /** How long an index has to wait for its next attempt. */
     Duration pause(int index, Instant now) {
         Pod last = held.get(index);
-        return last == null ? Duration.ZERO : Setbacks.untilNext(before(last) + 1, PodEnd.of(last), now);
+        return last == null
+                ? Duration.ZERO
+                : JobFailureBackoff.untilNext(before(last) + 1, PodFinishTime.of(last), now);
     }
 }

@@ -33,11 +33,11 @@ import org.nakhoda.client.reconcile.Reconciler;
 import org.nakhoda.client.reconcile.Result;
 import org.nakhoda.client.write.StatusEquality;
 import org.nakhoda.controllers.ControllerContext;
-import org.nakhoda.controllers.pod.Claims;
+import org.nakhoda.controllers.pod.ControllerRefManager;
 import org.nakhoda.controllers.pod.PodControl;
-import org.nakhoda.controllers.pod.PodFacts;
 import org.nakhoda.controllers.pod.PodOwners;
-import org.nakhoda.controllers.pod.PodWrites;
+import org.nakhoda.controllers.pod.PodStatusAccessors;
+import org.nakhoda.controllers.pod.TrackedPodControl;
 
 /** Runs each Job's pods until enough have ended well or too many have not. */
 public final class JobController implements Reconciler<ObjectName> {
@@ -46,7 +46,8 @@ public final class JobController implements Reconciler<ObjectName> {
     /** How many pods of a Job run or will run, how many of these are ready, and how many are asked to go. */
     private record Census(int active, int ready, int terminating) {
         static Census of(List<Pod> active, int terminating) {
-            int ready = (int) active.stream().filter(PodFacts::isReady).count();
+            int ready =
+                    (int) active.stream().filter(PodStatusAccessors::isReady).count();
             return new Census(active.size(), ready, terminating);
         }
     }
@@ -56,10 +57,10 @@ public final class JobController implements Reconciler<ObjectName> {
     private final KubernetesClient client;
     private final PodControl podControl;
     private final EventRecorder events;
-    private final PodWrites writes;
+    private final TrackedPodControl writes;
     private final Set<String> released;
-    private final Setbacks setbacks = new Setbacks();
-    private final OwnStatuses statuses = new OwnStatuses();
+    private final JobFailureBackoff setbacks = new JobFailureBackoff();
+    private final StatusExpectations statuses = new StatusExpectations();
     private final InstantSource clock;
 
     /** @param released uids of pods whose finalizer has been removed though the cache may not show it yet */
@@ -68,7 +69,7 @@ public final class JobController implements Reconciler<ObjectName> {
             Lister<Pod> pods,
             KubernetesClient client,
             EventRecorder events,
-            PodWrites writes,
+            TrackedPodControl writes,
             Set<String> released,
             InstantSource clock) {
         this.jobs = jobs;
@@ -84,7 +85,7 @@ public final class JobController implements Reconciler<ObjectName> {
     public static ControllerRunner<ObjectName> runner(ControllerContext context) {
         Informer<Job> jobs = context.informers().of(Job.class);
         Informer<Pod> pods = context.informers().of(Pod.class);
-        PodWrites writes = new PodWrites(pods, "Job", context.clock());
+        TrackedPodControl writes = new TrackedPodControl(pods, "Job", context.clock());
         Set<String> released = ConcurrentHashMap.newKeySet();
         pods.onChange(change -> observe(change, released));
         KubernetesClient client = context.clientFor(ACCOUNT);
@@ -97,7 +98,7 @@ public final class JobController implements Reconciler<ObjectName> {
     }
 
     private static void observe(InformerEvent<Pod> change, Set<String> released) {
-        if (change.isDeletion() || !JobFacts.isTracked(change.latest())) {
+        if (change.isDeletion() || !JobAccessors.isTracked(change.latest())) {
             released.remove(change.latest().getMetadata().getUid());
         }
     }
@@ -112,10 +113,10 @@ public final class JobController implements Reconciler<ObjectName> {
             return Result.done();
         }
         Job job = found.get();
-        if (!JobFacts.isOurs(job)) {
+        if (!JobAccessors.isOurs(job)) {
             return Result.done();
         }
-        if (JobFacts.isFinished(job)) {
+        if (JobAccessors.isFinished(job)) {
             setbacks.forget(key);
             release(pods.controlledBy(job));
             return Result.done();
@@ -126,28 +127,31 @@ public final class JobController implements Reconciler<ObjectName> {
 
     /** The Job's pods. One that it adopts is counted like those that it has made. */
     private List<Pod> claim(Job job) {
-        Claims<Pod> claims = Claims.plan(
+        ControllerRefManager<Pod> claims = ControllerRefManager.plan(
                 job,
                 Selectors.of(job.getSpec().getSelector()),
                 pods.controlledBy(job),
                 pods.orphansIn(job.getMetadata().getNamespace()),
                 pod -> true);
         boolean mayAdopt = !claims.adopt().isEmpty()
-                && Claims.stillWanted(job, () -> client.resource(job).get()).getAsBoolean();
+                && ControllerRefManager.stillWanted(
+                                job, () -> client.resource(job).get())
+                        .getAsBoolean();
         List<Pod> tracked = mayAdopt
                 ? claims.adopt().stream()
-                        .flatMap(pod -> JobPods.track(pod, client).stream())
+                        .flatMap(pod -> JobPodFactory.track(pod, client).stream())
                         .toList()
                 : List.of();
-        return new Claims<>(claims.owned(), tracked, claims.release()).settle(job, client, () -> mayAdopt);
+        return new ControllerRefManager<>(claims.owned(), tracked, claims.release())
+                .settle(job, client, () -> mayAdopt);
     }
 
     /** The Job with its start time, from which its deadline counts. */
     private Job started(Job job) {
-        return JobFacts.isSuspended(job) || JobFacts.status(job).getStartTime() != null
+        return JobAccessors.isSuspended(job) || JobAccessors.status(job).getStartTime() != null
                 ? job
                 : new JobBuilder(job)
-                        .withStatus(new JobStatusBuilder(JobFacts.status(job))
+                        .withStatus(new JobStatusBuilder(JobAccessors.status(job))
                                 .withStartTime(Timestamps.time(clock.instant()))
                                 .build())
                         .build();
@@ -155,8 +159,9 @@ public final class JobController implements Reconciler<ObjectName> {
 
     /** The Job with its suspension, or the end of it, told. The time that it was suspended for is not part of its deadline. */
     private Job suspended(Job job) {
-        boolean suspended = JobFacts.isSuspended(job);
-        if (suspended == JobFacts.CONDITIONS.is(JobFacts.conditions(job), "Suspended", ConditionAccessor.TRUE)) {
+        boolean suspended = JobAccessors.isSuspended(job);
+        if (suspended
+                == JobAccessors.CONDITIONS.is(JobAccessors.conditions(job), "Suspended", ConditionAccessor.TRUE)) {
             return job;
         }
         Instant now = clock.instant();
@@ -165,30 +170,33 @@ public final class JobController implements Reconciler<ObjectName> {
                 : condition("Suspended", ConditionAccessor.FALSE, "JobResumed", "Job resumed", now);
         events.normal(job, suspended ? "Suspended" : "Resumed", news.getMessage());
         return new JobBuilder(job)
-                .withStatus(new JobStatusBuilder(JobFacts.status(job))
+                .withStatus(new JobStatusBuilder(JobAccessors.status(job))
                         .withStartTime(suspended ? null : Timestamps.time(now))
-                        .withConditions(JobFacts.CONDITIONS.with(JobFacts.conditions(job), news))
+                        .withConditions(JobAccessors.CONDITIONS.with(JobAccessors.conditions(job), news))
                         .build())
                 .build();
     }
 
     private Result sync(ObjectName key, Job job, List<Pod> all) {
         Instant now = clock.instant();
-        List<Pod> active = all.stream().filter(PodFacts::isActive).toList();
+        List<Pod> active = all.stream().filter(PodStatusAccessors::isActive).toList();
         int terminating = (int) all.stream()
-                .filter(pod -> OwnerReferences.isTerminating(pod) && !PodFacts.isFinished(pod))
+                .filter(pod -> OwnerReferences.isTerminating(pod) && !PodStatusAccessors.isFinished(pod))
                 .count();
-        Tally tally = Tally.of(job, all, released, Tally.Unended.KEPT);
-        Optional<JobEnd> end = JobEnd.of(job, all, tally, now);
+        FinishedPodCounter tally = FinishedPodCounter.of(job, all, released, FinishedPodCounter.Unended.KEPT);
+        Optional<JobCompletion> end = JobCompletion.of(job, all, tally, now);
         if (end.isPresent()) {
             writes.delete(key, active, pod -> podControl.delete(job, pod));
-            Tally last =
-                    Tally.of(job, all, released, end.get().complete() ? Tally.Unended.LET_GO : Tally.Unended.FAILED);
+            FinishedPodCounter last = FinishedPodCounter.of(
+                    job,
+                    all,
+                    released,
+                    end.get().complete() ? FinishedPodCounter.Unended.LET_GO : FinishedPodCounter.Unended.FAILED);
             count(key, job, last, new Census(0, 0, terminating + active.size()), end);
             return Result.done();
         }
         if (OwnerReferences.isTerminating(job)) {
-            Tally last = Tally.of(job, all, released, Tally.Unended.LET_GO);
+            FinishedPodCounter last = FinishedPodCounter.of(job, all, released, FinishedPodCounter.Unended.LET_GO);
             count(key, job, last, Census.of(active, terminating), end);
             return untilDeadline(job, now);
         }
@@ -206,7 +214,7 @@ public final class JobController implements Reconciler<ObjectName> {
     }
 
     private static Result untilDeadline(Job job, Instant now) {
-        return JobEnd.deadline(job)
+        return JobCompletion.deadline(job)
                 .map(due -> Result.after(Duration.between(now, due)))
                 .orElse(Result.done());
     }
@@ -216,7 +224,7 @@ public final class JobController implements Reconciler<ObjectName> {
             Job job,
             List<Pod> active,
             int terminating,
-            Tally tally,
+            FinishedPodCounter tally,
             JobPlan plan,
             List<KubernetesClientException> refusals) {
         if (!plan.delete().isEmpty()) {
@@ -239,10 +247,11 @@ public final class JobController implements Reconciler<ObjectName> {
                     key,
                     plan.create(),
                     i -> more.add(podControl.create(job, job.getSpec().getTemplate(), pod -> {
-                        Pod tracked = JobPods.tracked(pod);
+                        Pod tracked = JobPodFactory.tracked(pod);
                         return plan.indexes().isEmpty()
                                 ? tracked
-                                : JobPods.indexed(job, tracked, plan.indexes().get(i), tally.indexFailures());
+                                : JobPodFactory.indexed(
+                                        job, tracked, plan.indexes().get(i), tally.indexFailures());
                     })));
         } catch (KubernetesClientException e) {
             refusals.add(e);
@@ -251,10 +260,10 @@ public final class JobController implements Reconciler<ObjectName> {
     }
 
     /** Writes down who has ended, lets them go, and makes them numbers; and the Job's end when all are counted. */
-    private void count(ObjectName key, Job job, Tally tally, Census census, Optional<JobEnd> end) {
+    private void count(ObjectName key, Job job, FinishedPodCounter tally, Census census, Optional<JobCompletion> end) {
         Job noted = writeStatus(key, job, status(job, tally, census, end, false));
         release(tally.release());
-        Tally counted = Tally.of(noted, List.of(), released, Tally.Unended.KEPT);
+        FinishedPodCounter counted = FinishedPodCounter.of(noted, List.of(), released, FinishedPodCounter.Unended.KEPT);
         boolean over = end.isPresent() && tally.isWhole() && census.active() + census.terminating() == 0;
         if (over
                 || !counted.uncountedSucceeded().equals(tally.uncountedSucceeded())
@@ -266,25 +275,26 @@ public final class JobController implements Reconciler<ObjectName> {
         }
     }
 
-    private void tell(Job job, JobEnd end) {
+    private void tell(Job job, JobCompletion end) {
         if (!end.complete()) {
             events.warning(job, end.reason(), end.message());
             return;
         }
         Integer completions = job.getSpec().getCompletions();
-        if (completions != null && JobFacts.orZero(JobFacts.status(job).getSucceeded()) > completions) {
+        if (completions != null && JobAccessors.orZero(JobAccessors.status(job).getSucceeded()) > completions) {
             events.warning(
                     job, "TooManySucceededPods", "Too many succeeded pods running after completion count reached");
         }
         events.normal(job, "Completed", "Job completed");
     }
 
-    private JobStatus status(Job job, Tally tally, Census census, Optional<JobEnd> end, boolean over) {
+    private JobStatus status(
+            Job job, FinishedPodCounter tally, Census census, Optional<JobCompletion> end, boolean over) {
         Instant now = clock.instant();
-        JobStatus former = JobFacts.status(job);
+        JobStatus former = JobAccessors.status(job);
         List<JobCondition> conditions = former.getConditions();
         if (end.isPresent()) {
-            JobEnd outcome = end.get();
+            JobCompletion outcome = end.get();
             conditions = settle(conditions, outcome.interimType(), outcome, now);
             if (over) {
                 conditions = settle(conditions, outcome.finalType(), outcome, now);
@@ -301,7 +311,7 @@ public final class JobController implements Reconciler<ObjectName> {
                 .withSucceeded(List.copyOf(tally.uncountedSucceeded()))
                 .withFailed(List.copyOf(tally.uncountedFailed()))
                 .endUncountedTerminatedPods();
-        if (JobFacts.isIndexed(job)) {
+        if (JobAccessors.isIndexed(job)) {
             String indexes = tally.completedIndexes().toString();
             status.withCompletedIndexes(indexes.isEmpty() ? null : indexes);
             if (IndexFailures.areCounted(job)) {
@@ -314,10 +324,11 @@ public final class JobController implements Reconciler<ObjectName> {
         return status.build();
     }
 
-    private static List<JobCondition> settle(List<JobCondition> conditions, String type, JobEnd end, Instant now) {
-        return JobFacts.CONDITIONS.is(conditions, type, ConditionAccessor.TRUE)
+    private static List<JobCondition> settle(
+            List<JobCondition> conditions, String type, JobCompletion end, Instant now) {
+        return JobAccessors.CONDITIONS.is(conditions, type, ConditionAccessor.TRUE)
                 ? conditions
-                : JobFacts.CONDITIONS.with(
+                : JobAccessors.CONDITIONS.with(
                         conditions, condition(type, ConditionAccessor.TRUE, end.reason(), end.message(), now));
     }
 
@@ -337,7 +348,7 @@ public final class JobController implements Reconciler<ObjectName> {
                 .filter(cached -> cached.getMetadata()
                         .getResourceVersion()
                         .equals(job.getMetadata().getResourceVersion()))
-                .map(JobFacts::status)
+                .map(JobAccessors::status)
                 .orElse(null);
         if (stored != null && StatusEquality.areEqual(client, status, stored)) {
             return job;
@@ -355,12 +366,12 @@ public final class JobController implements Reconciler<ObjectName> {
     /** @return false if the pod is gone */
     private boolean letGo(Pod pod) {
         String uid = pod.getMetadata().getUid();
-        if (!JobFacts.isTracked(pod) || !released.add(uid)) {
+        if (!JobAccessors.isTracked(pod) || !released.add(uid)) {
             return true;
         }
         boolean done = false;
         try {
-            done = JobPods.release(pod, client);
+            done = JobPodFactory.release(pod, client);
         } finally {
             if (!done) {
                 released.remove(uid);

@@ -11,7 +11,7 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
 import org.nakhoda.client.meta.OwnerReferences;
-import org.nakhoda.controllers.pod.PodFacts;
+import org.nakhoda.controllers.pod.PodStatusAccessors;
 
 /**
  * Which pods a Job that goes on needs more or less of.
@@ -40,9 +40,9 @@ record JobPlan(int create, List<Integer> indexes, List<Pod> delete, Optional<Dur
      * @param pods all of the Job
      * @param pause how long the Job has to wait after its last failures; of no effect where each index waits by itself
      */
-    static JobPlan of(Job job, List<Pod> pods, Tally tally, Duration pause, Instant now) {
-        List<Pod> active = pods.stream().filter(PodFacts::isActive).toList();
-        if (JobFacts.isSuspended(job)) {
+    static JobPlan of(Job job, List<Pod> pods, FinishedPodCounter tally, Duration pause, Instant now) {
+        List<Pod> active = pods.stream().filter(PodStatusAccessors::isActive).toList();
+        if (JobAccessors.isSuspended(job)) {
             return delete(active);
         }
         int wanted = wanted(job, active.size(), tally);
@@ -51,9 +51,9 @@ record JobPlan(int create, List<Integer> indexes, List<Pod> delete, Optional<Dur
             return delete(surplus.subList(0, Math.min(surplus.size(), BURST)));
         }
         // pods that have yet to end before they are replaced
-        List<Pod> ending = JobFacts.replacesEndedOnly(job)
+        List<Pod> ending = JobAccessors.replacesEndedOnly(job)
                 ? pods.stream()
-                        .filter(pod -> OwnerReferences.isTerminating(pod) && !PodFacts.isFinished(pod))
+                        .filter(pod -> OwnerReferences.isTerminating(pod) && !PodStatusAccessors.isFinished(pod))
                         .toList()
                 : List.of();
         int missing = Math.min(wanted - active.size() - ending.size(), BURST);
@@ -64,19 +64,19 @@ record JobPlan(int create, List<Integer> indexes, List<Pod> delete, Optional<Dur
         if (!eachByItself && !pause.isZero()) {
             return pause(pause);
         }
-        if (!JobFacts.isIndexed(job)) {
+        if (!JobAccessors.isIndexed(job)) {
             return new JobPlan(missing, List.of(), List.of(), Optional.empty());
         }
         Set<Integer> taken = new HashSet<>();
-        active.forEach(pod -> JobFacts.index(pod).ifPresent(taken::add));
-        ending.forEach(pod -> JobFacts.index(pod).ifPresent(taken::add));
+        active.forEach(pod -> JobAccessors.index(pod).ifPresent(taken::add));
+        ending.forEach(pod -> JobAccessors.index(pod).ifPresent(taken::add));
         List<Integer> next = freeIndexes(job.getSpec().getCompletions(), taken, tally, missing);
         return eachByItself ? ready(next, tally.indexFailures(), now) : create(next);
     }
 
-    private static int wanted(Job job, int active, Tally tally) {
+    private static int wanted(Job job, int active, FinishedPodCounter tally) {
         Integer completions = job.getSpec().getCompletions();
-        int parallelism = JobFacts.parallelism(job);
+        int parallelism = JobAccessors.parallelism(job);
         if (completions == null) {
             // the first that ends well tells that the work is done: the others finish, nobody is added
             return tally.totalSucceeded() > 0 ? active : parallelism;
@@ -87,12 +87,12 @@ record JobPlan(int create, List<Integer> indexes, List<Pod> delete, Optional<Dur
     private static List<Pod> surplus(Job job, List<Pod> active, int wanted) {
         List<Pod> surplus = new ArrayList<>();
         List<Pod> kept = new ArrayList<>(active);
-        kept.sort(RemovalOrder.FIRST_TO_GO);
-        if (JobFacts.isIndexed(job)) {
+        kept.sort(JobPodDeletionOrder.FIRST_TO_GO);
+        if (JobAccessors.isIndexed(job)) {
             Set<Integer> seen = new HashSet<>();
             // the longest-lived of an index stays
             for (int i = kept.size() - 1; i >= 0; i--) {
-                OptionalInt index = JobFacts.validIndex(job, kept.get(i));
+                OptionalInt index = JobAccessors.validIndex(job, kept.get(i));
                 if (index.isEmpty() || !seen.add(index.getAsInt())) {
                     surplus.add(kept.remove(i));
                 }
@@ -102,7 +102,7 @@ record JobPlan(int create, List<Integer> indexes, List<Pod> delete, Optional<Dur
         return surplus;
     }
 
-    private static List<Integer> freeIndexes(int completions, Set<Integer> taken, Tally tally, int count) {
+    private static List<Integer> freeIndexes(int completions, Set<Integer> taken, FinishedPodCounter tally, int count) {
         List<Integer> free = new ArrayList<>();
         for (int index = 0; index < completions && free.size() < count; index++) {
             if (!tally.completedIndexes().contains(index)

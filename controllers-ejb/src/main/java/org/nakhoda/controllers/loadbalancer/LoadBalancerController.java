@@ -24,8 +24,8 @@ import org.nakhoda.client.reconcile.KeySource;
 import org.nakhoda.client.reconcile.Reconciler;
 import org.nakhoda.client.reconcile.Result;
 import org.nakhoda.client.write.MergePatch;
-import org.nakhoda.controllers.ClusterFacts.Balancers;
 import org.nakhoda.controllers.ControllerContext;
+import org.nakhoda.controllers.ControllerManagerConfig.Balancers;
 
 /**
  * Writes the addresses of LoadBalancer services into their status. One worker, which remembers what it has given, so that a
@@ -39,7 +39,7 @@ public final class LoadBalancerController implements Reconciler<ObjectName> {
     /** What a service has been given. A port that it adds later is not its own until it is reconciled again. */
     private record Assignment(List<String> addresses, Set<String> ports) {
         static Assignment inStatusOf(Service service) {
-            return new Assignment(AddressPlan.present(service), AddressPlan.ports(service));
+            return new Assignment(LoadBalancerAddressPlan.present(service), LoadBalancerAddressPlan.ports(service));
         }
     }
 
@@ -48,7 +48,7 @@ public final class LoadBalancerController implements Reconciler<ObjectName> {
     private final Lister<EndpointSlice> slices;
     private final KubernetesClient client;
     private final EventRecorder events;
-    private final AddressPlan plan;
+    private final LoadBalancerAddressPlan plan;
     private final PortsInUse portsInUse;
     private final Map<ObjectName, Assignment> given = new HashMap<>();
 
@@ -58,7 +58,7 @@ public final class LoadBalancerController implements Reconciler<ObjectName> {
             Lister<EndpointSlice> slices,
             KubernetesClient client,
             EventRecorder events,
-            AddressPlan plan,
+            LoadBalancerAddressPlan plan,
             PortsInUse portsInUse) {
         this.services = services;
         this.nodes = nodes;
@@ -77,7 +77,10 @@ public final class LoadBalancerController implements Reconciler<ObjectName> {
                 BALANCED,
                 service -> "LoadBalancer".equals(service.getSpec().getType()) ? List.of(BALANCED) : List.of());
         services.index(
-                PORT, service -> AddressPlan.isOurs(service) ? List.copyOf(AddressPlan.ports(service)) : List.of());
+                PORT,
+                service -> LoadBalancerAddressPlan.isOurs(service)
+                        ? List.copyOf(LoadBalancerAddressPlan.ports(service))
+                        : List.of());
         Informer<Pod> pods = context.informers().of(Pod.class);
         KubernetesClient client = context.clientFor("service-controller");
         return context.runner(
@@ -88,7 +91,7 @@ public final class LoadBalancerController implements Reconciler<ObjectName> {
                                 slices,
                                 client,
                                 context.events(client, "service-controller"),
-                                new AddressPlan(balancers),
+                                new LoadBalancerAddressPlan(balancers),
                                 new PortsInUse(services, pods)))
                 .workers(1)
                 .fedBy(KeySource.of(
@@ -115,7 +118,8 @@ public final class LoadBalancerController implements Reconciler<ObjectName> {
     private static Stream<ObjectName> waiting(Service changed, Lister<Service> services) {
         return "LoadBalancer".equals(changed.getSpec().getType())
                 ? balanced(services)
-                        .filter(service -> AddressPlan.present(service).isEmpty())
+                        .filter(service ->
+                                LoadBalancerAddressPlan.present(service).isEmpty())
                         .map(ObjectName::of)
                 : Stream.empty();
     }
@@ -129,7 +133,7 @@ public final class LoadBalancerController implements Reconciler<ObjectName> {
 
     @Override
     public Result reconcile(ObjectName key) {
-        Optional<Service> found = services.get(key).filter(AddressPlan::isOurs);
+        Optional<Service> found = services.get(key).filter(LoadBalancerAddressPlan::isOurs);
         if (found.isEmpty() || OwnerReferences.isTerminating(found.get())) {
             given.remove(key);
             return Result.done();
@@ -140,8 +144,8 @@ public final class LoadBalancerController implements Reconciler<ObjectName> {
         List<String> wanted = plan.usesNodeAddresses() && portsInUse.conflictsWithNodePort(service)
                 ? List.of()
                 : plan.addresses(service, present, others(service), nodes.all(), withEndpoints);
-        given.put(key, new Assignment(wanted, AddressPlan.ports(service)));
-        if (!wanted.equals(AddressPlan.present(service))) {
+        given.put(key, new Assignment(wanted, LoadBalancerAddressPlan.ports(service)));
+        if (!wanted.equals(LoadBalancerAddressPlan.present(service))) {
             MergePatch.of(service)
                     .ifUnchanged()
                     .set(body -> {
@@ -181,7 +185,7 @@ public final class LoadBalancerController implements Reconciler<ObjectName> {
                 .map(this::assignment)
                 .forEach(add);
         portsInUse.conflictingHostPorts(service).forEach((node, hostPorts) -> nodes.get(ObjectName.clusterScoped(node))
-                .map(found -> new Assignment(AddressPlan.addresses(found), hostPorts))
+                .map(found -> new Assignment(LoadBalancerAddressPlan.addresses(found), hostPorts))
                 .ifPresent(add));
         return ports;
     }

@@ -14,7 +14,7 @@ import org.nakhoda.client.informer.Lister;
 import org.nakhoda.client.pod.HostPort;
 import org.nakhoda.client.queue.ObjectName;
 
-/** Finds the node ports and host ports that a load balancer at a node's address must leave alone. Ports are named as by {@link AddressPlan#port}. */
+/** Finds the node ports and host ports that a load balancer at a node's address must leave alone. Ports are named as by {@link LoadBalancerAddressPlan#port}. */
 final class PortsInUse {
     private static final String NODE_PORT = "node-port";
     private static final String HOST_PORT = "host-port";
@@ -34,8 +34,8 @@ final class PortsInUse {
         return Stream.concat(
                         service.getSpec().getPorts().stream()
                                 .filter(port -> port.getNodePort() != null)
-                                .map(port -> AddressPlan.port(port.getProtocol(), port.getNodePort())),
-                        Stream.ofNullable(healthCheck).map(port -> AddressPlan.port("TCP", port)))
+                                .map(port -> LoadBalancerAddressPlan.port(port.getProtocol(), port.getNodePort())),
+                        Stream.ofNullable(healthCheck).map(port -> LoadBalancerAddressPlan.port("TCP", port)))
                 .distinct()
                 .toList();
     }
@@ -47,14 +47,14 @@ final class PortsInUse {
             return List.of();
         }
         return HostPort.of(pod.getSpec()).stream()
-                .map(port -> AddressPlan.port(port.protocol(), port.port()))
+                .map(port -> LoadBalancerAddressPlan.port(port.protocol(), port.port()))
                 .distinct()
                 .toList();
     }
 
     /** Whether one of the Service's ports is another Service's node port, which is open on every node. */
     boolean conflictsWithNodePort(Service service) {
-        return AddressPlan.ports(service).stream()
+        return LoadBalancerAddressPlan.ports(service).stream()
                 .flatMap(port -> services.indexed(NODE_PORT, port).stream())
                 .anyMatch(other -> !ObjectName.of(other).equals(ObjectName.of(service)));
     }
@@ -62,7 +62,7 @@ final class PortsInUse {
     /** By node name, those of the Service's ports that a pod has as host ports there. The Service's own pods do not count. */
     Map<String, Set<String>> conflictingHostPorts(Service service) {
         Map<String, Set<String>> byNode = new HashMap<>();
-        for (String port : AddressPlan.ports(service)) {
+        for (String port : LoadBalancerAddressPlan.ports(service)) {
             for (Pod pod : pods.indexed(HOST_PORT, port)) {
                 if (!selects(service, pod)) {
                     byNode.computeIfAbsent(pod.getSpec().getNodeName(), node -> new HashSet<>())

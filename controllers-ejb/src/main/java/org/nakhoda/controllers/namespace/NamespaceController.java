@@ -23,7 +23,7 @@ import org.nakhoda.client.reconcile.Result;
 import org.nakhoda.client.write.ObjectPath;
 import org.nakhoda.client.write.RawObjects;
 import org.nakhoda.controllers.ControllerContext;
-import org.nakhoda.controllers.discovery.Discovery;
+import org.nakhoda.controllers.discovery.ResourceDiscovery;
 import org.nakhoda.controllers.discovery.ServedResource;
 import org.nakhoda.controllers.pod.PodControl;
 
@@ -66,7 +66,7 @@ public final class NamespaceController implements Reconciler<ObjectName> {
             return Result.done();
         }
         Namespace namespace = found.get();
-        Remains remains = empty(key.name());
+        RemainingContent remains = empty(key.name());
         Namespace latest = writeConditions(namespace, remains);
         if (!remains.isEmpty()) {
             Instant deleted = Instant.parse(namespace.getMetadata().getDeletionTimestamp());
@@ -80,9 +80,9 @@ public final class NamespaceController implements Reconciler<ObjectName> {
         return namespace.getSpec() == null ? List.of() : namespace.getSpec().getFinalizers();
     }
 
-    private Remains empty(String namespace) {
-        Remains remains = new Remains();
-        Discovery discovery = Discovery.of(client);
+    private RemainingContent empty(String namespace) {
+        RemainingContent remains = new RemainingContent();
+        ResourceDiscovery discovery = ResourceDiscovery.of(client);
 
         List<ServedResource> contents = discovery.resources().stream()
                 .filter(ServedResource::namespaced)
@@ -103,7 +103,7 @@ public final class NamespaceController implements Reconciler<ObjectName> {
         return resource.name().equals("pods");
     }
 
-    private void remove(ServedResource resource, String namespace, Remains remains) {
+    private void remove(ServedResource resource, String namespace, RemainingContent remains) {
         String collection = resource.collectionPath(namespace);
         try {
             if (isEmpty(collection)) {
@@ -141,7 +141,7 @@ public final class NamespaceController implements Reconciler<ObjectName> {
                 .orElse(true);
     }
 
-    private Namespace writeConditions(Namespace namespace, Remains remains) {
+    private Namespace writeConditions(Namespace namespace, RemainingContent remains) {
         List<NamespaceCondition> former = namespace.getStatus() == null
                 ? List.of()
                 : namespace.getStatus().getConditions();

@@ -15,8 +15,8 @@ import org.nakhoda.client.reconcile.KeySource;
 import org.nakhoda.client.reconcile.Reconciler;
 import org.nakhoda.client.reconcile.Result;
 import org.nakhoda.client.write.MergePatch;
-import org.nakhoda.controllers.ClusterFacts.NodeCidrs;
 import org.nakhoda.controllers.ControllerContext;
+import org.nakhoda.controllers.ControllerManagerConfig.NodeCidrs;
 
 /**
  * Gives each node its part of the pod network of each family ({@code spec.podCIDRs}). One worker, so that one sees what
@@ -26,10 +26,10 @@ public final class NodeCidrController implements Reconciler<ObjectName> {
     private final Lister<Node> nodes;
     private final KubernetesClient client;
     private final EventRecorder events;
-    private final List<CidrAllocation> allocations;
+    private final List<PodCidrAllocation> allocations;
 
     private NodeCidrController(
-            Lister<Node> nodes, KubernetesClient client, EventRecorder events, List<CidrAllocation> allocations) {
+            Lister<Node> nodes, KubernetesClient client, EventRecorder events, List<PodCidrAllocation> allocations) {
         this.nodes = nodes;
         this.client = client;
         this.events = events;
@@ -39,8 +39,8 @@ public final class NodeCidrController implements Reconciler<ObjectName> {
     public static ControllerRunner<ObjectName> runner(ControllerContext context, NodeCidrs network) {
         Informer<Node> nodes = context.informers().of(Node.class);
         KubernetesClient client = context.clientFor("node-controller");
-        List<CidrAllocation> allocations = network.cluster().stream()
-                .map(whole -> new CidrAllocation(whole, network.prefixLength(whole.family())))
+        List<PodCidrAllocation> allocations = network.cluster().stream()
+                .map(whole -> new PodCidrAllocation(whole, network.prefixLength(whole.family())))
                 .toList();
         return context.runner(
                         "node-ipam",
@@ -65,7 +65,7 @@ public final class NodeCidrController implements Reconciler<ObjectName> {
         // another node's part may be known to the cache only
         nodes.all().stream().filter(other -> !podCidrs(other).isEmpty()).forEach(this::occupied);
         List<String> given = new ArrayList<>();
-        for (CidrAllocation allocation : allocations) {
+        for (PodCidrAllocation allocation : allocations) {
             Optional<IpRange> part = allocation.allocate(key.name());
             if (part.isEmpty()) {
                 events.normal(node, "CIDRNotAvailable", "Node " + key.name() + " status is now: CIDRNotAvailable");

@@ -105,8 +105,8 @@ public final class NodeLifecycleController implements Reconciler<ObjectName> {
         Instant now = clock.instant();
         Instant silentAt = heartbeat(key, node, now).seen.plus(GRACE);
         boolean silent = !now.isBefore(silentAt);
-        List<NodeCondition> before = NodeHealth.conditions(node);
-        List<NodeCondition> conditions = silent ? NodeHealth.silent(before, now) : before;
+        List<NodeCondition> before = NodeHealthPlan.conditions(node);
+        List<NodeCondition> conditions = silent ? NodeHealthPlan.silent(before, now) : before;
         if (!conditions.equals(before)) {
             node = client.resource(new NodeBuilder(node)
                             .editOrNewStatus()
@@ -117,7 +117,7 @@ public final class NodeLifecycleController implements Reconciler<ObjectName> {
             events.normal(node, "NodeNotReady", "Node " + key.name() + " status is now: NodeNotReady");
         }
         Duration recheck = taint(node, conditions, now);
-        if (!NodeHealth.ready(conditions).equals(ConditionAccessor.TRUE)) {
+        if (!NodeHealthPlan.ready(conditions).equals(ConditionAccessor.TRUE)) {
             markPodsNotReady(key.name(), now);
         }
         return silent ? Result.after(recheck) : Result.after(Duration.between(now, silentAt));
@@ -129,8 +129,8 @@ public final class NodeLifecycleController implements Reconciler<ObjectName> {
                         ? null
                         : String.valueOf(lease.getSpec().getRenewTime()))
                 .orElse("none");
-        String reported = NodeHealth.CONDITIONS
-                .find(NodeHealth.conditions(node), NodeHealth.READY)
+        String reported = NodeHealthPlan.CONDITIONS
+                .find(NodeHealthPlan.conditions(node), NodeHealthPlan.READY)
                 .map(NodeCondition::getLastHeartbeatTime)
                 .orElse("");
         String sign = renewed + " " + reported;
@@ -141,9 +141,9 @@ public final class NodeLifecycleController implements Reconciler<ObjectName> {
     /** @return when to look again */
     private Duration taint(Node node, List<NodeCondition> conditions, Instant now) {
         List<Taint> before = node.getSpec() == null ? List.of() : node.getSpec().getTaints();
-        boolean ready = NodeHealth.ready(conditions).equals(ConditionAccessor.TRUE);
+        boolean ready = NodeHealthPlan.ready(conditions).equals(ConditionAccessor.TRUE);
         boolean mayEvict = !ready && claimEviction(before, conditions, now);
-        List<Taint> after = NodeHealth.taints(node, conditions, mayEvict, now);
+        List<Taint> after = NodeHealthPlan.taints(node, conditions, mayEvict, now);
         if (!after.equals(before)) {
             client.resource(new NodeBuilder(node)
                             .editOrNewSpec()
@@ -156,18 +156,19 @@ public final class NodeLifecycleController implements Reconciler<ObjectName> {
     }
 
     private boolean claimEviction(List<Taint> taints, List<NodeCondition> conditions, Instant now) {
-        String trouble = NodeHealth.ready(conditions).equals(ConditionAccessor.FALSE)
-                ? NodeHealth.NOT_READY
-                : NodeHealth.UNREACHABLE;
-        if (NodeHealth.has(taints, trouble, NodeHealth.NO_EXECUTE)) {
+        String trouble = NodeHealthPlan.ready(conditions).equals(ConditionAccessor.FALSE)
+                ? NodeHealthPlan.NOT_READY
+                : NodeHealthPlan.UNREACHABLE;
+        if (NodeHealthPlan.has(taints, trouble, NodeHealthPlan.NO_EXECUTE)) {
             return true;
         }
         List<Node> all = nodes.all();
         int notReady = (int) all.stream()
-                .filter(other -> !NodeHealth.ready(NodeHealth.conditions(other)).equals(ConditionAccessor.TRUE))
+                .filter(other ->
+                        !NodeHealthPlan.ready(NodeHealthPlan.conditions(other)).equals(ConditionAccessor.TRUE))
                 .count();
         Instant last = lastGivenUp.get();
-        return EvictionPace.allows(all.size(), notReady, last, now) && lastGivenUp.compareAndSet(last, now);
+        return EvictionRateLimiter.allows(all.size(), notReady, last, now) && lastGivenUp.compareAndSet(last, now);
     }
 
     /** Pods of a node that nobody hears from serve nobody, so far as anybody knows. */

@@ -15,21 +15,21 @@ import org.nakhoda.client.reconcile.KeySource;
 import org.nakhoda.client.reconcile.Reconciler;
 import org.nakhoda.client.reconcile.Result;
 import org.nakhoda.controllers.ControllerContext;
-import org.nakhoda.controllers.pod.TimedEviction;
+import org.nakhoda.controllers.pod.TimedPodEviction;
 
 /**
  * Removes pods from nodes whose NoExecute taints they do not tolerate, or not any longer. When a taint was added does not
  * matter: a pod may have come later.
  */
 public final class TaintEvictionController implements Reconciler<ObjectName> {
-    private static final TimedEviction.Words WORDS = new TimedEviction.Words(
+    private static final TimedPodEviction.Words WORDS = new TimedPodEviction.Words(
             "TaintManagerEviction", "DeletionByTaintManager", "Taint manager: deleting due to NoExecute taint");
 
     private final Lister<Pod> pods;
     private final Lister<Node> nodes;
-    private final TimedEviction eviction;
+    private final TimedPodEviction eviction;
 
-    private TaintEvictionController(Lister<Pod> pods, Lister<Node> nodes, TimedEviction eviction) {
+    private TaintEvictionController(Lister<Pod> pods, Lister<Node> nodes, TimedPodEviction eviction) {
         this.pods = pods;
         this.nodes = nodes;
         this.eviction = eviction;
@@ -44,7 +44,7 @@ public final class TaintEvictionController implements Reconciler<ObjectName> {
                         new TaintEvictionController(
                                 pods,
                                 nodes,
-                                new TimedEviction(
+                                new TimedPodEviction(
                                         WORDS,
                                         client,
                                         context.events(client, "taint-eviction-controller"),
@@ -69,7 +69,7 @@ public final class TaintEvictionController implements Reconciler<ObjectName> {
         Optional<Duration> limit = Optional.ofNullable(pod.getSpec().getNodeName())
                 .flatMap(name -> nodes.get(ObjectName.clusterScoped(name)))
                 .map(Node::getSpec)
-                .flatMap(node -> Stay.limit(pod.getSpec().getTolerations(), node.getTaints()));
+                .flatMap(node -> NoExecuteDeadline.limit(pod.getSpec().getTolerations(), node.getTaints()));
         return limit.isEmpty() ? eviction.spare(pod) : eviction.evict(pod, since -> since.plus(limit.get()));
     }
 }

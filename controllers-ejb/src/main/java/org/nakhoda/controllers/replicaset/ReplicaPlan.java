@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.stream.Collectors;
-import org.nakhoda.controllers.pod.DeletionRank;
+import org.nakhoda.controllers.pod.PodDeletionOrder;
 
 /**
  * What brings a set of pods to its wanted size.
@@ -35,7 +35,7 @@ record ReplicaPlan(int create, List<Pod> delete) {
         return new ReplicaPlan(
                 0,
                 active.stream()
-                        .sorted(DeletionRank.firstToGo(onNode, now))
+                        .sorted(PodDeletionOrder.firstToGo(onNode, now))
                         .limit(Math.min(-missing, BURST))
                         .toList());
     }

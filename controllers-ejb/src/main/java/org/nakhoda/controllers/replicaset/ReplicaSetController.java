@@ -23,11 +23,11 @@ import org.nakhoda.client.reconcile.Reconciler;
 import org.nakhoda.client.reconcile.Result;
 import org.nakhoda.client.write.StatusEquality;
 import org.nakhoda.controllers.ControllerContext;
-import org.nakhoda.controllers.pod.Claims;
+import org.nakhoda.controllers.pod.ControllerRefManager;
 import org.nakhoda.controllers.pod.PodControl;
-import org.nakhoda.controllers.pod.PodFacts;
 import org.nakhoda.controllers.pod.PodOwners;
-import org.nakhoda.controllers.pod.PodWrites;
+import org.nakhoda.controllers.pod.PodStatusAccessors;
+import org.nakhoda.controllers.pod.TrackedPodControl;
 
 /** Keeps every ReplicaSet at its number of replicas, and every ReplicationController, which is the same in an older form. */
 public final class ReplicaSetController<T extends HasMetadata> implements Reconciler<ObjectName> {
@@ -36,7 +36,7 @@ public final class ReplicaSetController<T extends HasMetadata> implements Reconc
     private final Lister<Pod> pods;
     private final KubernetesClient client;
     private final PodControl podControl;
-    private final PodWrites writes;
+    private final TrackedPodControl writes;
     private final InstantSource clock;
 
     private ReplicaSetController(
@@ -45,7 +45,7 @@ public final class ReplicaSetController<T extends HasMetadata> implements Reconc
             Lister<Pod> pods,
             KubernetesClient client,
             PodControl podControl,
-            PodWrites writes,
+            TrackedPodControl writes,
             InstantSource clock) {
         this.kind = kind;
         this.sets = sets;
@@ -72,7 +72,7 @@ public final class ReplicaSetController<T extends HasMetadata> implements Reconc
                 pods,
                 client,
                 new PodControl(client, context.events(client, kind.account())),
-                new PodWrites(pods, kind.name(), context.clock()),
+                new TrackedPodControl(pods, kind.name(), context.clock()),
                 context.clock());
         return context.runner(kind.queue(), controller)
                 .fedBy(KeySource.of(sets))
@@ -96,7 +96,7 @@ public final class ReplicaSetController<T extends HasMetadata> implements Reconc
         List<Pod> controlled = pods.controlledBy(set);
         List<Pod> active = claim(set, selector, controlled);
         long terminating = controlled.stream()
-                .filter(pod -> OwnerReferences.isTerminating(pod) && !PodFacts.isFinished(pod))
+                .filter(pod -> OwnerReferences.isTerminating(pod) && !PodStatusAccessors.isFinished(pod))
                 .filter(pod -> selector.matches(labels(pod)))
                 .count();
         Optional<ReplicaFailure> failure = Optional.empty();
@@ -113,11 +113,11 @@ public final class ReplicaSetController<T extends HasMetadata> implements Reconc
             }
         }
         Instant now = clock.instant();
-        writeStatus(set, ReplicaStatus.of(set, active, terminating, failure, now));
+        writeStatus(set, ReplicaSetStatusCalculator.of(set, active, terminating, failure, now));
         if (refusal != null) {
             throw refusal;
         }
-        return PodFacts.untilNextAvailable(active, ReplicaStatus.minReady(set), now)
+        return PodStatusAccessors.untilNextAvailable(active, ReplicaSetStatusCalculator.minReady(set), now)
                 .map(Result::after)
                 .orElse(Result.done());
     }
@@ -134,13 +134,13 @@ public final class ReplicaSetController<T extends HasMetadata> implements Reconc
 
     /** Pods that have ended or are about to stay whose they are, so that they go with their owner. */
     private List<Pod> claim(ReplicaSet set, LabelSelector selector, List<Pod> controlled) {
-        return Claims.plan(
+        return ControllerRefManager.plan(
                         set,
                         selector,
-                        controlled.stream().filter(PodFacts::isActive).toList(),
+                        controlled.stream().filter(PodStatusAccessors::isActive).toList(),
                         pods.orphansIn(set.getMetadata().getNamespace()),
-                        PodFacts::isActive)
-                .settle(set, client, Claims.stillWanted(set, () -> client.resources(kind.type())
+                        PodStatusAccessors::isActive)
+                .settle(set, client, ControllerRefManager.stillWanted(set, () -> client.resources(kind.type())
                         .inNamespace(set.getMetadata().getNamespace())
                         .withName(set.getMetadata().getName())
                         .get()));
@@ -163,7 +163,7 @@ public final class ReplicaSetController<T extends HasMetadata> implements Reconc
         return OwnerReferences.controllerOf(set)
                 .map(owner -> sets.controlledBy(set.getMetadata().getNamespace(), owner.getUid()).stream()
                         .flatMap(sibling -> pods.controlledBy(sibling).stream())
-                        .filter(PodFacts::isActive)
+                        .filter(PodStatusAccessors::isActive)
                         .toList())
                 .orElse(List.of());
     }

@@ -43,7 +43,7 @@ public final class ClaimReleaseController implements Reconciler<ObjectName> {
                         "resource-claim-release",
                         new ClaimReleaseController(claims, pods, context.clientFor(ResourceClaimController.ACCOUNT)))
                 .fedBy(KeySource.of(claims))
-                .fedBy(KeySource.of(pods, PodDevices::claims))
+                .fedBy(KeySource.of(pods, PodResourceClaims::claims))
                 .build();
     }
 
@@ -54,7 +54,7 @@ public final class ClaimReleaseController implements Reconciler<ObjectName> {
             return Result.done();
         }
         ResourceClaim claim = found.get();
-        Release release = Release.of(claim, user -> isNeeded(claim, user));
+        ClaimReleasePlan release = ClaimReleasePlan.of(claim, user -> isNeeded(claim, user));
         try {
             carryOut(release, claim);
         } catch (KubernetesClientException e) {
@@ -79,11 +79,11 @@ public final class ClaimReleaseController implements Reconciler<ObjectName> {
         // the scheduler may have reserved the claim for a pod that the cache does not know yet
         return pods.get(new ObjectName(namespace, user.getName()))
                 .or(() -> ReferenceLookup.get(client.pods().inNamespace(namespace), user.getName()))
-                .filter(it -> it.getMetadata().getUid().equals(user.getUid()) && !PodDevices.isOver(it))
+                .filter(it -> it.getMetadata().getUid().equals(user.getUid()) && !PodResourceClaims.isOver(it))
                 .isPresent();
     }
 
-    private void carryOut(Release release, ResourceClaim claim) {
+    private void carryOut(ClaimReleasePlan release, ResourceClaim claim) {
         ResourceClaim current = claim;
         if (release.report()) {
             var status = new ResourceClaimBuilder(claim).editStatus().withReservedFor(release.users());
@@ -107,7 +107,8 @@ public final class ClaimReleaseController implements Reconciler<ObjectName> {
         return OwnerReferences.controllerOf(claim)
                 .filter(owner -> owner.getKind().equals("Pod"))
                 .filter(owner -> pods.get(new ObjectName(claim.getMetadata().getNamespace(), owner.getName()))
-                        .filter(pod -> !pod.getMetadata().getUid().equals(owner.getUid()) || PodDevices.isOver(pod))
+                        .filter(pod ->
+                                !pod.getMetadata().getUid().equals(owner.getUid()) || PodResourceClaims.isOver(pod))
                         .isPresent())
                 .isPresent();
     }

@@ -19,14 +19,14 @@ import org.nakhoda.client.reconcile.KeySource;
 import org.nakhoda.client.reconcile.Reconciler;
 import org.nakhoda.client.reconcile.Result;
 import org.nakhoda.controllers.ControllerContext;
-import org.nakhoda.controllers.pod.PodFacts;
-import org.nakhoda.controllers.pod.TimedEviction;
+import org.nakhoda.controllers.pod.PodStatusAccessors;
+import org.nakhoda.controllers.pod.TimedPodEviction;
 
 /** Removes pods that use devices whose NoExecute taints they do not tolerate, or not any longer. Keys are pods. */
 public final class DeviceTaintController implements Reconciler<ObjectName> {
     private static final String ACCOUNT = "device-taint-eviction-controller";
     private static final String BY_POOL = "devicePool";
-    private static final TimedEviction.Words WORDS = new TimedEviction.Words(
+    private static final TimedPodEviction.Words WORDS = new TimedPodEviction.Words(
             "DeviceTaintManagerEviction",
             "DeletionByDeviceTaintManager",
             "Device Taint manager: deleting due to NoExecute taint");
@@ -34,10 +34,10 @@ public final class DeviceTaintController implements Reconciler<ObjectName> {
     private final Lister<Pod> pods;
     private final Lister<ResourceClaim> claims;
     private final Lister<ResourceSlice> slices;
-    private final TimedEviction eviction;
+    private final TimedPodEviction eviction;
 
     private DeviceTaintController(
-            Lister<Pod> pods, Lister<ResourceClaim> claims, Lister<ResourceSlice> slices, TimedEviction eviction) {
+            Lister<Pod> pods, Lister<ResourceClaim> claims, Lister<ResourceSlice> slices, TimedPodEviction eviction) {
         this.pods = pods;
         this.claims = claims;
         this.slices = slices;
@@ -60,9 +60,9 @@ public final class DeviceTaintController implements Reconciler<ObjectName> {
                                 pods,
                                 claims,
                                 slices,
-                                new TimedEviction(WORDS, client, context.events(client, ACCOUNT), context.clock())))
+                                new TimedPodEviction(WORDS, client, context.events(client, ACCOUNT), context.clock())))
                 .fedBy(KeySource.of(
-                        pods, pod -> PodDevices.claims(pod).findAny().map(claim -> ObjectName.of(pod)).stream()))
+                        pods, pod -> PodResourceClaims.claims(pod).findAny().map(claim -> ObjectName.of(pod)).stream()))
                 .fedBy(KeySource.of(claims, DeviceTaintController::users))
                 .fedBy(KeySource.of(slices, slice -> claims.indexed(BY_POOL, pool(slice)).stream()
                         .flatMap(DeviceTaintController::users)))
@@ -96,26 +96,27 @@ public final class DeviceTaintController implements Reconciler<ObjectName> {
     @Override
     public Result reconcile(ObjectName key) {
         Optional<Pod> found =
-                pods.get(key).filter(pod -> !OwnerReferences.isTerminating(pod) && !PodFacts.isFinished(pod));
+                pods.get(key).filter(pod -> !OwnerReferences.isTerminating(pod) && !PodStatusAccessors.isFinished(pod));
         if (found.isEmpty()) {
             eviction.forget(key);
             return Result.done();
         }
         Pod pod = found.get();
-        return !PodFacts.isScheduled(pod) || end(pod, Instant.EPOCH).isEmpty()
+        return !PodStatusAccessors.isScheduled(pod) || end(pod, Instant.EPOCH).isEmpty()
                 ? eviction.spare(pod)
                 : eviction.evict(pod, since -> end(pod, since).orElse(since));
     }
 
     private Optional<Instant> end(Pod pod, Instant seen) {
-        return PodDevices.claims(pod)
+        return PodResourceClaims.claims(pod)
                 .flatMap(name -> claims.get(name).stream())
                 .filter(claim -> claim.getStatus() != null
                         && claim.getStatus().getReservedFor().stream()
                                 .anyMatch(user -> pod.getMetadata().getUid().equals(user.getUid())))
                 .flatMap(DeviceTaintController::devices)
                 .flatMap(allocated -> device(allocated)
-                        .flatMap(device -> DeviceStay.end(allocated.getTolerations(), device.getTaints(), seen))
+                        .flatMap(
+                                device -> DeviceTaintDeadline.end(allocated.getTolerations(), device.getTaints(), seen))
                         .stream())
                 .min(Instant::compareTo);
     }

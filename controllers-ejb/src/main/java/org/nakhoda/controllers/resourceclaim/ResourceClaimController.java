@@ -31,8 +31,8 @@ import org.nakhoda.client.reconcile.Reconciler;
 import org.nakhoda.client.reconcile.Result;
 import org.nakhoda.controllers.ControllerContext;
 import org.nakhoda.controllers.pod.PodControl;
-import org.nakhoda.controllers.pod.PodFacts;
 import org.nakhoda.controllers.pod.PodOwners;
+import org.nakhoda.controllers.pod.PodStatusAccessors;
 
 /**
  * Makes the claims to devices for which pods have templates, and tells the pods their names, for which the scheduler waits.
@@ -68,10 +68,10 @@ public final class ResourceClaimController implements Reconciler<ObjectName> {
         this.unseen = new Expectations<>(context.clock());
         pods.index(
                 BY_CLAIM,
-                pod -> PodDevices.claims(pod).map(ObjectName::toString).toList());
-        pods.index(
-                BY_TEMPLATE,
-                pod -> PodDevices.templates(pod).map(ObjectName::toString).toList());
+                pod -> PodResourceClaims.claims(pod).map(ObjectName::toString).toList());
+        pods.index(BY_TEMPLATE, pod -> PodResourceClaims.templates(pod)
+                .map(ObjectName::toString)
+                .toList());
         claims.onChange(change -> {
             if (change.isAddition()) {
                 PodOwners.controllerName(change.latest(), "Pod").ifPresent(unseen::creationObserved);
@@ -111,16 +111,16 @@ public final class ResourceClaimController implements Reconciler<ObjectName> {
             return Result.done();
         }
         Pod pod = found.get();
-        if (OwnerReferences.isTerminating(pod) || PodFacts.isFinished(pod) || !unseen.satisfied(key)) {
+        if (OwnerReferences.isTerminating(pod) || PodStatusAccessors.isFinished(pod) || !unseen.satisfied(key)) {
             return Result.done();
         }
         List<PodResourceClaim> missing = pod.getSpec().getResourceClaims().stream()
-                .filter(entry -> PodDevices.isGenerated(pod, entry) && !isMade(pod, entry))
+                .filter(entry -> PodResourceClaims.isGenerated(pod, entry) && !isMade(pod, entry))
                 .toList();
         if (!missing.isEmpty()) {
             // the pod's own change then brings it here again
             make(pod, missing);
-        } else if (PodFacts.isScheduled(pod)) {
+        } else if (PodStatusAccessors.isScheduled(pod)) {
             pod.getSpec().getResourceClaims().forEach(entry -> reserve(pod, entry));
         }
         return Result.done();
@@ -128,7 +128,7 @@ public final class ResourceClaimController implements Reconciler<ObjectName> {
 
     /** Asks the API before it takes a claim for lost: the cache of claims may be behind that of pods. */
     private boolean isMade(Pod pod, PodResourceClaim entry) {
-        return PodDevices.claim(pod, entry)
+        return PodResourceClaims.claim(pod, entry)
                 .flatMap(name -> claims.get(new ObjectName(pod.getMetadata().getNamespace(), name))
                         .or(() -> Optional.ofNullable(client.resources(ResourceClaim.class)
                                 .inNamespace(pod.getMetadata().getNamespace())
@@ -148,7 +148,7 @@ public final class ResourceClaimController implements Reconciler<ObjectName> {
             if (untold.isPresent()) {
                 names.put(entry.getName(), untold.get().getMetadata().getName());
             } else if (template.isPresent()) {
-                wanted.add(PodDevices.fromTemplate(pod, entry, template.get()));
+                wanted.add(PodResourceClaims.fromTemplate(pod, entry, template.get()));
             } else {
                 // its creation brings the pod here again
                 complain(
@@ -172,7 +172,7 @@ public final class ResourceClaimController implements Reconciler<ObjectName> {
 
     private static String entry(ResourceClaim claim) {
         Map<String, String> annotations = claim.getMetadata().getAnnotations();
-        return annotations == null ? "" : annotations.getOrDefault(PodDevices.ENTRY, "");
+        return annotations == null ? "" : annotations.getOrDefault(PodResourceClaims.ENTRY, "");
     }
 
     /** @param names gets the new claims' names by their entries */
@@ -237,7 +237,7 @@ public final class ResourceClaimController implements Reconciler<ObjectName> {
     }
 
     private void reserve(Pod pod, PodResourceClaim entry) {
-        PodDevices.claim(pod, entry)
+        PodResourceClaims.claim(pod, entry)
                 .flatMap(name -> claims.get(new ObjectName(pod.getMetadata().getNamespace(), name)))
                 .filter(claim -> mayReserve(pod, claim))
                 .ifPresent(claim -> client.resource(new ResourceClaimBuilder(claim)

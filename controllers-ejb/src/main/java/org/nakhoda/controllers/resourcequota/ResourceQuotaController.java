@@ -37,15 +37,15 @@ public final class ResourceQuotaController implements Reconciler<ObjectName>, Au
 
     private final KubernetesClient client;
     private final InstantSource clock;
-    private final UsageCount count;
-    private final Replenishment replenishment;
+    private final QuotaUsageCalculator count;
+    private final QuotaReplenishment replenishment;
     private final ControllerRunner<ObjectName> runner;
 
     public ResourceQuotaController(ControllerContext context) {
         this.client = context.clientFor("resourcequota-controller");
         this.clock = context.clock();
-        this.count = new UsageCount(client);
-        this.replenishment = new Replenishment(context.informers(), client, context.executor());
+        this.count = new QuotaUsageCalculator(client);
+        this.replenishment = new QuotaReplenishment(context.informers(), client, context.executor());
         this.runner = context.runner("resourcequota", this)
                 .workers(2)
                 .fedBy(new QuotaChanges(context.informers().of(ResourceQuota.class)))

@@ -32,12 +32,12 @@ import org.nakhoda.client.write.StatusEquality;
 import org.nakhoda.client.write.UidPreconditionDelete;
 import org.nakhoda.client.write.WriteErrors;
 import org.nakhoda.controllers.ControllerContext;
-import org.nakhoda.controllers.pod.Claims;
+import org.nakhoda.controllers.pod.ControllerRefManager;
 import org.nakhoda.controllers.pod.PodControl;
-import org.nakhoda.controllers.pod.PodFacts;
 import org.nakhoda.controllers.pod.PodOwners;
-import org.nakhoda.controllers.pod.PodWrites;
-import org.nakhoda.controllers.revision.TemplateHistory;
+import org.nakhoda.controllers.pod.PodStatusAccessors;
+import org.nakhoda.controllers.pod.TrackedPodControl;
+import org.nakhoda.controllers.revision.ControllerRevisionHistory;
 import tools.jackson.databind.node.ObjectNode;
 
 /** Keeps every StatefulSet's pods, each with its number and its claims. */
@@ -54,9 +54,9 @@ public final class StatefulSetController implements Reconciler<ObjectName> {
     private final Lister<Pod> pods;
     private final KubernetesClient client;
     private final EventRecorder events;
-    private final SetClaims claims;
-    private final TemplateHistory history;
-    private final PodWrites writes;
+    private final StatefulSetClaims claims;
+    private final ControllerRevisionHistory history;
+    private final TrackedPodControl writes;
     private final InstantSource clock;
 
     private StatefulSetController(
@@ -64,13 +64,13 @@ public final class StatefulSetController implements Reconciler<ObjectName> {
             Lister<StatefulSet> sets,
             Lister<Pod> pods,
             KubernetesClient client,
-            PodWrites writes) {
+            TrackedPodControl writes) {
         this.sets = sets;
         this.pods = pods;
         this.client = client;
         this.events = context.events(client, ACCOUNT);
-        this.claims = new SetClaims(context.informers().of(PersistentVolumeClaim.class), client, events);
-        this.history = new TemplateHistory(
+        this.claims = new StatefulSetClaims(context.informers().of(PersistentVolumeClaim.class), client, events);
+        this.history = new ControllerRevisionHistory(
                 context.informers().of(ControllerRevision.class), client, "controller.kubernetes.io/hash");
         this.writes = writes;
         this.clock = context.clock();
@@ -79,7 +79,7 @@ public final class StatefulSetController implements Reconciler<ObjectName> {
     public static ControllerRunner<ObjectName> runner(ControllerContext context) {
         var sets = context.informers().of(StatefulSet.class);
         var pods = context.informers().of(Pod.class);
-        PodWrites writes = new PodWrites(pods, "StatefulSet", context.clock());
+        TrackedPodControl writes = new TrackedPodControl(pods, "StatefulSet", context.clock());
         return context.runner(
                         "statefulset",
                         new StatefulSetController(context, sets, pods, context.clientFor(ACCOUNT), writes))
@@ -123,7 +123,7 @@ public final class StatefulSetController implements Reconciler<ObjectName> {
         if (refusal != null) {
             throw refusal;
         }
-        return PodFacts.untilNextAvailable(own, SetPlan.minReady(set), now)
+        return PodStatusAccessors.untilNextAvailable(own, StatefulSetPlan.minReady(set), now)
                 .map(Result::after)
                 .orElse(Result.done())
                 .orSooner(result);
@@ -131,7 +131,7 @@ public final class StatefulSetController implements Reconciler<ObjectName> {
 
     private List<Pod> claim(StatefulSet set, LabelSelector selector) {
         Ordinals ordinals = Ordinals.of(set);
-        return Claims.plan(
+        return ControllerRefManager.plan(
                         set,
                         selector,
                         pods.controlledBy(set),
@@ -144,7 +144,7 @@ public final class StatefulSetController implements Reconciler<ObjectName> {
     }
 
     private BooleanSupplier stillWanted(StatefulSet set) {
-        return Claims.stillWanted(set, () -> client.resource(set).get());
+        return ControllerRefManager.stillWanted(set, () -> client.resource(set).get());
     }
 
     private Revisions revisions(StatefulSet set, LabelSelector selector) {
@@ -163,7 +163,7 @@ public final class StatefulSetController implements Reconciler<ObjectName> {
     }
 
     private Result act(ObjectName key, StatefulSet set, List<Pod> own, Revisions revisions, Instant now) {
-        SetPlan plan = SetPlan.of(set, own, Revisions.name(revisions.update()), now);
+        StatefulSetPlan plan = StatefulSetPlan.of(set, own, Revisions.name(revisions.update()), now);
         // a pod whose claims are not as they should be stays: with it would go the last occasion to settle them
         List<Pod> victims = new ArrayList<>(plan.delete());
         KubernetesClientException refusal = null;
@@ -196,28 +196,28 @@ public final class StatefulSetController implements Reconciler<ObjectName> {
         Ordinals ordinals = Ordinals.of(set);
         int ordinal = ordinals.of(pod).orElseThrow();
         boolean kept = ordinals.wants(ordinal) && !OwnerReferences.isTerminating(pod);
-        if (kept && PodFacts.isPending(pod)) {
+        if (kept && PodStatusAccessors.isPending(pod)) {
             claims.ensure(set, ordinal);
         }
         boolean changed = (ordinals.wants(ordinal) || shrinks) && claims.settle(set, pod, ordinal);
-        if (kept && SetPods.lacksIdentity(pod)) {
+        if (kept && StatefulSetPodFactory.lacksIdentity(pod)) {
             MergePatch.of(pod)
                     .metadata(metadata -> {
                         ObjectNode labels = metadata.putObject("labels");
-                        SetPods.identity(pod, ordinal).forEach(labels::put);
+                        StatefulSetPodFactory.identity(pod, ordinal).forEach(labels::put);
                     })
                     .send(client);
             changed = true;
         }
-        if (changed && kept && !PodFacts.isPending(pod)) {
+        if (changed && kept && !PodStatusAccessors.isPending(pod)) {
             events.normal(set, "SuccessfulUpdate", "Update " + subject(set, pod) + " successful");
         }
     }
 
     private void create(StatefulSet set, Revisions revisions, int ordinal) {
-        boolean former = SetPlan.isRolling(set) && ordinal < SetPlan.partition(set);
+        boolean former = StatefulSetPlan.isRolling(set) && ordinal < StatefulSetPlan.partition(set);
         ControllerRevision revision = former ? revisions.current() : revisions.update();
-        Pod wanted = SetPods.pod(
+        Pod wanted = StatefulSetPodFactory.pod(
                 set,
                 former ? history.template(revision) : set.getSpec().getTemplate(),
                 Revisions.name(revision),
@@ -257,14 +257,14 @@ public final class StatefulSetController implements Reconciler<ObjectName> {
     private void forget(StatefulSet set, List<Pod> own, Revisions revisions) {
         Set<String> used =
                 new HashSet<>(List.of(Revisions.name(revisions.current()), Revisions.name(revisions.update())));
-        own.forEach(pod -> used.add(SetPods.revision(pod)));
+        own.forEach(pod -> used.add(StatefulSetPodFactory.revision(pod)));
         Integer limit = set.getSpec().getRevisionHistoryLimit();
         history.forget(revisions.all(), used, limit == null ? HISTORY : limit);
     }
 
     private void writeStatus(StatefulSet set, List<Pod> own, Revisions revisions, Instant now) {
-        StatefulSetStatus status =
-                SetStatus.of(set, own, Revisions.name(revisions.current()), Revisions.name(revisions.update()), now);
+        StatefulSetStatus status = StatefulSetStatusCalculator.of(
+                set, own, Revisions.name(revisions.current()), Revisions.name(revisions.update()), now);
         if (!StatusEquality.areEqual(client, status, set.getStatus())) {
             client.resource(new StatefulSetBuilder(set).withStatus(status).build())
                     .updateStatus();

@@ -122,15 +122,15 @@ record ClaimPlan(
                     "no volume fits, and volumes of class "
                             + storageClass.getMetadata().getName() + " are made by hand");
         }
-        if (!NodeDirectories.PROVISIONER.equals(provisioner)) {
+        if (!DirectoryProvisioner.PROVISIONER.equals(provisioner)) {
             return new ClaimStep.Ask(provisioner);
         }
-        Optional<String> refusal = NodeDirectories.refusal(claim, storageClass);
+        Optional<String> refusal = DirectoryProvisioner.refusal(claim, storageClass);
         if (refusal.isPresent()) {
             return Wait.inVain(NOT_MADE, refusal.get());
         }
         return selected.isPresent()
-                ? new ClaimStep.Make(NodeDirectories.volume(claim, storageClass, selected.get()))
+                ? new ClaimStep.Make(DirectoryProvisioner.volume(claim, storageClass, selected.get()))
                 : new ClaimStep.Unselect();
     }
 }

@@ -26,7 +26,7 @@ enum VolumeStep {
                 owner != null && owner.getUid() != null && !owner.getUid().isEmpty();
         if (!tied) {
             // only a directory's object is held here; a provisioner would take "Released" for leave to delete data
-            return OwnerReferences.isTerminating(volume) && NodeDirectories.made(volume) ? RECLAIM : BE_AVAILABLE;
+            return OwnerReferences.isTerminating(volume) && DirectoryProvisioner.made(volume) ? RECLAIM : BE_AVAILABLE;
         }
         if (claim.isEmpty()) {
             return RECLAIM;

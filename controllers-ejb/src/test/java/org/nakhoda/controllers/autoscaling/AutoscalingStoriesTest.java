@@ -44,7 +44,7 @@ class AutoscalingStoriesTest {
     private final List<HorizontalPodAutoscaler> autoscalers = new ArrayList<>();
     private final List<Pod> pods = List.of(pod("a"), pod("b"));
     private Instant now = NOON;
-    private final AutoscalingController controller = new AutoscalingController(
+    private final HorizontalPodAutoscalerController controller = new HorizontalPodAutoscalerController(
             new Listed<>(autoscalers),
             new Listed<>(pods),
             client,

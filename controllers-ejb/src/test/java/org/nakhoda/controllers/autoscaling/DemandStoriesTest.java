@@ -23,13 +23,18 @@ import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 class DemandStoriesTest {
-    private static PodDemand demand(Workload workload, Map<String, Sample> usage, int percent) throws Unmeasurable {
-        return PodDemand.of(workload, usage, true, Gauge.utilization(percent, Requests.of(workload.pods(), "cpu", "")));
+    private static PodMetricReplicaCalculator demand(ScaleTarget workload, Map<String, PodMetric> usage, int percent)
+            throws MetricUnavailableException {
+        return PodMetricReplicaCalculator.of(
+                workload,
+                usage,
+                true,
+                UsageRatio.utilization(percent, PodResourceRequests.of(workload.pods(), "cpu", "")));
     }
 
     @Test
-    void podsThatUseTwiceWhatTheyShouldAreDoubled() throws Unmeasurable {
-        PodDemand demand = demand(workload(pod("a"), pod("b"), pod("c")), usage(500, 600, 700), 30);
+    void podsThatUseTwiceWhatTheyShouldAreDoubled() throws MetricUnavailableException {
+        PodMetricReplicaCalculator demand = demand(workload(pod("a"), pod("b"), pod("c")), usage(500, 600, 700), 30);
 
         assertThat(demand.replicas()).isEqualTo(6);
         assertThat(demand.level().utilization()).isEqualTo(60);
@@ -37,8 +42,8 @@ class DemandStoriesTest {
     }
 
     @Test
-    void aTenthMoreOrLessChangesNothingUnlessTheBehaviorSaysSo() throws Unmeasurable {
-        Workload usual = workload(pod("a"), pod("b"), pod("c"));
+    void aTenthMoreOrLessChangesNothingUnlessTheBehaviorSaysSo() throws MetricUnavailableException {
+        ScaleTarget usual = workload(pod("a"), pod("b"), pod("c"));
         Tolerance strict = Tolerance.of(new HorizontalPodAutoscalerBehaviorBuilder()
                 .withNewScaleUp()
                 .withTolerance(new Quantity("50m"))
@@ -46,15 +51,15 @@ class DemandStoriesTest {
                 .build());
 
         assertThat(demand(usual, usage(540, 540, 540), 50).replicas()).isEqualTo(3);
-        assertThat(demand(new Workload(usual.pods(), 3, 3, strict, NOON), usage(540, 540, 540), 50)
+        assertThat(demand(new ScaleTarget(usual.pods(), 3, 3, strict, NOON), usage(540, 540, 540), 50)
                         .replicas())
                 .isEqualTo(4);
         assertThat(strict.covers(0.91)).isTrue();
     }
 
     @Test
-    void podsWithoutAMeasureHoldBackEachChange() throws Unmeasurable {
-        Workload four = workload(pod("a"), pod("b"), pod("c"), pod("d"));
+    void podsWithoutAMeasureHoldBackEachChange() throws MetricUnavailableException {
+        ScaleTarget four = workload(pod("a"), pod("b"), pod("c"), pod("d"));
 
         assertThat(demand(four, usage(1000, 1000, 1000), 50).replicas()).isEqualTo(6);
         assertThat(demand(four, usage(100, 100, 100), 50).replicas()).isEqualTo(3);
@@ -62,15 +67,15 @@ class DemandStoriesTest {
     }
 
     @Test
-    void podsThatAreStillToComeCountAsIdleWhenMoreAreWanted() throws Unmeasurable {
-        Workload growing = workload(pod("a"), inPhase(pod("b"), "Pending"), inPhase(pod("c"), "Pending"));
+    void podsThatAreStillToComeCountAsIdleWhenMoreAreWanted() throws MetricUnavailableException {
+        ScaleTarget growing = workload(pod("a"), inPhase(pod("b"), "Pending"), inPhase(pod("c"), "Pending"));
 
         assertThat(demand(growing, usage(1000), 50).replicas()).isEqualTo(3);
         assertThat(demand(growing, usage(1000), 20).replicas()).isEqualTo(5);
     }
 
     @Test
-    void whatAPodUsesToStartIsNotItsShare() throws Unmeasurable {
+    void whatAPodUsesToStartIsNotItsShare() throws MetricUnavailableException {
         Pod starting = unreadySince(startedAt(pod("b"), NOON.minusSeconds(60)), NOON.minusSeconds(60));
         Pod justReady = startedAt(
                 org.nakhoda.controllers.pod.Some.readyPod("b", "one", NOON.minusSeconds(10)), NOON.minusSeconds(60));
@@ -78,13 +83,14 @@ class DemandStoriesTest {
         Pod brokenLater = unreadySince(pod("b"), NOON.minusSeconds(300));
 
         for (Pod ignored : List.of(starting, justReady, neverReady)) {
-            assertThat(PodGroups.of(List.of(pod("a"), ignored), usage(500, 4000), true, NOON))
-                    .isEqualTo(new PodGroups(Map.of("a", 500L), Set.of("b"), Set.of()));
+            assertThat(PodsByMetricState.of(List.of(pod("a"), ignored), usage(500, 4000), true, NOON))
+                    .isEqualTo(new PodsByMetricState(Map.of("a", 500L), Set.of("b"), Set.of()));
         }
-        assertThat(PodGroups.of(List.of(brokenLater), usage(0, 4000), true, NOON)
+        assertThat(PodsByMetricState.of(List.of(brokenLater), usage(0, 4000), true, NOON)
                         .measured())
                 .containsEntry("b", 4000L);
-        assertThat(PodGroups.of(List.of(starting), usage(0, 4000), false, NOON).measured())
+        assertThat(PodsByMetricState.of(List.of(starting), usage(0, 4000), false, NOON)
+                        .measured())
                 .containsEntry("b", 4000L);
     }
 
@@ -100,15 +106,15 @@ class DemandStoriesTest {
                 .endResource()
                 .build();
 
-        assertThatThrownBy(() -> MetricRules.propose(memory, Reading.ofPods(Map.of()), workload(pod("a"))))
+        assertThatThrownBy(() -> MetricEvaluator.propose(memory, MetricReading.ofPods(Map.of()), workload(pod("a"))))
                 .hasMessage("did not receive metrics for targeted pods (pods might be unready)");
-        assertThatThrownBy(() -> MetricRules.propose(memory, Reading.ofPods(usage(1)), workload(pod("a"))))
+        assertThatThrownBy(() -> MetricEvaluator.propose(memory, MetricReading.ofPods(usage(1)), workload(pod("a"))))
                 .hasMessage("missing request for memory in container app of Pod a");
     }
 
     @Test
-    void podsThatFailedOrGoDoNotCount() throws Unmeasurable {
-        Workload shrinking = workload(pod("a"), inPhase(pod("b"), "Failed"), terminating(pod("c")));
+    void podsThatFailedOrGoDoNotCount() throws MetricUnavailableException {
+        ScaleTarget shrinking = workload(pod("a"), inPhase(pod("b"), "Failed"), terminating(pod("c")));
 
         assertThat(demand(shrinking, usage(1000, 0, 0), 50).replicas()).isEqualTo(2);
     }
@@ -123,14 +129,14 @@ class DemandStoriesTest {
                 .endSpec()
                 .build();
 
-        assertThatThrownBy(() -> Requests.of(List.of(half), "cpu", ""))
+        assertThatThrownBy(() -> PodResourceRequests.of(List.of(half), "cpu", ""))
                 .hasMessage("missing request for cpu in container proxy of Pod web-1");
-        assertThatThrownBy(() -> Requests.of(List.of(half), "cpu", "log"))
+        assertThatThrownBy(() -> PodResourceRequests.of(List.of(half), "cpu", "log"))
                 .hasMessage("container log not found in Pod web-1");
     }
 
     @Test
-    void sidecarsAndThePodsOwnRequestsCount() throws Unmeasurable {
+    void sidecarsAndThePodsOwnRequestsCount() throws MetricUnavailableException {
         Pod withSidecar = new PodBuilder(pod("a"))
                 .editSpec()
                 .addNewInitContainer()
@@ -153,25 +159,29 @@ class DemandStoriesTest {
                 .endSpec()
                 .build();
 
-        assertThat(Requests.of(List.of(withSidecar), "cpu", "")).containsEntry("a", 1250L);
-        assertThat(Requests.of(List.of(withSidecar), "cpu", "proxy")).containsEntry("a", 250L);
-        assertThat(Requests.of(List.of(asAWhole), "cpu", "")).containsEntry("a", 2000L);
-        assertThat(Requests.of(List.of(asAWhole), "cpu", "app")).containsEntry("a", 1000L);
+        assertThat(PodResourceRequests.of(List.of(withSidecar), "cpu", "")).containsEntry("a", 1250L);
+        assertThat(PodResourceRequests.of(List.of(withSidecar), "cpu", "proxy")).containsEntry("a", 250L);
+        assertThat(PodResourceRequests.of(List.of(asAWhole), "cpu", "")).containsEntry("a", 2000L);
+        assertThat(PodResourceRequests.of(List.of(asAWhole), "cpu", "app")).containsEntry("a", 1000L);
     }
 
     @Test
-    void aQueueTwiceTooLongDoublesTheReadyPods() throws Unmeasurable {
-        Workload three = workload(pod("a"), pod("b"), unreadySince(pod("c"), NOON));
+    void aQueueTwiceTooLongDoublesTheReadyPods() throws MetricUnavailableException {
+        ScaleTarget three = workload(pod("a"), pod("b"), unreadySince(pod("c"), NOON));
 
-        assertThat(TotalDemand.ofValue(three, 200_000, 100_000)).isEqualTo(new TotalDemand(4, 200_000));
-        assertThat(TotalDemand.ofValue(three, 105_000, 100_000)).isEqualTo(new TotalDemand(3, 105_000));
+        assertThat(ObjectMetricReplicaCalculator.ofValue(three, 200_000, 100_000))
+                .isEqualTo(new ObjectMetricReplicaCalculator(4, 200_000));
+        assertThat(ObjectMetricReplicaCalculator.ofValue(three, 105_000, 100_000))
+                .isEqualTo(new ObjectMetricReplicaCalculator(3, 105_000));
     }
 
     @Test
     void aPodForEachPartOfTheQueue() {
-        Workload three = workload(pod("a"), pod("b"), pod("c"));
+        ScaleTarget three = workload(pod("a"), pod("b"), pod("c"));
 
-        assertThat(TotalDemand.ofAverage(three, 200_000, 30_000)).isEqualTo(new TotalDemand(7, 66_667));
-        assertThat(TotalDemand.ofAverage(three, 95_000, 30_000)).isEqualTo(new TotalDemand(3, 31_667));
+        assertThat(ObjectMetricReplicaCalculator.ofAverage(three, 200_000, 30_000))
+                .isEqualTo(new ObjectMetricReplicaCalculator(7, 66_667));
+        assertThat(ObjectMetricReplicaCalculator.ofAverage(three, 95_000, 30_000))
+                .isEqualTo(new ObjectMetricReplicaCalculator(3, 31_667));
     }
 }

@@ -15,7 +15,7 @@ import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 class SizingStoriesTest {
-    private static final History NOTHING = new History(List.of(), List.of(), List.of());
+    private static final ScalingHistory NOTHING = new ScalingHistory(List.of(), List.of(), List.of());
 
     private static HorizontalPodAutoscalerSpec between(int least, int most) {
         return new HorizontalPodAutoscalerSpecBuilder()
@@ -43,11 +43,12 @@ class SizingStoriesTest {
                 .endPolicy();
     }
 
-    private static Sizing size(HorizontalPodAutoscalerSpec spec, int present, int recommended, History history) {
-        return Sizing.of(spec, present, recommended, history, NOON);
+    private static ScalingStabilizer size(
+            HorizontalPodAutoscalerSpec spec, int present, int recommended, ScalingHistory history) {
+        return ScalingStabilizer.of(spec, present, recommended, history, NOON);
     }
 
-    private static void assertSize(Sizing sizing, int replicas, String steady, String limited) {
+    private static void assertSize(ScalingStabilizer sizing, int replicas, String steady, String limited) {
         assertThat(sizing.replicas()).isEqualTo(replicas);
         assertThat(sizing.steady().reason()).isEqualTo(steady);
         assertThat(sizing.limited().reason()).isEqualTo(limited);
@@ -65,17 +66,18 @@ class SizingStoriesTest {
 
     @Test
     void aWorkloadShrinksOnlyToWhatWasEnoughForFiveMinutes() {
-        History busy = NOTHING.recommending(9, NOON.minusSeconds(301)).recommending(6, NOON.minusSeconds(200));
+        ScalingHistory busy = NOTHING.recommending(9, NOON.minusSeconds(301)).recommending(6, NOON.minusSeconds(200));
 
         assertSize(size(between(1, 100), 10, 2, busy), 6, "ScaleDownStabilized", "DesiredWithinRange");
     }
 
     @Test
     void aRestartAloneShrinksNothing() {
-        History fresh = History.startingWith(10, NOON.minusSeconds(299));
+        ScalingHistory fresh = ScalingHistory.startingWith(10, NOON.minusSeconds(299));
 
         assertThat(size(between(1, 100), 10, 2, fresh).replicas()).isEqualTo(10);
-        assertThat(Sizing.of(between(1, 100), 10, 2, fresh, NOON.plusSeconds(1)).replicas())
+        assertThat(ScalingStabilizer.of(between(1, 100), 10, 2, fresh, NOON.plusSeconds(1))
+                        .replicas())
                 .isEqualTo(2);
     }
 
@@ -138,15 +140,16 @@ class SizingStoriesTest {
     @Test
     void aPeakShorterThanTheWindowAddsNothing() {
         HorizontalPodAutoscalerSpec patient = with(rules(60, "Percent", 100, 15).build(), null);
-        History calm = NOTHING.recommending(3, NOON.minusSeconds(45));
+        ScalingHistory calm = NOTHING.recommending(3, NOON.minusSeconds(45));
 
         assertSize(size(patient, 3, 6, calm), 3, "ScaleUpStabilized", "DesiredWithinRange");
-        assertThat(Sizing.of(patient, 3, 6, calm, NOON.plusSeconds(15)).replicas())
+        assertThat(ScalingStabilizer.of(patient, 3, 6, calm, NOON.plusSeconds(15))
+                        .replicas())
                 .isEqualTo(6);
     }
 
-    private static Proposal wanting(int replicas, String metric) {
-        return new Proposal(replicas, metric, new MetricStatus(), Optional.empty());
+    private static ReplicaProposal wanting(int replicas, String metric) {
+        return new ReplicaProposal(replicas, metric, new MetricStatus(), Optional.empty());
     }
 
     @Test
@@ -169,14 +172,14 @@ class SizingStoriesTest {
                 .endTarget()
                 .endExternal()
                 .build();
-        Proposal silent = Proposal.none(external, "no answer");
+        ReplicaProposal silent = ReplicaProposal.none(external, "no answer");
 
         assertThat(Recommendation.of(List.of(silent, wanting(5, "cpu")), 4).replicas())
                 .contains(5);
         Recommendation fewer = Recommendation.of(List.of(wanting(3, "cpu"), silent), 4);
         assertThat(fewer.replicas()).isEmpty();
         assertThat(fewer.active())
-                .isEqualTo(Remark.active(
+                .isEqualTo(AutoscalerCondition.active(
                         false,
                         "FailedGetExternalMetric",
                         "the HPA was unable to compute the replica count:"

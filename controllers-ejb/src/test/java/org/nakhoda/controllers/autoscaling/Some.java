@@ -53,17 +53,17 @@ final class Some {
     }
 
     /** As many replicas are wanted and there as there are pods. */
-    static Workload workload(Pod... pods) {
-        return new Workload(List.of(pods), pods.length, pods.length, Tolerance.of(null), NOON);
+    static ScaleTarget workload(Pod... pods) {
+        return new ScaleTarget(List.of(pods), pods.length, pods.length, Tolerance.of(null), NOON);
     }
 
     /** What the pods a, b, c and so on use, in thousandths, measured just now. */
-    static Map<String, Sample> usage(long... milli) {
-        Map<String, Sample> samples = new HashMap<>();
+    static Map<String, PodMetric> usage(long... milli) {
+        Map<String, PodMetric> samples = new HashMap<>();
         for (int i = 0; i < milli.length; i++) {
             samples.put(
                     String.valueOf((char) ('a' + i)),
-                    new Sample(milli[i], NOON.minusSeconds(5), Duration.ofSeconds(15)));
+                    new PodMetric(milli[i], NOON.minusSeconds(5), Duration.ofSeconds(15)));
         }
         return samples;
     }

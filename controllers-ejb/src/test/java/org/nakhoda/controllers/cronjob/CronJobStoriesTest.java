@@ -144,7 +144,7 @@ class CronJobStoriesTest {
                 hourly("Allow")
                         .editStatus()
                         .withLastScheduleTime("2026-11-22T12:00:00Z")
-                        .addToActive(CronRuns.reference(young))
+                        .addToActive(CronJobJobs.reference(young))
                         .endStatus()
                         .build());
 
@@ -170,7 +170,7 @@ class CronJobStoriesTest {
                 0,
                 hourly("Forbid")
                         .editStatus()
-                        .addToActive(CronRuns.reference(done))
+                        .addToActive(CronJobJobs.reference(done))
                         .endStatus()
                         .build());
         api.refuse("/jobs");

@@ -21,8 +21,8 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class DaemonStoriesTest {
-    private static final Budget ONE_AWAY = new Budget(0, 1, Duration.ZERO);
-    private static final Budget ONE_MORE = new Budget(1, 0, Duration.ZERO);
+    private static final RollingUpdateBudget ONE_AWAY = new RollingUpdateBudget(0, 1, Duration.ZERO);
+    private static final RollingUpdateBudget ONE_MORE = new RollingUpdateBudget(1, 0, Duration.ZERO);
 
     private final DaemonSet set = new DaemonSetBuilder()
             .withNewMetadata()
@@ -54,17 +54,17 @@ class DaemonStoriesTest {
     private static Pod ready(String name, String hash) {
         return new PodBuilder(readyPod(name, "one", NOON.minusSeconds(60)))
                 .editMetadata()
-                .addToLabels(DaemonPods.HASH, hash)
+                .addToLabels(DaemonSetPodFactory.HASH, hash)
                 .endMetadata()
                 .build();
     }
 
-    private static Site site(String node, Pod... pods) {
-        return new Site(node, true, true, List.of(pods));
+    private static DaemonSetNode site(String node, Pod... pods) {
+        return new DaemonSetNode(node, true, true, List.of(pods));
     }
 
-    private static DaemonPlan upkeep(Budget budget, Site... sites) {
-        return DaemonPlan.upkeep(List.of(sites), List.of(), "new", budget, node -> true, NOON);
+    private static DaemonSetPlan upkeep(RollingUpdateBudget budget, DaemonSetNode... sites) {
+        return DaemonSetPlan.upkeep(List.of(sites), List.of(), "new", budget, node -> true, NOON);
     }
 
     private static List<String> names(List<Pod> pods) {
@@ -73,34 +73,34 @@ class DaemonStoriesTest {
 
     @Test
     void aDaemonStartsWhereItIsWantedEvenIfTheNodeIsNotWell() {
-        assertThat(Site.of(set, node("ssd", "node.kubernetes.io/not-ready", "NoExecute"), List.of()))
+        assertThat(DaemonSetNode.of(set, node("ssd", "node.kubernetes.io/not-ready", "NoExecute"), List.of()))
                 .matches(site -> site.runs() && site.stays());
-        assertThat(Site.of(set, node("ssd", "gpu", "NoSchedule"), List.of()))
+        assertThat(DaemonSetNode.of(set, node("ssd", "gpu", "NoSchedule"), List.of()))
                 .matches(site -> !site.runs() && site.stays());
-        assertThat(Site.of(set, node("ssd", "gpu", "NoExecute"), List.of()))
+        assertThat(DaemonSetNode.of(set, node("ssd", "gpu", "NoExecute"), List.of()))
                 .matches(site -> !site.runs() && !site.stays());
-        assertThat(Site.of(set, node("hdd", "gpu", "PreferNoSchedule"), List.of()))
+        assertThat(DaemonSetNode.of(set, node("hdd", "gpu", "PreferNoSchedule"), List.of()))
                 .matches(site -> !site.runs() && !site.stays());
     }
 
     @Test
     void theSchedulerCanBindADaemonToItsNodeOnly() {
-        Pod made = DaemonPods.forNode(set, pod("log-x"), "abc", "two");
+        Pod made = DaemonSetPodFactory.forNode(set, pod("log-x"), "abc", "two");
 
         assertThat(made.getSpec().getNodeName()).isNull();
-        assertThat(DaemonPods.node(made)).contains("two");
+        assertThat(DaemonSetPodFactory.node(made)).contains("two");
         assertThat(made.getSpec().getTolerations()).hasSize(6);
     }
 
     @Test
     void eachNodeHasOnePod() {
-        DaemonPlan plan = upkeep(
+        DaemonSetPlan plan = upkeep(
                 ONE_AWAY,
                 site("empty"),
                 site("double", ready("a", "new"), ready("b", "new")),
                 site("going", terminating(ready("c", "new"))),
                 site("ended", inPhase(pod("d"), "Failed")),
-                new Site("closed", false, false, List.of(ready("e", "new"))));
+                new DaemonSetNode("closed", false, false, List.of(ready("e", "new"))));
 
         assertThat(plan.create()).containsExactly("empty");
         assertThat(names(plan.delete())).containsExactly("b", "d", "e");
@@ -109,14 +109,14 @@ class DaemonStoriesTest {
     @Test
     void anUpdateReplacesWhatIsOfNoUseFirst() {
         Pod broken = pod("broken");
-        DaemonPlan plan = DaemonPlan.update(
+        DaemonSetPlan plan = DaemonSetPlan.update(
                 List.of(site("one", ready("a", "old")), site("two", broken), site("three", ready("c", "old"))),
                 "new",
                 ONE_AWAY,
                 NOON);
 
         assertThat(names(plan.delete())).containsExactly("broken");
-        assertThat(names(DaemonPlan.update(
+        assertThat(names(DaemonSetPlan.update(
                                 List.of(site("one", ready("a", "old")), site("two", ready("b", "old"))),
                                 "new",
                                 ONE_AWAY,
@@ -127,7 +127,7 @@ class DaemonStoriesTest {
 
     @Test
     void withSurgeTheOldPodGoesWhenTheNewOneIsThere() {
-        DaemonPlan plan = DaemonPlan.update(
+        DaemonSetPlan plan = DaemonSetPlan.update(
                 List.of(site("one", ready("a", "old")), site("two", ready("b", "old"))), "new", ONE_MORE, NOON);
         assertThat(plan.create()).containsExactly("one");
         assertThat(plan.delete()).isEmpty();
@@ -141,7 +141,7 @@ class DaemonStoriesTest {
 
     @Test
     void aFailureIsRetriedSoonAtFirstAndThenLater() {
-        FailurePace pace = new FailurePace();
+        FailedPodBackoff pace = new FailedPodBackoff();
 
         assertThat(pace.untilRetry("here", NOON)).isZero();
         assertThat(pace.untilRetry("here", NOON)).isEqualTo(Duration.ofSeconds(1));
@@ -152,13 +152,13 @@ class DaemonStoriesTest {
 
     @Test
     void theStatusCountsNodes() {
-        DaemonSetStatus status = DaemonStatus.of(
+        DaemonSetStatus status = DaemonSetStatusCalculator.of(
                 set,
                 List.of(
                         site("one", ready("a", "new")),
                         site("two", ready("b", "old")),
                         site("three"),
-                        new Site("four", false, true, List.of(ready("d", "new")))),
+                        new DaemonSetNode("four", false, true, List.of(ready("d", "new")))),
                 "new",
                 ONE_AWAY,
                 NOON);
@@ -178,7 +178,7 @@ class DaemonStoriesTest {
                 .getTolerations()
                 .add(new Toleration("NoExecute", "node.kubernetes.io/not-ready", "Exists", 300L, null));
 
-        assertThat(DaemonPods.tolerations(set.getSpec().getTemplate().getSpec()))
+        assertThat(DaemonSetPodFactory.tolerations(set.getSpec().getTemplate().getSpec()))
                 .hasSize(6)
                 .allMatch(toleration -> toleration.getTolerationSeconds() == null);
     }
@@ -186,7 +186,7 @@ class DaemonStoriesTest {
     @Test
     void aDaemonThatHasEndedAndIsOnItsWayOutHoldsUpNobody() {
         Pod ended = terminating(inPhase(pod("log-x"), "Failed"));
-        Site site = Site.of(set, node("ssd", "gpu", "PreferNoSchedule"), List.of(ended));
+        DaemonSetNode site = DaemonSetNode.of(set, node("ssd", "gpu", "PreferNoSchedule"), List.of(ended));
 
         assertThat(upkeep(ONE_AWAY, site).create()).containsExactly("one");
     }
@@ -205,6 +205,6 @@ class DaemonStoriesTest {
                 .endSpec()
                 .build();
 
-        assertThat(Budget.of(onDelete, 3).surge()).isZero();
+        assertThat(RollingUpdateBudget.of(onDelete, 3).surge()).isZero();
     }
 }

@@ -80,7 +80,7 @@ class DeploymentControllerTest {
         api.start(controller);
         api.catchUp();
 
-        assertThat(present().getMetadata().getAnnotations()).containsEntry(Revisions.REVISION, "1");
+        assertThat(present().getMetadata().getAnnotations()).containsEntry(RevisionAnnotations.REVISION, "1");
         assertThat(api.writes()).contains("PATCH " + PATH + "/status").doesNotContain("PATCH " + PATH, "PUT " + PATH);
     }
 
@@ -90,15 +90,15 @@ class DeploymentControllerTest {
         api.start(controller);
         api.catchUp();
         change("web:2", Map.of("kubernetes.io/change-cause", "second"));
-        assertThat(present().getMetadata().getAnnotations()).containsEntry(Revisions.REVISION, "2");
+        assertThat(present().getMetadata().getAnnotations()).containsEntry(RevisionAnnotations.REVISION, "2");
 
-        change("", Map.of(Rollback.TO, "0"));
+        change("", Map.of(AnnotationRollback.TO, "0"));
 
         assertThat(image()).isEqualTo("web:1");
         assertThat(present().getMetadata().getAnnotations())
                 .containsEntry("kubernetes.io/change-cause", "first")
-                .containsEntry(Revisions.REVISION, "3")
-                .doesNotContainKey(Rollback.TO);
+                .containsEntry(RevisionAnnotations.REVISION, "3")
+                .doesNotContainKey(AnnotationRollback.TO);
         assertThat(present().getSpec().getTemplate().getMetadata().getLabels()).isEqualTo(Map.of("app", "web"));
         assertThat(api.events()).contains("DeploymentRollback: Rolled back deployment \"web\" to revision 1");
     }
@@ -110,8 +110,8 @@ class DeploymentControllerTest {
         api.catchUp();
 
         for (String revision : List.of("0", "1", "7")) {
-            change("", Map.of(Rollback.TO, revision));
-            assertThat(present().getMetadata().getAnnotations()).doesNotContainKey(Rollback.TO);
+            change("", Map.of(AnnotationRollback.TO, revision));
+            assertThat(present().getMetadata().getAnnotations()).doesNotContainKey(AnnotationRollback.TO);
         }
 
         assertThat(image()).isEqualTo("web:1");

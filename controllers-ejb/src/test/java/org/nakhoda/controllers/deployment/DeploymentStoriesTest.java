@@ -96,8 +96,8 @@ class DeploymentStoriesTest {
 
     @Test
     void theCurrentSetIsTheOneWithTheDeploymentsTemplateWhateverItsHash() {
-        Generations generations =
-                Generations.of(deployment(3, 1, 1), List.of(set("web-2", "web:2", 1, 1), set("web-1", "web:1", 2, 2)));
+        DeploymentReplicaSets generations = DeploymentReplicaSets.of(
+                deployment(3, 1, 1), List.of(set("web-2", "web:2", 1, 1), set("web-1", "web:1", 2, 2)));
 
         assertThat(generations.current().orElseThrow().getMetadata().getName()).isEqualTo("web-2");
         assertThat(generations.old())
@@ -108,10 +108,10 @@ class DeploymentStoriesTest {
     @Test
     void surgeIsRoundedUpAndUnavailabilityDown() {
         Deployment quarter = deployment(3, "25%", "25%");
-        assertThat(Replicas.maxSurge(quarter)).isEqualTo(1);
-        assertThat(Replicas.maxUnavailable(quarter)).isZero();
+        assertThat(ReplicaArithmetic.maxSurge(quarter)).isEqualTo(1);
+        assertThat(ReplicaArithmetic.maxUnavailable(quarter)).isZero();
         Deployment stuck = deployment(3, 0, "10%");
-        assertThat(Replicas.maxUnavailable(stuck)).isEqualTo(1);
+        assertThat(ReplicaArithmetic.maxUnavailable(stuck)).isEqualTo(1);
     }
 
     @Test
@@ -130,16 +130,18 @@ class DeploymentStoriesTest {
         ReplicaSet old = set("web-1", "web:1", 10, 10);
         ReplicaSet current = set("web-2", "web:2", 0, 0);
         List<String> steps = new ArrayList<>();
-        for (int round = 0; round < 50 && (Replicas.wanted(old) > 0 || Replicas.available(current) < 10); round++) {
-            Generations generations = new Generations(Optional.of(current), List.of(old));
-            int size = RollingUpdate.currentSize(deployment, generations.all(), Replicas.wanted(current));
-            int oldSize = Replicas.wanted(old);
-            if (size == Replicas.wanted(current)) {
-                for (Resize step : RollingUpdate.shrinkOld(deployment, generations)) {
+        for (int round = 0;
+                round < 50 && (ReplicaArithmetic.wanted(old) > 0 || ReplicaArithmetic.available(current) < 10);
+                round++) {
+            DeploymentReplicaSets generations = new DeploymentReplicaSets(Optional.of(current), List.of(old));
+            int size = RollingUpdate.currentSize(deployment, generations.all(), ReplicaArithmetic.wanted(current));
+            int oldSize = ReplicaArithmetic.wanted(old);
+            if (size == ReplicaArithmetic.wanted(current)) {
+                for (ReplicaSetResize step : RollingUpdate.shrinkOld(deployment, generations)) {
                     oldSize = step.size();
                 }
             }
-            int available = Math.min(Replicas.available(old), oldSize) + Replicas.available(current);
+            int available = Math.min(ReplicaArithmetic.available(old), oldSize) + ReplicaArithmetic.available(current);
             assertThat(oldSize + size).as("surge in round %d", round).isLessThanOrEqualTo(13);
             assertThat(available).as("availability in round %d", round).isGreaterThanOrEqualTo(8);
             old = set("web-1", "web:1", oldSize, oldSize);
@@ -152,7 +154,7 @@ class DeploymentStoriesTest {
     @Test
     void brokenOldPodsGoBeforeGoodOnes() {
         Deployment deployment = deployment(4, 1, 1);
-        Generations generations = new Generations(
+        DeploymentReplicaSets generations = new DeploymentReplicaSets(
                 Optional.of(set("web-3", "web:2", 1, 1)),
                 List.of(set("web-1", "web:0", 2, 0), set("web-2", "web:1", 2, 2)));
 
@@ -164,8 +166,8 @@ class DeploymentStoriesTest {
     @Test
     void anUpdateThatNeverBecomesAvailableStopsAtItsLimit() {
         Deployment deployment = deployment(4, 1, 1);
-        Generations generations =
-                new Generations(Optional.of(set("web-2", "broken", 2, 0)), List.of(set("web-1", "web:1", 3, 3)));
+        DeploymentReplicaSets generations = new DeploymentReplicaSets(
+                Optional.of(set("web-2", "broken", 2, 0)), List.of(set("web-1", "web:1", 3, 3)));
 
         assertThat(RollingUpdate.currentSize(deployment, generations.all(), 2)).isEqualTo(2);
         assertThat(RollingUpdate.shrinkOld(deployment, generations)).isEmpty();
@@ -174,12 +176,14 @@ class DeploymentStoriesTest {
     @Test
     void scalingInTheMiddleOfAnUpdateIsSharedInProportion() {
         Deployment deployment = deployment(20, 0, 1);
-        ReplicaSet old = annotated(set("web-1", "web:1", 7, 7), Revisions.DESIRED, "10", Revisions.MOST, "10");
-        ReplicaSet current = annotated(set("web-2", "web:2", 3, 3), Revisions.DESIRED, "10", Revisions.MOST, "10");
-        Generations generations = new Generations(Optional.of(current), List.of(old));
+        ReplicaSet old = annotated(
+                set("web-1", "web:1", 7, 7), RevisionAnnotations.DESIRED, "10", RevisionAnnotations.MOST, "10");
+        ReplicaSet current = annotated(
+                set("web-2", "web:2", 3, 3), RevisionAnnotations.DESIRED, "10", RevisionAnnotations.MOST, "10");
+        DeploymentReplicaSets generations = new DeploymentReplicaSets(Optional.of(current), List.of(old));
 
-        assertThat(Scaling.isDue(deployment, generations.all())).isTrue();
-        assertThat(Scaling.plan(deployment, generations))
+        assertThat(ProportionalScaling.isDue(deployment, generations.all())).isTrue();
+        assertThat(ProportionalScaling.plan(deployment, generations))
                 .extracting(step -> step.set().getMetadata().getName() + "=" + step.size())
                 .containsExactlyInAnyOrder("web-1=14", "web-2=6");
     }
@@ -187,38 +191,40 @@ class DeploymentStoriesTest {
     @Test
     void scalingToNothingEmptiesEverySet() {
         Deployment deployment = deployment(0, 1, 1);
-        Generations generations =
-                new Generations(Optional.of(set("web-2", "web:2", 3, 3)), List.of(set("web-1", "web:1", 7, 7)));
+        DeploymentReplicaSets generations = new DeploymentReplicaSets(
+                Optional.of(set("web-2", "web:2", 3, 3)), List.of(set("web-1", "web:1", 7, 7)));
 
-        assertThat(Scaling.plan(deployment, generations))
+        assertThat(ProportionalScaling.plan(deployment, generations))
                 .allMatch(step -> step.size() == 0)
                 .hasSize(2);
     }
 
     @Test
     void aRollbackMakesAnOldSetTheNewestRevisionAndRemembersItsFormerNumber() {
-        Map<String, String> annotations =
-                Revisions.forCurrent(deployment(3, 1, 1), Map.of(Revisions.REVISION, "1", Revisions.HISTORY, "0"), 4);
+        Map<String, String> annotations = RevisionAnnotations.forCurrent(
+                deployment(3, 1, 1), Map.of(RevisionAnnotations.REVISION, "1", RevisionAnnotations.HISTORY, "0"), 4);
 
-        assertThat(annotations).containsEntry(Revisions.REVISION, "4").containsEntry(Revisions.HISTORY, "0,1");
+        assertThat(annotations)
+                .containsEntry(RevisionAnnotations.REVISION, "4")
+                .containsEntry(RevisionAnnotations.HISTORY, "0,1");
     }
 
     @Test
     void aCurrentSetKeepsItsRevision() {
-        assertThat(Revisions.forCurrent(deployment(3, 1, 1), Map.of(Revisions.REVISION, "4"), 4))
-                .containsEntry(Revisions.REVISION, "4")
-                .doesNotContainKey(Revisions.HISTORY);
+        assertThat(RevisionAnnotations.forCurrent(deployment(3, 1, 1), Map.of(RevisionAnnotations.REVISION, "4"), 4))
+                .containsEntry(RevisionAnnotations.REVISION, "4")
+                .doesNotContainKey(RevisionAnnotations.HISTORY);
     }
 
     @Test
     void theOldestEmptySetsAreForgottenFirst() {
         List<ReplicaSet> old = List.of(
-                annotated(set("web-1", "web:a", 0, 0), Revisions.REVISION, "1"),
-                annotated(set("web-2", "web:b", 0, 0), Revisions.REVISION, "5"),
-                annotated(set("web-3", "web:c", 0, 0), Revisions.REVISION, "3"),
-                annotated(set("web-4", "web:d", 2, 2), Revisions.REVISION, "4"));
+                annotated(set("web-1", "web:a", 0, 0), RevisionAnnotations.REVISION, "1"),
+                annotated(set("web-2", "web:b", 0, 0), RevisionAnnotations.REVISION, "5"),
+                annotated(set("web-3", "web:c", 0, 0), RevisionAnnotations.REVISION, "3"),
+                annotated(set("web-4", "web:d", 2, 2), RevisionAnnotations.REVISION, "4"));
 
-        assertThat(Revisions.forgotten(deployment(3, 1, 1), old))
+        assertThat(RevisionAnnotations.forgotten(deployment(3, 1, 1), old))
                 .extracting(set -> set.getMetadata().getName())
                 .containsExactly("web-1", "web-3");
     }
@@ -227,14 +233,17 @@ class DeploymentStoriesTest {
     void progressIsToldUntilTheUpdateIsComplete() {
         Deployment deployment = deployment(2, 1, 0);
         ReplicaSet current = set("web-2", "web:2", 2, 1);
-        DeploymentStatus first = Progress.of(deployment, new Generations(Optional.of(current), List.of()), NOON);
-        assertThat(reason(first)).isEqualTo(Progress.SET_UPDATED);
+        DeploymentStatus first = DeploymentStatusCalculator.of(
+                deployment, new DeploymentReplicaSets(Optional.of(current), List.of()), NOON);
+        assertThat(reason(first)).isEqualTo(DeploymentStatusCalculator.SET_UPDATED);
         assertThat(available(first)).isEqualTo("False");
 
         deployment.setStatus(first);
-        DeploymentStatus second = Progress.of(
-                deployment, new Generations(Optional.of(set("web-2", "web:2", 2, 2)), List.of()), NOON.plusSeconds(5));
-        assertThat(reason(second)).isEqualTo(Progress.NEW_SET_AVAILABLE);
+        DeploymentStatus second = DeploymentStatusCalculator.of(
+                deployment,
+                new DeploymentReplicaSets(Optional.of(set("web-2", "web:2", 2, 2)), List.of()),
+                NOON.plusSeconds(5));
+        assertThat(reason(second)).isEqualTo(DeploymentStatusCalculator.NEW_SET_AVAILABLE);
         assertThat(available(second)).isEqualTo("True");
         assertThat(second.getUnavailableReplicas()).isZero();
     }
@@ -242,30 +251,31 @@ class DeploymentStoriesTest {
     @Test
     void anUpdateWithoutProgressIsGivenUpAfterItsDeadline() {
         Deployment deployment = deployment(2, 1, 0);
-        Generations generations = new Generations(Optional.of(set("web-2", "web:2", 2, 0)), List.of());
-        DeploymentStatus first = Progress.of(deployment, generations, NOON);
+        DeploymentReplicaSets generations =
+                new DeploymentReplicaSets(Optional.of(set("web-2", "web:2", 2, 0)), List.of());
+        DeploymentStatus first = DeploymentStatusCalculator.of(deployment, generations, NOON);
         deployment.setStatus(first);
-        assertThat(Progress.checkAt(deployment, first)).contains(NOON.plusSeconds(601));
+        assertThat(DeploymentStatusCalculator.checkAt(deployment, first)).contains(NOON.plusSeconds(601));
 
-        DeploymentStatus patient = Progress.of(deployment, generations, NOON.plusSeconds(600));
-        assertThat(reason(patient)).isEqualTo(Progress.SET_UPDATED);
-        DeploymentStatus late = Progress.of(deployment, generations, NOON.plusSeconds(601));
-        assertThat(reason(late)).isEqualTo(Progress.TIMED_OUT);
-        assertThat(Progress.checkAt(deployment, late)).isEmpty();
+        DeploymentStatus patient = DeploymentStatusCalculator.of(deployment, generations, NOON.plusSeconds(600));
+        assertThat(reason(patient)).isEqualTo(DeploymentStatusCalculator.SET_UPDATED);
+        DeploymentStatus late = DeploymentStatusCalculator.of(deployment, generations, NOON.plusSeconds(601));
+        assertThat(reason(late)).isEqualTo(DeploymentStatusCalculator.TIMED_OUT);
+        assertThat(DeploymentStatusCalculator.checkAt(deployment, late)).isEmpty();
     }
 
     @Test
     void aCompleteDeploymentThatLosesAPodIsNotLate() {
         Deployment deployment = deployment(2, 1, 0);
-        DeploymentStatus complete =
-                Progress.of(deployment, new Generations(Optional.of(set("web-2", "web:2", 2, 2)), List.of()), NOON);
+        DeploymentStatus complete = DeploymentStatusCalculator.of(
+                deployment, new DeploymentReplicaSets(Optional.of(set("web-2", "web:2", 2, 2)), List.of()), NOON);
         deployment.setStatus(complete);
-        DeploymentStatus later = Progress.of(
+        DeploymentStatus later = DeploymentStatusCalculator.of(
                 deployment,
-                new Generations(Optional.of(set("web-2", "web:2", 2, 1)), List.of()),
+                new DeploymentReplicaSets(Optional.of(set("web-2", "web:2", 2, 1)), List.of()),
                 NOON.plusSeconds(7000));
 
-        assertThat(reason(later)).isEqualTo(Progress.NEW_SET_AVAILABLE);
+        assertThat(reason(later)).isEqualTo(DeploymentStatusCalculator.NEW_SET_AVAILABLE);
         assertThat(available(later)).isEqualTo("False");
     }
 
@@ -274,24 +284,27 @@ class DeploymentStoriesTest {
         Deployment deployment = deployment(2, 1, 0);
         deployment.getSpec().setPaused(true);
         Deployment paused = DeploymentController.withCondition(
-                deployment, Progress.pausing(deployment, NOON).orElseThrow());
-        assertThat(reason(paused.getStatus())).isEqualTo(Progress.PAUSED);
-        assertThat(Progress.pausing(paused, NOON)).isEmpty();
+                deployment, DeploymentStatusCalculator.pausing(deployment, NOON).orElseThrow());
+        assertThat(reason(paused.getStatus())).isEqualTo(DeploymentStatusCalculator.PAUSED);
+        assertThat(DeploymentStatusCalculator.pausing(paused, NOON)).isEmpty();
 
         paused.getSpec().setPaused(false);
-        assertThat(Progress.pausing(paused, NOON).orElseThrow().getReason()).isEqualTo(Progress.RESUMED);
+        assertThat(DeploymentStatusCalculator.pausing(paused, NOON)
+                        .orElseThrow()
+                        .getReason())
+                .isEqualTo(DeploymentStatusCalculator.RESUMED);
     }
 
     private static String reason(DeploymentStatus status) {
-        return Progress.CONDITIONS
-                .find(status.getConditions(), Progress.PROGRESSING)
+        return DeploymentStatusCalculator.CONDITIONS
+                .find(status.getConditions(), DeploymentStatusCalculator.PROGRESSING)
                 .orElseThrow()
                 .getReason();
     }
 
     private static String available(DeploymentStatus status) {
-        return Progress.CONDITIONS
-                .find(status.getConditions(), Progress.AVAILABLE)
+        return DeploymentStatusCalculator.CONDITIONS
+                .find(status.getConditions(), DeploymentStatusCalculator.AVAILABLE)
                 .orElseThrow()
                 .getStatus();
     }
@@ -300,19 +313,28 @@ class DeploymentStoriesTest {
     void theLatestNewsIsTheLastCondition() {
         Deployment created = DeploymentController.withCondition(
                 deployment(2, 1, 0),
-                Progress.condition(Progress.PROGRESSING, "True", Progress.NEW_SET_CREATED, "Created", NOON));
-        DeploymentStatus waiting = Progress.of(
-                created, new Generations(Optional.of(set("web-2", "web:2", 0, 0)), List.of()), NOON.plusSeconds(1));
+                DeploymentStatusCalculator.condition(
+                        DeploymentStatusCalculator.PROGRESSING,
+                        "True",
+                        DeploymentStatusCalculator.NEW_SET_CREATED,
+                        "Created",
+                        NOON));
+        DeploymentStatus waiting = DeploymentStatusCalculator.of(
+                created,
+                new DeploymentReplicaSets(Optional.of(set("web-2", "web:2", 0, 0)), List.of()),
+                NOON.plusSeconds(1));
         created.setStatus(waiting);
-        DeploymentStatus moving = Progress.of(
-                created, new Generations(Optional.of(set("web-2", "web:2", 2, 0)), List.of()), NOON.plusSeconds(2));
+        DeploymentStatus moving = DeploymentStatusCalculator.of(
+                created,
+                new DeploymentReplicaSets(Optional.of(set("web-2", "web:2", 2, 0)), List.of()),
+                NOON.plusSeconds(2));
 
         assertThat(waiting.getConditions())
                 .extracting(DeploymentCondition::getType)
-                .containsExactly(Progress.PROGRESSING, Progress.AVAILABLE);
+                .containsExactly(DeploymentStatusCalculator.PROGRESSING, DeploymentStatusCalculator.AVAILABLE);
         assertThat(moving.getConditions())
                 .extracting(DeploymentCondition::getType)
-                .containsExactly(Progress.AVAILABLE, Progress.PROGRESSING);
+                .containsExactly(DeploymentStatusCalculator.AVAILABLE, DeploymentStatusCalculator.PROGRESSING);
         assertThat(moving.getConditions().get(1).getLastTransitionTime())
                 .isEqualTo(waiting.getConditions().get(0).getLastTransitionTime());
     }
@@ -324,7 +346,8 @@ class DeploymentStoriesTest {
                 .setConditions(List.of(new ReplicaSetCondition(
                         "2026-11-22T03:00:00Z", "exceeded quota", "FailedCreate", "True", "ReplicaFailure")));
 
-        assertThat(Progress.of(deployment(2, 1, 0), new Generations(Optional.of(failing), List.of()), NOON)
+        assertThat(DeploymentStatusCalculator.of(
+                                deployment(2, 1, 0), new DeploymentReplicaSets(Optional.of(failing), List.of()), NOON)
                         .getConditions())
                 .filteredOn(condition -> condition.getType().equals("ReplicaFailure"))
                 .singleElement()
@@ -336,10 +359,13 @@ class DeploymentStoriesTest {
 
     @Test
     void aSmallerSurgeTakesItsPartBackFromEverySetThoughTheDeploymentGrows() {
-        ReplicaSet old = annotated(set("web-1", "web:1", 5, 5), Revisions.DESIRED, "10", Revisions.MOST, "15");
-        ReplicaSet current = annotated(set("web-2", "web:2", 5, 5), Revisions.DESIRED, "10", Revisions.MOST, "15");
+        ReplicaSet old = annotated(
+                set("web-1", "web:1", 5, 5), RevisionAnnotations.DESIRED, "10", RevisionAnnotations.MOST, "15");
+        ReplicaSet current = annotated(
+                set("web-2", "web:2", 5, 5), RevisionAnnotations.DESIRED, "10", RevisionAnnotations.MOST, "15");
 
-        assertThat(Scaling.plan(deployment(11, 1, 0), new Generations(Optional.of(current), List.of(old))))
+        assertThat(ProportionalScaling.plan(
+                        deployment(11, 1, 0), new DeploymentReplicaSets(Optional.of(current), List.of(old))))
                 .extracting(step -> step.set().getMetadata().getName() + "=" + step.size())
                 .containsExactly("web-2=8", "web-1=4");
     }

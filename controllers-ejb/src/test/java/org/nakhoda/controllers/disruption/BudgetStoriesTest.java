@@ -23,7 +23,7 @@ import org.nakhoda.client.reconcile.Result;
 import org.nakhoda.controllers.autoscaling.Listed;
 import org.nakhoda.controllers.autoscaling.SmallApi;
 import org.nakhoda.controllers.pod.Some;
-import org.nakhoda.controllers.scale.Scales;
+import org.nakhoda.controllers.scale.ScaleClient;
 import tools.jackson.databind.JsonNode;
 
 class BudgetStoriesTest {
@@ -38,7 +38,7 @@ class BudgetStoriesTest {
     private final DisruptionController controller = new DisruptionController(
             new Listed<>(budgets),
             new Listed<>(pods),
-            new WantedPods(new Listed<>(List.of()), new Listed<>(List.of()), new Scales(client)),
+            new ExpectedPodCount(new Listed<>(List.of()), new Listed<>(List.of()), new ScaleClient(client)),
             client,
             new EventRecorder(client, "controllermanager", "", Runnable::run, () -> now),
             () -> now);
@@ -205,7 +205,8 @@ class BudgetStoriesTest {
                 .endCondition()
                 .endStatus()
                 .build());
-        SparedPods spared = new SparedPods(new Listed<>(pods), client, () -> now);
+        StaleDisruptionConditionController spared =
+                new StaleDisruptionConditionController(new Listed<>(pods), client, () -> now);
 
         assertThat(spared.reconcile(new ObjectName("shop", "a"))).isEqualTo(Result.after(Duration.ofMinutes(2)));
         assertThat(api.writes()).isEmpty();

@@ -26,7 +26,7 @@ class MirrorTest {
     }
 
     private static List<Endpoint> mirrored(Endpoints source, boolean ipv6) {
-        return EndpointMirrorController.endpoints(source, ipv6).values().stream()
+        return EndpointSliceMirroringController.endpoints(source, ipv6).values().stream()
                 .flatMap(List::stream)
                 .toList();
     }
@@ -54,7 +54,7 @@ class MirrorTest {
                 .addToAnnotations("example.com/by", "me")
                 .endMetadata()
                 .build();
-        SlicePlan nothing = new SlicePlan(List.of(), List.of(), List.of());
+        EndpointSlicePlan nothing = new EndpointSlicePlan(List.of(), List.of(), List.of());
 
         assertThat(nothing.annotated(List.of(present), Map.of("example.com/by", "me")))
                 .isEqualTo(nothing);

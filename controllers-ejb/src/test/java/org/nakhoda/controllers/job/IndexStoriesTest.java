@@ -24,7 +24,8 @@ class IndexStoriesTest {
         Pod done = withIndex(tracked("a", "Succeeded"), 1);
         Pod running = withIndex(tracked("b", "Running"), 0);
         Pod twin = withIndex(tracked("c", "Pending"), 0);
-        Tally tally = Tally.of(job, List.of(done, running, twin), Set.of(), Tally.Unended.KEPT);
+        FinishedPodCounter tally =
+                FinishedPodCounter.of(job, List.of(done, running, twin), Set.of(), FinishedPodCounter.Unended.KEPT);
 
         assertThat(tally.completedIndexes()).hasToString("1");
         JobPlan cleaning = JobPlan.of(job, List.of(running, twin, done), tally, Duration.ZERO, NOON);
@@ -70,7 +71,7 @@ class IndexStoriesTest {
         Pod done = withIndex(tracked("c", "Succeeded"), 2);
         List<Pod> pods = List.of(once, twice, done);
 
-        Tally tally = Tally.of(job, pods, Set.of(), Tally.Unended.KEPT);
+        FinishedPodCounter tally = FinishedPodCounter.of(job, pods, Set.of(), FinishedPodCounter.Unended.KEPT);
         assertThat(tally.failedIndexes()).hasToString("1");
         assertThat(tally.release())
                 .as("the first one alone knows of its index's failure")
@@ -83,9 +84,11 @@ class IndexStoriesTest {
                 .containsExactly(0);
 
         Pod again = failedBefore(withIndex(tracked("d", "Succeeded"), 0), 1);
-        Tally all = Tally.of(job, List.of(once, twice, done, again), Set.of(), Tally.Unended.KEPT);
+        FinishedPodCounter all = FinishedPodCounter.of(
+                job, List.of(once, twice, done, again), Set.of(), FinishedPodCounter.Unended.KEPT);
         assertThat(all.release()).hasSize(4);
-        assertThat(JobEnd.of(job, List.of(), all, NOON).orElseThrow().reason()).isEqualTo("FailedIndexes");
+        assertThat(JobCompletion.of(job, List.of(), all, NOON).orElseThrow().reason())
+                .isEqualTo("FailedIndexes");
     }
 
     @Test
@@ -110,7 +113,8 @@ class IndexStoriesTest {
                 .endCondition()
                 .endStatus()
                 .build();
-        Tally tally = Tally.of(job, List.of(evicted), Set.of(), Tally.Unended.KEPT);
+        FinishedPodCounter tally =
+                FinishedPodCounter.of(job, List.of(evicted), Set.of(), FinishedPodCounter.Unended.KEPT);
 
         assertThat(tally.failedIndexes()).hasToString("");
         assertThat(tally.indexFailures().annotations(0))
@@ -130,7 +134,7 @@ class IndexStoriesTest {
         Pod going = Some.terminating(withIndex(tracked("b", "Running"), 1));
         List<Pod> pods = List.of(running, going);
 
-        Tally tally = Tally.of(patient, pods, Set.of(), Tally.Unended.KEPT);
+        FinishedPodCounter tally = FinishedPodCounter.of(patient, pods, Set.of(), FinishedPodCounter.Unended.KEPT);
         assertThat(JobPlan.of(patient, pods, tally, Duration.ZERO, NOON).indexes())
                 .containsExactly(2);
     }
@@ -147,7 +151,7 @@ class IndexStoriesTest {
         Pod busy = withIndex(tracked("b", "Running"), 2);
         List<Pod> pods = List.of(beyond, busy);
 
-        Tally tally = Tally.of(shrunk, pods, Set.of(), Tally.Unended.KEPT);
+        FinishedPodCounter tally = FinishedPodCounter.of(shrunk, pods, Set.of(), FinishedPodCounter.Unended.KEPT);
         assertThat(tally.totalFailed()).isZero();
         assertThat(tally.release()).containsExactly(beyond);
         assertThat(tally.succeeded()).isEqualTo(1);
@@ -159,9 +163,10 @@ class IndexStoriesTest {
     @Test
     void tooManyFailedIndexesEndTheJobAtOnce() {
         Job job = eachIndexLimited(0, 0);
-        Tally tally = Tally.of(job, List.of(withIndex(tracked("a", "Failed"), 0)), Set.of(), Tally.Unended.KEPT);
+        FinishedPodCounter tally = FinishedPodCounter.of(
+                job, List.of(withIndex(tracked("a", "Failed"), 0)), Set.of(), FinishedPodCounter.Unended.KEPT);
 
-        assertThat(JobEnd.of(job, List.of(tracked("b", "Running")), tally, NOON)
+        assertThat(JobCompletion.of(job, List.of(tracked("b", "Running")), tally, NOON)
                         .orElseThrow()
                         .reason())
                 .isEqualTo("MaxFailedIndexesExceeded");
@@ -183,11 +188,18 @@ class IndexStoriesTest {
         Pod other = withIndex(tracked("b", "Succeeded"), 1);
         Pod second = withIndex(tracked("c", "Succeeded"), 3);
 
-        assertThat(JobEnd.of(job, List.of(), Tally.of(job, List.of(leader, other), Set.of(), Tally.Unended.KEPT), NOON))
+        assertThat(JobCompletion.of(
+                        job,
+                        List.of(),
+                        FinishedPodCounter.of(job, List.of(leader, other), Set.of(), FinishedPodCounter.Unended.KEPT),
+                        NOON))
                 .isEmpty();
-        assertThat(JobEnd.of(
-                        job, List.of(), Tally.of(job, List.of(leader, second), Set.of(), Tally.Unended.KEPT), NOON))
-                .contains(new JobEnd(true, "SuccessPolicy", "Matched rules at index 0"));
+        assertThat(JobCompletion.of(
+                        job,
+                        List.of(),
+                        FinishedPodCounter.of(job, List.of(leader, second), Set.of(), FinishedPodCounter.Unended.KEPT),
+                        NOON))
+                .contains(new JobCompletion(true, "SuccessPolicy", "Matched rules at index 0"));
     }
 
     @Test
@@ -195,10 +207,11 @@ class IndexStoriesTest {
         Job job = indexed(3, 3);
         List<Pod> pods = List.of(withIndex(tracked("a", "Succeeded"), 0), withIndex(tracked("b", "Running"), 1));
 
-        Tally enough = Tally.of(job, pods, Set.of(), Tally.Unended.LET_GO);
+        FinishedPodCounter enough = FinishedPodCounter.of(job, pods, Set.of(), FinishedPodCounter.Unended.LET_GO);
         assertThat(enough.totalFailed()).isZero();
         assertThat(enough.release()).hasSize(2);
-        assertThat(Tally.of(job, pods, Set.of(), Tally.Unended.FAILED).totalFailed())
+        assertThat(FinishedPodCounter.of(job, pods, Set.of(), FinishedPodCounter.Unended.FAILED)
+                        .totalFailed())
                 .isEqualTo(1);
     }
 
@@ -216,7 +229,11 @@ class IndexStoriesTest {
                 .build();
         List<Pod> pods = List.of(withIndex(tracked("a", "Succeeded"), 0), withIndex(tracked("b", "Failed"), 1));
 
-        assertThat(JobEnd.of(job, pods, Tally.of(job, pods, Set.of(), Tally.Unended.KEPT), NOON)
+        assertThat(JobCompletion.of(
+                                job,
+                                pods,
+                                FinishedPodCounter.of(job, pods, Set.of(), FinishedPodCounter.Unended.KEPT),
+                                NOON)
                         .orElseThrow()
                         .reason())
                 .isEqualTo("BackoffLimitExceeded");

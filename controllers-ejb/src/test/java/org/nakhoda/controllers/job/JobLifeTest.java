@@ -25,8 +25,8 @@ import org.nakhoda.client.queue.ObjectName;
 import org.nakhoda.client.reconcile.Result;
 import org.nakhoda.controllers.autoscaling.Listed;
 import org.nakhoda.controllers.autoscaling.SmallApi;
-import org.nakhoda.controllers.pod.PodWrites;
 import org.nakhoda.controllers.pod.Some;
+import org.nakhoda.controllers.pod.TrackedPodControl;
 import tools.jackson.databind.JsonNode;
 
 class JobLifeTest {
@@ -41,7 +41,7 @@ class JobLifeTest {
             new Listed<>(pods),
             client,
             new EventRecorder(client, "job-controller", "", Runnable::run, () -> NOON),
-            new PodWrites(new Informers(client, Runnable::run).of(Pod.class), "Job", () -> NOON),
+            new TrackedPodControl(new Informers(client, Runnable::run).of(Pod.class), "Job", () -> NOON),
             ConcurrentHashMap.newKeySet(),
             () -> NOON);
 
@@ -79,7 +79,7 @@ class JobLifeTest {
         return new PodBuilder(Some.inPhase(Some.pod(name), "Running"))
                 .editMetadata()
                 .withOwnerReferences(OwnerReferences.controllerReference(owner))
-                .addToFinalizers(JobFacts.TRACKING)
+                .addToFinalizers(JobAccessors.TRACKING)
                 .endMetadata()
                 .build();
     }
@@ -133,7 +133,7 @@ class JobLifeTest {
         List<JsonNode> patches = api.writesTo("/pods/a");
         assertThat(patches).hasSize(2);
         assertThat(patches.get(0).path("metadata").path("finalizers").path(0).asString())
-                .isEqualTo(JobFacts.TRACKING);
+                .isEqualTo(JobAccessors.TRACKING);
         assertThat(patches.get(1).path("metadata").path("ownerReferences")).hasSize(1);
     }
 
@@ -194,7 +194,8 @@ class JobLifeTest {
         jobs.clear();
         Pod foreign = running("b", Some.pod("train"));
         pods.addAll(List.of(forgotten, foreign));
-        ForgottenPods sweep = new ForgottenPods(new Listed<>(pods), new Listed<>(jobs), client);
+        OrphanPodFinalizerController sweep =
+                new OrphanPodFinalizerController(new Listed<>(pods), new Listed<>(jobs), client);
 
         sweep.reconcile(ObjectName.of(forgotten));
         sweep.reconcile(ObjectName.of(foreign));

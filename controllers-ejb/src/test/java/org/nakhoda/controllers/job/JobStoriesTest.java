@@ -24,22 +24,26 @@ class JobStoriesTest {
         Job job = job(3, 1);
         Pod ended = tracked("a", "Succeeded");
 
-        Tally written = Tally.of(job, List.of(ended), Set.of(), Tally.Unended.KEPT);
+        FinishedPodCounter written =
+                FinishedPodCounter.of(job, List.of(ended), Set.of(), FinishedPodCounter.Unended.KEPT);
         assertThat(written.uncountedSucceeded()).containsExactly("uid-a");
         assertThat(written.succeeded()).isZero();
         assertThat(written.totalSucceeded()).isEqualTo(1);
 
         Job afterFirstWrite = counted(job, written);
-        Tally again = Tally.of(afterFirstWrite, List.of(ended), Set.of(), Tally.Unended.KEPT);
+        FinishedPodCounter again =
+                FinishedPodCounter.of(afterFirstWrite, List.of(ended), Set.of(), FinishedPodCounter.Unended.KEPT);
         assertThat(again.totalSucceeded()).isEqualTo(1);
         assertThat(again.release()).hasSize(1);
 
-        Tally afterRelease = Tally.of(afterFirstWrite, List.of(ended), Set.of("uid-a"), Tally.Unended.KEPT);
+        FinishedPodCounter afterRelease = FinishedPodCounter.of(
+                afterFirstWrite, List.of(ended), Set.of("uid-a"), FinishedPodCounter.Unended.KEPT);
         assertThat(afterRelease.succeeded()).isEqualTo(1);
         assertThat(afterRelease.uncountedSucceeded()).isEmpty();
 
         Job afterSecondWrite = counted(afterFirstWrite, afterRelease);
-        assertThat(Tally.of(afterSecondWrite, List.of(ended), Set.of("uid-a"), Tally.Unended.KEPT)
+        assertThat(FinishedPodCounter.of(
+                                afterSecondWrite, List.of(ended), Set.of("uid-a"), FinishedPodCounter.Unended.KEPT)
                         .totalSucceeded())
                 .isEqualTo(1);
     }
@@ -47,7 +51,7 @@ class JobStoriesTest {
     @Test
     void aPodThatIsAskedToGoCountsAsFailedUnlessOnlyEndedOnesAreReplaced() {
         Pod going = Some.terminating(tracked("a", "Running"));
-        assertThat(Tally.of(job(1, 1), List.of(going), Set.of(), Tally.Unended.KEPT)
+        assertThat(FinishedPodCounter.of(job(1, 1), List.of(going), Set.of(), FinishedPodCounter.Unended.KEPT)
                         .totalFailed())
                 .isEqualTo(1);
 
@@ -56,7 +60,7 @@ class JobStoriesTest {
                 .withPodReplacementPolicy("Failed")
                 .endSpec()
                 .build();
-        assertThat(Tally.of(patient, List.of(going), Set.of(), Tally.Unended.KEPT)
+        assertThat(FinishedPodCounter.of(patient, List.of(going), Set.of(), FinishedPodCounter.Unended.KEPT)
                         .totalFailed())
                 .isZero();
     }
@@ -64,12 +68,12 @@ class JobStoriesTest {
     @Test
     void asManyPodsRunAsAreNeededAndNoMoreThanAllowed() {
         Job job = job(5, 3);
-        Tally tally = Tally.of(job, List.of(), Set.of(), Tally.Unended.KEPT);
+        FinishedPodCounter tally = FinishedPodCounter.of(job, List.of(), Set.of(), FinishedPodCounter.Unended.KEPT);
         assertThat(JobPlan.of(job, List.of(), tally, Duration.ZERO, NOON).create())
                 .isEqualTo(3);
 
         job.getStatus().setSucceeded(4);
-        tally = Tally.of(job, List.of(), Set.of(), Tally.Unended.KEPT);
+        tally = FinishedPodCounter.of(job, List.of(), Set.of(), FinishedPodCounter.Unended.KEPT);
         assertThat(JobPlan.of(job, List.of(), tally, Duration.ZERO, NOON).create())
                 .isEqualTo(1);
     }
@@ -78,14 +82,14 @@ class JobStoriesTest {
     void aWorkQueueIsNotRefilledOnceAPodHasEndedWell() {
         Job job = job(null, 3);
         job.getStatus().setSucceeded(1);
-        Tally tally = Tally.of(job, List.of(), Set.of(), Tally.Unended.KEPT);
+        FinishedPodCounter tally = FinishedPodCounter.of(job, List.of(), Set.of(), FinishedPodCounter.Unended.KEPT);
         Pod running = tracked("a", "Running");
 
         JobPlan plan = JobPlan.of(job, List.of(running), tally, Duration.ZERO, NOON);
         assertThat(plan.create()).isZero();
         assertThat(plan.delete()).isEmpty();
-        assertThat(JobEnd.of(job, List.of(running), tally, NOON)).isEmpty();
-        assertThat(JobEnd.of(job, List.of(), tally, NOON).orElseThrow().complete())
+        assertThat(JobCompletion.of(job, List.of(running), tally, NOON)).isEmpty();
+        assertThat(JobCompletion.of(job, List.of(), tally, NOON).orElseThrow().complete())
                 .isTrue();
     }
 
@@ -95,8 +99,8 @@ class JobStoriesTest {
         Pod first = endedAt(tracked("a", "Failed"), NOON.minusSeconds(60));
         Pod second = endedAt(tracked("b", "Failed"), NOON.minusSeconds(5));
         List<Pod> failed = List.of(first, second);
-        Tally tally = Tally.of(job, failed, Set.of(), Tally.Unended.KEPT);
-        Setbacks setbacks = new Setbacks();
+        FinishedPodCounter tally = FinishedPodCounter.of(job, failed, Set.of(), FinishedPodCounter.Unended.KEPT);
+        JobFailureBackoff setbacks = new JobFailureBackoff();
 
         JobPlan waiting = JobPlan.of(job, failed, tally, setbacks.pause(job, failed, NOON), NOON);
         assertThat(waiting.create()).isZero();
@@ -117,14 +121,14 @@ class JobStoriesTest {
         Job job = job(1, 1);
         Pod refused = tracked("a", "Failed");
 
-        assertThat(new Setbacks().pause(job, List.of(refused), NOON)).isZero();
+        assertThat(new JobFailureBackoff().pause(job, List.of(refused), NOON)).isZero();
     }
 
     @Test
     void aPodThatSomebodyDeletesIsReplacedAfterAPause() {
         Pod deleted = Some.terminating(tracked("a", "Running"));
 
-        assertThat(new Setbacks().pause(job(1, 1), List.of(deleted), NOON.plusSeconds(3)))
+        assertThat(new JobFailureBackoff().pause(job(1, 1), List.of(deleted), NOON.plusSeconds(3)))
                 .isEqualTo(Duration.ofSeconds(7));
     }
 
@@ -132,11 +136,19 @@ class JobStoriesTest {
     void moreFailuresThanTheLimitEndTheJob() {
         Job job = job(1, 1);
         List<Pod> failed = List.of(tracked("a", "Failed"), tracked("b", "Failed"));
-        assertThat(JobEnd.of(job, List.of(), Tally.of(job, failed, Set.of(), Tally.Unended.KEPT), NOON))
+        assertThat(JobCompletion.of(
+                        job,
+                        List.of(),
+                        FinishedPodCounter.of(job, failed, Set.of(), FinishedPodCounter.Unended.KEPT),
+                        NOON))
                 .isEmpty();
 
         List<Pod> more = List.of(tracked("a", "Failed"), tracked("b", "Failed"), tracked("c", "Failed"));
-        JobEnd end = JobEnd.of(job, List.of(), Tally.of(job, more, Set.of(), Tally.Unended.KEPT), NOON)
+        JobCompletion end = JobCompletion.of(
+                        job,
+                        List.of(),
+                        FinishedPodCounter.of(job, more, Set.of(), FinishedPodCounter.Unended.KEPT),
+                        NOON)
                 .orElseThrow();
         assertThat(end.complete()).isFalse();
         assertThat(end.reason()).isEqualTo("BackoffLimitExceeded");
@@ -149,10 +161,11 @@ class JobStoriesTest {
                 .withActiveDeadlineSeconds(60L)
                 .endSpec()
                 .build();
-        Tally tally = Tally.of(job, List.of(), Set.of(), Tally.Unended.KEPT);
+        FinishedPodCounter tally = FinishedPodCounter.of(job, List.of(), Set.of(), FinishedPodCounter.Unended.KEPT);
 
-        assertThat(JobEnd.of(job, List.of(), tally, NOON.plusSeconds(59))).isEmpty();
-        assertThat(JobEnd.of(job, List.of(), tally, NOON.plusSeconds(60))
+        assertThat(JobCompletion.of(job, List.of(), tally, NOON.plusSeconds(59)))
+                .isEmpty();
+        assertThat(JobCompletion.of(job, List.of(), tally, NOON.plusSeconds(60))
                         .orElseThrow()
                         .reason())
                 .isEqualTo("DeadlineExceeded");
@@ -165,9 +178,10 @@ class JobStoriesTest {
                 .withActiveDeadlineSeconds(Long.MAX_VALUE)
                 .endSpec()
                 .build();
-        Tally tally = Tally.of(job, List.of(), Set.of(), Tally.Unended.KEPT);
+        FinishedPodCounter tally = FinishedPodCounter.of(job, List.of(), Set.of(), FinishedPodCounter.Unended.KEPT);
 
-        assertThat(JobEnd.of(job, List.of(), tally, NOON.plusSeconds(60))).isEmpty();
+        assertThat(JobCompletion.of(job, List.of(), tally, NOON.plusSeconds(60)))
+                .isEmpty();
     }
 
     @Test
@@ -184,8 +198,12 @@ class JobStoriesTest {
                 .endStatus()
                 .build();
 
-        assertThat(JobEnd.of(job, List.of(), Tally.of(job, List.of(), Set.of(), Tally.Unended.KEPT), NOON))
-                .contains(new JobEnd(false, "DeadlineExceeded", "too late"));
+        assertThat(JobCompletion.of(
+                        job,
+                        List.of(),
+                        FinishedPodCounter.of(job, List.of(), Set.of(), FinishedPodCounter.Unended.KEPT),
+                        NOON))
+                .contains(new JobCompletion(false, "DeadlineExceeded", "too late"));
     }
 
     @Test
@@ -198,7 +216,8 @@ class JobStoriesTest {
         Pod young = Some.readyPod("young", "one", NOON.minusSeconds(299));
         Job job = job(3, 1);
 
-        Tally tally = Tally.of(job, List.of(old, young), Set.of(), Tally.Unended.KEPT);
+        FinishedPodCounter tally =
+                FinishedPodCounter.of(job, List.of(old, young), Set.of(), FinishedPodCounter.Unended.KEPT);
         assertThat(JobPlan.of(job, List.of(old, young), tally, Duration.ZERO, NOON)
                         .delete())
                 .containsExactly(young);
@@ -213,7 +232,7 @@ class JobStoriesTest {
         assertThat(JobPlan.of(
                                 job,
                                 List.of(running),
-                                Tally.of(job, List.of(running), Set.of(), Tally.Unended.KEPT),
+                                FinishedPodCounter.of(job, List.of(running), Set.of(), FinishedPodCounter.Unended.KEPT),
                                 Duration.ZERO,
                                 NOON)
                         .delete())
@@ -262,13 +281,17 @@ class JobStoriesTest {
                 .endStatus()
                 .build();
 
-        JobEnd end = JobEnd.of(
-                        strict, List.of(fatal), Tally.of(strict, List.of(fatal), Set.of(), Tally.Unended.KEPT), NOON)
+        JobCompletion end = JobCompletion.of(
+                        strict,
+                        List.of(fatal),
+                        FinishedPodCounter.of(strict, List.of(fatal), Set.of(), FinishedPodCounter.Unended.KEPT),
+                        NOON)
                 .orElseThrow();
         assertThat(end.reason()).isEqualTo("PodFailurePolicy");
         assertThat(end.message())
                 .isEqualTo("Container main for pod shop/a failed with exit code 42 matching FailJob rule at index 0");
-        Tally forgiving = Tally.of(strict, List.of(evicted), Set.of(), Tally.Unended.KEPT);
+        FinishedPodCounter forgiving =
+                FinishedPodCounter.of(strict, List.of(evicted), Set.of(), FinishedPodCounter.Unended.KEPT);
         assertThat(forgiving.totalFailed()).isZero();
         assertThat(forgiving.release()).hasSize(1);
     }
@@ -280,16 +303,18 @@ class JobStoriesTest {
                 .toList();
         Job job = job(1000, 1000);
 
-        Tally first = Tally.of(job, pods, Set.of(), Tally.Unended.KEPT);
+        FinishedPodCounter first = FinishedPodCounter.of(job, pods, Set.of(), FinishedPodCounter.Unended.KEPT);
         assertThat(first.uncountedSucceeded()).hasSize(500);
         assertThat(first.release()).hasSize(500);
         assertThat(first.isWhole()).isFalse();
-        assertThat(JobEnd.of(job, pods, first, NOON).orElseThrow().complete()).isTrue();
+        assertThat(JobCompletion.of(job, pods, first, NOON).orElseThrow().complete())
+                .isTrue();
 
-        Tally afterACrash = Tally.of(counted(job, first), pods, Set.of(), Tally.Unended.LET_GO);
+        FinishedPodCounter afterACrash =
+                FinishedPodCounter.of(counted(job, first), pods, Set.of(), FinishedPodCounter.Unended.LET_GO);
         assertThat(afterACrash.release()).as("what is written down may go").hasSize(500);
-        Tally second =
-                Tally.of(counted(job, first), pods, Set.copyOf(first.uncountedSucceeded()), Tally.Unended.LET_GO);
+        FinishedPodCounter second = FinishedPodCounter.of(
+                counted(job, first), pods, Set.copyOf(first.uncountedSucceeded()), FinishedPodCounter.Unended.LET_GO);
         assertThat(second.succeeded()).isEqualTo(500);
         assertThat(second.uncountedSucceeded()).hasSize(500);
         assertThat(second.isWhole()).isTrue();
@@ -301,10 +326,12 @@ class JobStoriesTest {
                 new JobBuilder(job(1, 1)).editSpec().withSuspend(true).endSpec().build();
         List<Pod> pods = List.of(tracked("a", "Succeeded"));
 
-        assertThat(JobEnd.of(job, pods, Tally.of(job, pods, Set.of(), Tally.Unended.KEPT), NOON))
+        assertThat(JobCompletion.of(
+                        job, pods, FinishedPodCounter.of(job, pods, Set.of(), FinishedPodCounter.Unended.KEPT), NOON))
                 .isPresent();
         job.getStatus().setStartTime(null);
-        assertThat(JobEnd.of(job, pods, Tally.of(job, pods, Set.of(), Tally.Unended.KEPT), NOON))
+        assertThat(JobCompletion.of(
+                        job, pods, FinishedPodCounter.of(job, pods, Set.of(), FinishedPodCounter.Unended.KEPT), NOON))
                 .as("the API takes no end without a beginning")
                 .isEmpty();
     }

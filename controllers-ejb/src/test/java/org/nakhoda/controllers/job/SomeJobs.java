@@ -50,7 +50,7 @@ final class SomeJobs {
     static Pod tracked(String name, String phase) {
         return new PodBuilder(Some.inPhase(Some.pod(name), phase))
                 .editMetadata()
-                .addToFinalizers(JobFacts.TRACKING)
+                .addToFinalizers(JobAccessors.TRACKING)
                 .endMetadata()
                 .build();
     }
@@ -58,7 +58,7 @@ final class SomeJobs {
     static Pod withIndex(Pod pod, int index) {
         return new PodBuilder(pod)
                 .editMetadata()
-                .addToAnnotations(JobFacts.INDEX, Integer.toString(index))
+                .addToAnnotations(JobAccessors.INDEX, Integer.toString(index))
                 .endMetadata()
                 .build();
     }
@@ -79,7 +79,7 @@ final class SomeJobs {
                 .build();
     }
 
-    static Job counted(Job job, Tally tally) {
+    static Job counted(Job job, FinishedPodCounter tally) {
         return new JobBuilder(job)
                 .withStatus(new JobStatusBuilder(job.getStatus())
                         .withSucceeded(tally.succeeded())

@@ -10,7 +10,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 import org.nakhoda.api.settings.IpRange;
-import org.nakhoda.controllers.ClusterFacts.NodeCidrs;
+import org.nakhoda.controllers.ControllerManagerConfig.NodeCidrs;
 import org.nakhoda.controllers.LaggingApi;
 
 class NodeCidrControllerTest {

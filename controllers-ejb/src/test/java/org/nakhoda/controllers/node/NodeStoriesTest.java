@@ -34,14 +34,14 @@ class NodeStoriesTest {
     }
 
     private static List<String> taints(Node node, boolean mayEvict) {
-        return NodeHealth.taints(node, NodeHealth.conditions(node), mayEvict, NOON).stream()
+        return NodeHealthPlan.taints(node, NodeHealthPlan.conditions(node), mayEvict, NOON).stream()
                 .map(taint -> taint.getKey() + ":" + taint.getEffect())
                 .toList();
     }
 
     @Test
     void aSilentNodesConditionsBecomeUnknown() {
-        List<NodeCondition> conditions = NodeHealth.silent(NodeHealth.conditions(node("True")), NOON);
+        List<NodeCondition> conditions = NodeHealthPlan.silent(NodeHealthPlan.conditions(node("True")), NOON);
 
         assertThat(conditions)
                 .extracting(NodeCondition::getType)
@@ -50,7 +50,7 @@ class NodeStoriesTest {
         assertThat(conditions.get(0).getReason()).isEqualTo("NodeStatusUnknown");
         assertThat(conditions.get(0).getLastHeartbeatTime()).isEqualTo("2026-11-22T11:59:00Z");
         assertThat(conditions.get(1).getReason()).isEqualTo("NodeStatusNeverUpdated");
-        assertThat(NodeHealth.silent(conditions, NOON.plusSeconds(60))).isEqualTo(conditions);
+        assertThat(NodeHealthPlan.silent(conditions, NOON.plusSeconds(60))).isEqualTo(conditions);
     }
 
     @Test
@@ -62,11 +62,11 @@ class NodeStoriesTest {
                 .setTaints(List.of(
                         foreign,
                         new TaintBuilder()
-                                .withKey(NodeHealth.UNREACHABLE)
+                                .withKey(NodeHealthPlan.UNREACHABLE)
                                 .withEffect("NoExecute")
                                 .build()));
 
-        assertThat(NodeHealth.taints(node, NodeHealth.conditions(node), false, NOON))
+        assertThat(NodeHealthPlan.taints(node, NodeHealthPlan.conditions(node), false, NOON))
                 .containsExactly(foreign);
     }
 
@@ -83,9 +83,9 @@ class NodeStoriesTest {
     @Test
     void aTaintKeepsTheTimeSinceWhenItStands() {
         Node node = node("Unknown");
-        node.getSpec().setTaints(NodeHealth.taints(node, NodeHealth.conditions(node), true, NOON));
+        node.getSpec().setTaints(NodeHealthPlan.taints(node, NodeHealthPlan.conditions(node), true, NOON));
 
-        assertThat(NodeHealth.taints(node, NodeHealth.conditions(node), false, NOON.plusSeconds(100)))
+        assertThat(NodeHealthPlan.taints(node, NodeHealthPlan.conditions(node), false, NOON.plusSeconds(100)))
                 .isEqualTo(node.getSpec().getTaints());
     }
 
@@ -99,12 +99,13 @@ class NodeStoriesTest {
 
     @Test
     void noPodIsDrivenAwayWhenNobodyIsWell() {
-        assertThat(EvictionPace.between(1, 1)).isEmpty();
-        assertThat(EvictionPace.between(3, 1)).contains(Duration.ofSeconds(10));
-        assertThat(EvictionPace.between(5, 3)).isEmpty();
-        assertThat(EvictionPace.between(100, 60)).contains(Duration.ofSeconds(100));
-        assertThat(EvictionPace.allows(3, 1, NOON.minusSeconds(9), NOON)).isFalse();
-        assertThat(EvictionPace.allows(3, 1, NOON.minusSeconds(10), NOON)).isTrue();
+        assertThat(EvictionRateLimiter.between(1, 1)).isEmpty();
+        assertThat(EvictionRateLimiter.between(3, 1)).contains(Duration.ofSeconds(10));
+        assertThat(EvictionRateLimiter.between(5, 3)).isEmpty();
+        assertThat(EvictionRateLimiter.between(100, 60)).contains(Duration.ofSeconds(100));
+        assertThat(EvictionRateLimiter.allows(3, 1, NOON.minusSeconds(9), NOON)).isFalse();
+        assertThat(EvictionRateLimiter.allows(3, 1, NOON.minusSeconds(10), NOON))
+                .isTrue();
     }
 
     private static Toleration tolerating(String key, Long seconds) {
@@ -120,30 +121,32 @@ class NodeStoriesTest {
     void aPodStaysForAsLongAsItTolerates() {
         List<Taint> taints = List.of(
                 new TaintBuilder()
-                        .withKey(NodeHealth.UNREACHABLE)
+                        .withKey(NodeHealthPlan.UNREACHABLE)
                         .withEffect("NoExecute")
                         .build(),
                 new TaintBuilder().withKey("dedicated").withEffect("NoSchedule").build());
-        Toleration fiveMinutes = tolerating(NodeHealth.UNREACHABLE, 300L);
+        Toleration fiveMinutes = tolerating(NodeHealthPlan.UNREACHABLE, 300L);
         Toleration everything = tolerating("", null);
 
-        assertThat(Stay.limit(List.of(), taints)).contains(Duration.ZERO);
-        assertThat(Stay.limit(List.of(tolerating("other", null)), taints)).contains(Duration.ZERO);
-        assertThat(Stay.limit(List.of(fiveMinutes), taints)).contains(Duration.ofMinutes(5));
-        assertThat(Stay.limit(List.of(tolerating(NodeHealth.UNREACHABLE, -1L)), taints))
+        assertThat(NoExecuteDeadline.limit(List.of(), taints)).contains(Duration.ZERO);
+        assertThat(NoExecuteDeadline.limit(List.of(tolerating("other", null)), taints))
                 .contains(Duration.ZERO);
-        assertThat(Stay.limit(List.of(everything), taints)).isEmpty();
-        assertThat(Stay.limit(List.of(everything, fiveMinutes), taints)).isEmpty();
-        assertThat(Stay.limit(List.of(), taints.subList(1, 2))).isEmpty();
+        assertThat(NoExecuteDeadline.limit(List.of(fiveMinutes), taints)).contains(Duration.ofMinutes(5));
+        assertThat(NoExecuteDeadline.limit(List.of(tolerating(NodeHealthPlan.UNREACHABLE, -1L)), taints))
+                .contains(Duration.ZERO);
+        assertThat(NoExecuteDeadline.limit(List.of(everything), taints)).isEmpty();
+        assertThat(NoExecuteDeadline.limit(List.of(everything, fiveMinutes), taints))
+                .isEmpty();
+        assertThat(NoExecuteDeadline.limit(List.of(), taints.subList(1, 2))).isEmpty();
     }
 
     @Test
     void nodesMayKeepWhatTheyHaveReadForLongerInALargeCluster() {
-        assertThat(CacheLifetime.seconds(1, null)).isEqualTo("0");
-        assertThat(CacheLifetime.seconds(101, "0")).isEqualTo("15");
-        assertThat(CacheLifetime.seconds(95, "15")).isEqualTo("15");
-        assertThat(CacheLifetime.seconds(95, "0")).isEqualTo("0");
-        assertThat(CacheLifetime.seconds(89, "15")).isEqualTo("0");
-        assertThat(CacheLifetime.seconds(5000, "by hand")).isEqualTo("300");
+        assertThat(NodeTtl.seconds(1, null)).isEqualTo("0");
+        assertThat(NodeTtl.seconds(101, "0")).isEqualTo("15");
+        assertThat(NodeTtl.seconds(95, "15")).isEqualTo("15");
+        assertThat(NodeTtl.seconds(95, "0")).isEqualTo("0");
+        assertThat(NodeTtl.seconds(89, "15")).isEqualTo("0");
+        assertThat(NodeTtl.seconds(5000, "by hand")).isEqualTo("300");
     }
 }

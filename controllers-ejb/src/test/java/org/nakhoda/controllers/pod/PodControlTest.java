@@ -42,9 +42,11 @@ class PodControlTest {
         other.put("b", List.of("x", "y"));
         other.put("a", 1);
 
-        assertThat(TemplateHash.of(one, 0)).isEqualTo(TemplateHash.of(other, 0)).matches("[a-z0-9]{10}");
-        assertThat(TemplateHash.of(one, 1)).isNotEqualTo(TemplateHash.of(one, 0));
+        assertThat(PodTemplateHash.of(one, 0))
+                .isEqualTo(PodTemplateHash.of(other, 0))
+                .matches("[a-z0-9]{10}");
+        assertThat(PodTemplateHash.of(one, 1)).isNotEqualTo(PodTemplateHash.of(one, 0));
         other.put("b", List.of("y", "x"));
-        assertThat(TemplateHash.of(other, 0)).isNotEqualTo(TemplateHash.of(one, 0));
+        assertThat(PodTemplateHash.of(other, 0)).isNotEqualTo(PodTemplateHash.of(one, 0));
     }
 }

@@ -56,14 +56,14 @@ class ClaimStayStoriesTest {
 
     @Test
     void aPodThatWaitsForItsOwnClaimsToGoDoesNotHoldThem() {
-        assertThat(ClaimProtection.uses(pod, own)).isTrue();
-        assertThat(ClaimProtection.uses(leaving(30), own)).isTrue();
-        assertThat(ClaimProtection.uses(leaving(0), own)).isFalse();
-        assertThat(ClaimProtection.uses(leaving(0), kept)).isTrue();
+        assertThat(PvcProtection.uses(pod, own)).isTrue();
+        assertThat(PvcProtection.uses(leaving(30), own)).isTrue();
+        assertThat(PvcProtection.uses(leaving(0), own)).isFalse();
+        assertThat(PvcProtection.uses(leaving(0), kept)).isTrue();
     }
 
     @Test
     void aClaimThatOnlyHasTheNameOfAPodsOwnIsNotHeldByIt() {
-        assertThat(ClaimProtection.uses(pod, claim("db-scratch"))).isFalse();
+        assertThat(PvcProtection.uses(pod, claim("db-scratch"))).isFalse();
     }
 }

@@ -65,16 +65,16 @@ class SetStoriesTest {
     private static Pod ready(int ordinal, String revision) {
         return new PodBuilder(readyPod("db-" + ordinal, "one", NOON.minusSeconds(60)))
                 .editMetadata()
-                .addToLabels(SetPods.REVISION, revision)
+                .addToLabels(StatefulSetPodFactory.REVISION, revision)
                 .endMetadata()
                 .build();
     }
 
-    private static SetPlan plan(StatefulSet set, Pod... pods) {
-        return SetPlan.of(set, List.of(pods), "new", NOON);
+    private static StatefulSetPlan plan(StatefulSet set, Pod... pods) {
+        return StatefulSetPlan.of(set, List.of(pods), "new", NOON);
     }
 
-    private static List<String> deleted(SetPlan plan) {
+    private static List<String> deleted(StatefulSetPlan plan) {
         return plan.delete().stream().map(pod -> pod.getMetadata().getName()).toList();
     }
 
@@ -149,7 +149,7 @@ class SetStoriesTest {
 
     @Test
     void aPodHasItsNumberInItsNameAndItsClaimInPlaceOfTheVolume() {
-        Pod made = SetPods.pod(set(1), set(1).getSpec().getTemplate(), "db-abc", 2);
+        Pod made = StatefulSetPodFactory.pod(set(1), set(1).getSpec().getTemplate(), "db-abc", 2);
 
         assertThat(made.getMetadata().getName()).isEqualTo("db-2");
         assertThat(made.getMetadata().getGenerateName()).isEqualTo("db-");
@@ -161,7 +161,7 @@ class SetStoriesTest {
         assertThat(made.getSpec().getVolumes()).singleElement().satisfies(volume -> assertThat(
                         volume.getPersistentVolumeClaim().getClaimName())
                 .isEqualTo("data-db-2"));
-        assertThat(SetPods.claims(set(1), 2)).singleElement().satisfies(claim -> {
+        assertThat(StatefulSetPodFactory.claims(set(1), 2)).singleElement().satisfies(claim -> {
             assertThat(claim.getMetadata().getName()).isEqualTo("data-db-2");
             assertThat(claim.getMetadata().getLabels()).containsEntry("app", "db");
         });
@@ -169,8 +169,10 @@ class SetStoriesTest {
 
     @Test
     void theNewRevisionIsTheCurrentOneWhenAllPodsHaveItAndAreReady() {
-        StatefulSetStatus half = SetStatus.of(set(2), List.of(ready(0, "old"), ready(1, "new")), "old", "new", NOON);
-        StatefulSetStatus whole = SetStatus.of(set(2), List.of(ready(0, "new"), ready(1, "new")), "old", "new", NOON);
+        StatefulSetStatus half =
+                StatefulSetStatusCalculator.of(set(2), List.of(ready(0, "old"), ready(1, "new")), "old", "new", NOON);
+        StatefulSetStatus whole =
+                StatefulSetStatusCalculator.of(set(2), List.of(ready(0, "new"), ready(1, "new")), "old", "new", NOON);
 
         assertThat(half.getCurrentRevision()).isEqualTo("old");
         assertThat(half.getCurrentReplicas()).isEqualTo(1);
@@ -191,18 +193,18 @@ class SetStoriesTest {
                 .endMetadata()
                 .build();
 
-        assertThat(ClaimOwners.of(claim, set, pod("db-1"), false))
+        assertThat(PvcRetention.of(claim, set, pod("db-1"), false))
                 .extracting(OwnerReference::getKind)
                 .containsExactly("StatefulSet");
-        assertThat(ClaimOwners.of(claim, set, pod("db-1"), true))
+        assertThat(PvcRetention.of(claim, set, pod("db-1"), true))
                 .extracting(OwnerReference::getKind)
                 .containsExactly("Pod");
-        assertThat(ClaimOwners.of(claim, set(1), pod("db-1"), true)).isEmpty();
+        assertThat(PvcRetention.of(claim, set(1), pod("db-1"), true)).isEmpty();
     }
 
     @Test
     void aParallelSetDoesAllInOneGoButChangesTemplatesPodByPod() {
-        SetPlan plan = plan(
+        StatefulSetPlan plan = plan(
                 parallel(set(4)),
                 inPhase(ready(1, "new"), "Failed"),
                 ready(2, "old"),
@@ -215,7 +217,7 @@ class SetStoriesTest {
 
     @Test
     void aParallelSetChangesNoFurtherPodWhileOneIsMissing() {
-        SetPlan plan = plan(parallel(set(2)), ready(0, "old"));
+        StatefulSetPlan plan = plan(parallel(set(2)), ready(0, "old"));
 
         assertThat(plan.create()).containsExactly(1);
         assertThat(deleted(plan)).isEmpty();

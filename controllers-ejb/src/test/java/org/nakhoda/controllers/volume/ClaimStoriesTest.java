@@ -19,7 +19,7 @@ import org.nakhoda.client.volume.DirectoryVolume;
 import org.nakhoda.client.volume.VolumeAnnotations;
 
 class ClaimStoriesTest {
-    private static final StorageClass STANDARD = storageClass("standard", NodeDirectories.PROVISIONER, true);
+    private static final StorageClass STANDARD = storageClass("standard", DirectoryProvisioner.PROVISIONER, true);
     private static final StorageClass REMOTE = storageClass("remote", "csi.example.com", false);
 
     private static StorageClass storageClass(String name, String provisioner, boolean waits) {
@@ -230,10 +230,10 @@ class ClaimStoriesTest {
                 .endSpec()
                 .build();
 
-        var bound = Binding.bound(null, volume("v", "1Gi", "ReadWriteOnce"));
+        var bound = VolumeBinder.bound(null, volume("v", "1Gi", "ReadWriteOnce"));
 
-        assertThat(Binding.bound(bound, fast)).isEqualTo(bound);
-        assertThat(Binding.bound(null, fast).getCurrentVolumeAttributesClassName())
+        assertThat(VolumeBinder.bound(bound, fast)).isEqualTo(bound);
+        assertThat(VolumeBinder.bound(null, fast).getCurrentVolumeAttributesClassName())
                 .isEqualTo("fast");
     }
 }

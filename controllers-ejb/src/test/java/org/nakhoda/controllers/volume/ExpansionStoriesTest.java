@@ -28,7 +28,7 @@ class ExpansionStoriesTest {
             .endCondition()
             .endStatus()
             .build();
-    private final PersistentVolume directory = NodeDirectories.volume(
+    private final PersistentVolume directory = DirectoryProvisioner.volume(
             claim,
             new StorageClassBuilder()
                     .withNewMetadata()
@@ -57,33 +57,35 @@ class ExpansionStoriesTest {
 
     @Test
     void aDirectoryGrowsAtOnceToWhatItsClaimAsksFor() {
-        assertThat(Expansion.of(claim, directory)).isEqualTo(Expansion.NONE);
-        assertThat(Expansion.of(asking(claim, "1024Mi"), directory)).isEqualTo(Expansion.NONE);
-        assertThat(Expansion.of(asking(claim, "2Gi"), directory)).isEqualTo(new Expansion.Grow(new Quantity("2Gi")));
+        assertThat(ExpansionPlan.of(claim, directory)).isEqualTo(ExpansionPlan.NONE);
+        assertThat(ExpansionPlan.of(asking(claim, "1024Mi"), directory)).isEqualTo(ExpansionPlan.NONE);
+        assertThat(ExpansionPlan.of(asking(claim, "2Gi"), directory))
+                .isEqualTo(new ExpansionPlan.Grow(new Quantity("2Gi")));
 
-        PersistentVolumeClaimStatus begun = Expansion.begun(claim.getStatus(), new Quantity("2Gi"), NOW);
+        PersistentVolumeClaimStatus begun = ExpansionPlan.begun(claim.getStatus(), new Quantity("2Gi"), NOW);
         assertThat(begun.getConditions()).extracting("type").containsExactly("Unused", "Resizing");
         assertThat(begun.getAllocatedResources()).isEqualTo(storage("2Gi"));
         assertThat(begun.getAllocatedResourceStatuses()).containsEntry("storage", "ControllerResizeInProgress");
         assertThat(begun.getCapacity()).isEqualTo(storage("1Gi"));
 
-        PersistentVolumeClaimStatus grown = Expansion.finished(begun, new Quantity("2Gi"));
+        PersistentVolumeClaimStatus grown = ExpansionPlan.finished(begun, new Quantity("2Gi"));
         assertThat(grown.getConditions()).extracting("type").containsExactly("Unused");
         assertThat(grown.getAllocatedResourceStatuses()).isEmpty();
         assertThat(grown.getCapacity()).isEqualTo(storage("2Gi"));
-        assertThat(Expansion.of(with(asking(claim, "2Gi"), grown), directory)).isEqualTo(Expansion.NONE);
+        assertThat(ExpansionPlan.of(with(asking(claim, "2Gi"), grown), directory))
+                .isEqualTo(ExpansionPlan.NONE);
     }
 
     @Test
     void whatWasBegunIsFinishedBeforeAnotherSizeIsBegun() {
-        PersistentVolumeClaimStatus begun = Expansion.begun(claim.getStatus(), new Quantity("5Gi"), NOW);
+        PersistentVolumeClaimStatus begun = ExpansionPlan.begun(claim.getStatus(), new Quantity("5Gi"), NOW);
 
-        assertThat(Expansion.of(with(asking(claim, "3Gi"), begun), directory))
-                .isEqualTo(new Expansion.Grow(new Quantity("5Gi")));
+        assertThat(ExpansionPlan.of(with(asking(claim, "3Gi"), begun), directory))
+                .isEqualTo(new ExpansionPlan.Grow(new Quantity("5Gi")));
 
-        PersistentVolumeClaimStatus grown = Expansion.finished(begun, new Quantity("5Gi"));
-        assertThat(Expansion.of(with(asking(claim, "7Gi"), grown), directory))
-                .isEqualTo(new Expansion.Grow(new Quantity("7Gi")));
+        PersistentVolumeClaimStatus grown = ExpansionPlan.finished(begun, new Quantity("5Gi"));
+        assertThat(ExpansionPlan.of(with(asking(claim, "7Gi"), grown), directory))
+                .isEqualTo(new ExpansionPlan.Grow(new Quantity("7Gi")));
     }
 
     @Test
@@ -94,7 +96,8 @@ class ExpansionStoriesTest {
                 .endSpec()
                 .build();
 
-        assertThat(Expansion.of(asking(claim, "2Gi"), large)).isEqualTo(new Expansion.Grow(new Quantity("10Gi")));
+        assertThat(ExpansionPlan.of(asking(claim, "2Gi"), large))
+                .isEqualTo(new ExpansionPlan.Grow(new Quantity("10Gi")));
     }
 
     @Test
@@ -106,7 +109,7 @@ class ExpansionStoriesTest {
                 .build();
         PersistentVolumeClaim more = asking(claim, "2Gi");
 
-        assertThat(Expansion.of(more, remote)).isEqualTo(Expansion.LEAVE);
+        assertThat(ExpansionPlan.of(more, remote)).isEqualTo(ExpansionPlan.LEAVE);
 
         PersistentVolumeClaim taken = new PersistentVolumeClaimBuilder(more)
                 .editStatus()
@@ -116,6 +119,6 @@ class ExpansionStoriesTest {
                         .build())
                 .endStatus()
                 .build();
-        assertThat(Expansion.of(taken, remote)).isEqualTo(Expansion.NONE);
+        assertThat(ExpansionPlan.of(taken, remote)).isEqualTo(ExpansionPlan.NONE);
     }
 }

@@ -20,7 +20,7 @@ import org.nakhoda.controllers.LaggingApi;
 
 class ReclaimStoriesTest {
     private final PersistentVolumeClaim claim = ClaimStoriesTest.claim("standard", Map.of());
-    private final PersistentVolume directory = NodeDirectories.volume(
+    private final PersistentVolume directory = DirectoryProvisioner.volume(
             claim,
             new StorageClassBuilder()
                     .withNewMetadata()
@@ -33,8 +33,8 @@ class ReclaimStoriesTest {
         return ClaimStoriesTest.node("n1", word == null ? Map.of() : Map.of(DirectoryVolume.annotation("c1"), word));
     }
 
-    private Reclaim reclaim(PersistentVolume volume, String word) {
-        return Reclaim.of(volume, Optional.of(node(word)));
+    private ReclaimPlan reclaim(PersistentVolume volume, String word) {
+        return ReclaimPlan.of(volume, Optional.of(node(word)));
     }
 
     private static PersistentVolume deleted(PersistentVolume volume) {
@@ -84,7 +84,7 @@ class ReclaimStoriesTest {
         api.put(boundTo("pvc-c1"));
         api.put(directory);
         api.put(pod);
-        api.start(VolumeController.runner(api.context()));
+        api.start(PersistentVolumeController.runner(api.context()));
         api.catchUp();
         assertThat(api.all("/api/v1/persistentvolumes").toString()).doesNotContain(DirectoryVolume.USED);
 
@@ -109,21 +109,21 @@ class ReclaimStoriesTest {
 
     @Test
     void theObjectOfADirectoryGoesOnlyWhenTheNodeHasRemovedIt() {
-        assertThat(reclaim(directory, null)).isEqualTo(Reclaim.ASK_NODE);
-        assertThat(reclaim(directory, DirectoryVolume.REMOVE)).isEqualTo(Reclaim.AWAIT_NODE);
-        assertThat(reclaim(directory, DirectoryVolume.REMOVED)).isEqualTo(Reclaim.FINISH);
+        assertThat(reclaim(directory, null)).isEqualTo(ReclaimPlan.ASK_NODE);
+        assertThat(reclaim(directory, DirectoryVolume.REMOVE)).isEqualTo(ReclaimPlan.AWAIT_NODE);
+        assertThat(reclaim(directory, DirectoryVolume.REMOVED)).isEqualTo(ReclaimPlan.FINISH);
     }
 
     @Test
     void aLostNodeIsWaitedForUntilAPersonGivesItUp() {
-        assertThat(Reclaim.of(directory, Optional.empty())).isEqualTo(Reclaim.MISS_NODE);
-        assertThat(Reclaim.of(deleted(directory), Optional.empty())).isEqualTo(Reclaim.LET_GO);
+        assertThat(ReclaimPlan.of(directory, Optional.empty())).isEqualTo(ReclaimPlan.MISS_NODE);
+        assertThat(ReclaimPlan.of(deleted(directory), Optional.empty())).isEqualTo(ReclaimPlan.LET_GO);
     }
 
     @Test
     void whatIsRetainedIsNeverRemoved() {
-        assertThat(reclaim(retained(directory), null)).isEqualTo(Reclaim.KEEP);
-        assertThat(reclaim(deleted(retained(directory)), null)).isEqualTo(Reclaim.LET_GO);
+        assertThat(reclaim(retained(directory), null)).isEqualTo(ReclaimPlan.KEEP);
+        assertThat(reclaim(deleted(retained(directory)), null)).isEqualTo(ReclaimPlan.LET_GO);
     }
 
     @Test
@@ -139,8 +139,8 @@ class ReclaimStoriesTest {
                 .endMetadata()
                 .build();
 
-        assertThat(reclaim(plain, null)).isEqualTo(Reclaim.FAIL);
-        assertThat(reclaim(provisioned, null)).isEqualTo(Reclaim.LEAVE_TO_PROVISIONER);
+        assertThat(reclaim(plain, null)).isEqualTo(ReclaimPlan.FAIL);
+        assertThat(reclaim(provisioned, null)).isEqualTo(ReclaimPlan.LEAVE_TO_PROVISIONER);
         PersistentVolume ofDriver = new PersistentVolumeBuilder(plain)
                 .editSpec()
                 .withNewCsi()
@@ -148,7 +148,7 @@ class ReclaimStoriesTest {
                 .endCsi()
                 .endSpec()
                 .build();
-        assertThat(reclaim(ofDriver, null)).isEqualTo(Reclaim.LEAVE_TO_PROVISIONER);
+        assertThat(reclaim(ofDriver, null)).isEqualTo(ReclaimPlan.LEAVE_TO_PROVISIONER);
         // a provisioner deletes the data of what is Released
         assertThat(VolumeStep.of(deleted(provisioned), Optional.empty())).isEqualTo(VolumeStep.BE_AVAILABLE);
     }
@@ -158,7 +158,7 @@ class ReclaimStoriesTest {
         Node impostor = node(null);
         impostor.getMetadata().setName("n2");
 
-        assertThat(DirectoryRemoval.nodeOf(directory, List.of(impostor, node(null), impostor)))
+        assertThat(DirectoryVolumeDeleter.nodeOf(directory, List.of(impostor, node(null), impostor)))
                 .contains(node(null));
     }
 }

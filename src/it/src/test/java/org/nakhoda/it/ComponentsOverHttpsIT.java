@@ -39,8 +39,8 @@ import org.nakhoda.api.schedulerconfig.SchedulerConfiguration;
 import org.nakhoda.api.settings.IpRange;
 import org.nakhoda.client.connect.HttpsControlPlane;
 import org.nakhoda.client.reconcile.ReconcileObserver;
-import org.nakhoda.controllers.ClusterFacts;
 import org.nakhoda.controllers.ControllerManager;
+import org.nakhoda.controllers.ControllerManagerConfig;
 import org.nakhoda.it.cluster.ControlPlaneCluster;
 import org.nakhoda.scheduler.run.SchedulerLoop;
 
@@ -80,8 +80,9 @@ class ComponentsOverHttpsIT {
                     executor,
                     InstantSource.system(),
                     ReconcileObserver.NONE,
-                    new ClusterFacts(
-                            Optional.of(new ClusterFacts.NodeCidrs(List.of(IpRange.parse("10.244.0.0/16")), 24, 64)),
+                    new ControllerManagerConfig(
+                            Optional.of(new ControllerManagerConfig.NodeCidrs(
+                                    List.of(IpRange.parse("10.244.0.0/16")), 24, 64)),
                             Optional.of(Files.readString(cluster.pki().resolve("ca.crt"))),
                             Optional.empty()));
             SchedulerLoop scheduler =

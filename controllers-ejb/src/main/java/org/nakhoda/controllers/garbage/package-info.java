@@ -1,2 +1,0 @@
-/** Garbage collection: what becomes of objects when their owners go. */
-package org.nakhoda.controllers.garbage;

@@ -1,0 +1,2 @@
+/** Garbage collection: what becomes of objects when their owners go. */
+package org.nakhoda.controllers.garbagecollector;

@@ -4,7 +4,7 @@ import java.util.concurrent.CountDownLatch;
 import org.nakhoda.api.settings.Settings;
 import org.nakhoda.client.settings.ProcessSettings;
 import org.nakhoda.node.dns.DnsProcess;
-import org.nakhoda.node.shutdown.LastingLog;
+import org.nakhoda.node.shutdown.ShutdownSafeLogManager;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -16,7 +16,7 @@ import org.slf4j.LoggerFactory;
 public final class Agent {
     static {
         // before the first logger is made
-        System.setProperty("java.util.logging.manager", LastingLog.class.getName());
+        System.setProperty("java.util.logging.manager", ShutdownSafeLogManager.class.getName());
     }
 
     private static final Logger LOG = LoggerFactory.getLogger(Agent.class);

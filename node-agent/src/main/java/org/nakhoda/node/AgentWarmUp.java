@@ -23,8 +23,8 @@ import org.nakhoda.client.certificate.CertificateFiles;
 import org.nakhoda.client.connect.ClientConfiguration;
 import org.nakhoda.client.event.EventRecorder;
 import org.nakhoda.client.informer.Informers;
-import org.nakhoda.node.cri.Cri;
-import org.nakhoda.node.registration.Health;
+import org.nakhoda.node.cri.CriClient;
+import org.nakhoda.node.registration.MachineHealth;
 import org.nakhoda.node.registration.NodeLease;
 import org.nakhoda.node.registration.NodeRegistration;
 import org.nakhoda.node.server.AgentServer;
@@ -55,14 +55,15 @@ final class AgentWarmUp {
                                 settings.apiServer(), pki.resolve("ca.crt"), known.certificate(), known.key())
                         .named("kubelet")
                         .open();
-                Cri cri = new Cri(NodeAgent.criSocket(settings), executor);
+                CriClient cri = new CriClient(NodeAgent.criSocket(settings), executor);
                 Informers informers = new Informers(client, executor);
                 NodeRegistration registration = new NodeRegistration(
                         client,
                         cri,
                         new NodeRegistration.Address(name, settings.nodeAddresses(), settings.kubeletPort(), false),
                         "none://0",
-                        new NodeRegistration.Room(settings.dataDir(), settings.node(), () -> Health.WELL, status -> {}),
+                        new NodeRegistration.Room(
+                                settings.dataDir(), settings.node(), () -> MachineHealth.WELL, status -> {}),
                         new EventRecorder(client, "kubelet", name, executor, clock),
                         clock);
                 NodeLease lease = new NodeLease(client, registration.register(), clock)) {

@@ -33,29 +33,29 @@ import org.nakhoda.client.host.DataPermissions;
 import org.nakhoda.client.informer.Informer;
 import org.nakhoda.client.informer.Informers;
 import org.nakhoda.client.queue.ObjectName;
-import org.nakhoda.node.activity.Activity;
-import org.nakhoda.node.certificate.ApiRequests;
-import org.nakhoda.node.certificate.CertificateKeeper;
-import org.nakhoda.node.cri.Cri;
+import org.nakhoda.node.activity.OperationMetrics;
+import org.nakhoda.node.certificate.NodeCertificateManager;
+import org.nakhoda.node.certificate.NodeCsrClient;
+import org.nakhoda.node.cri.CriClient;
 import org.nakhoda.node.event.PodEvents;
-import org.nakhoda.node.eviction.Evictions;
-import org.nakhoda.node.log.LogLinks;
+import org.nakhoda.node.eviction.EvictionManager;
+import org.nakhoda.node.log.ContainerLogSymlinks;
 import org.nakhoda.node.log.LogRotation;
-import org.nakhoda.node.machine.Machine;
+import org.nakhoda.node.machine.MachineInfo;
 import org.nakhoda.node.masters.KnownMasters;
 import org.nakhoda.node.network.NodeNetwork;
-import org.nakhoda.node.objects.ApiObjects;
-import org.nakhoda.node.plugin.PluginRegistry;
+import org.nakhoda.node.objects.ApiReferencedObjects;
+import org.nakhoda.node.plugin.PluginWatcher;
+import org.nakhoda.node.pod.PodStatusSink;
 import org.nakhoda.node.pod.PodWorkers;
-import org.nakhoda.node.pod.StatusSink;
 import org.nakhoda.node.registration.NodeRegistration;
-import org.nakhoda.node.runtime.RuntimeWatch;
+import org.nakhoda.node.runtime.PodLifecycleEventGenerator;
 import org.nakhoda.node.server.AgentServer;
-import org.nakhoda.node.source.ApiPods;
-import org.nakhoda.node.source.MirrorStatuses;
-import org.nakhoda.node.source.StaticPods;
+import org.nakhoda.node.source.ApiPodSource;
+import org.nakhoda.node.source.MirrorPodStatusSink;
+import org.nakhoda.node.source.StaticPodSource;
 import org.nakhoda.node.stats.AgentMetrics;
-import org.nakhoda.node.status.StatusWriter;
+import org.nakhoda.node.status.PodStatusWriter;
 import org.nakhoda.node.volume.Mounts;
 import org.nakhoda.node.volume.PodFiles;
 import org.slf4j.Logger;
@@ -86,7 +86,7 @@ final class NodeAgent implements AutoCloseable {
     private volatile Optional<PodWorkers> loops = Optional.empty();
 
     private volatile Optional<NodeRegistration> status = Optional.empty();
-    private volatile Optional<CertificateKeeper> certificates = Optional.empty();
+    private volatile Optional<NodeCertificateManager> certificates = Optional.empty();
 
     NodeAgent(Settings settings) {
         this.settings = settings;
@@ -122,8 +122,8 @@ final class NodeAgent implements AutoCloseable {
                 .named("kubelet")
                 .withServers(masters.servers(), identity)
                 .open());
-        Activity activity = new Activity();
-        Cri cri = opened(new Cri(criSocket(settings), executor, activity));
+        OperationMetrics activity = new OperationMetrics();
+        CriClient cri = opened(new CriClient(criSocket(settings), executor, activity));
         Informers informers = opened(new Informers(client, executor));
         EventRecorder recorder = new EventRecorder(client, "kubelet", settings.nodeName(), executor, clock);
         NodeNetwork network = opened(new NodeNetwork(settings, informers, recorder, executor));
@@ -133,13 +133,14 @@ final class NodeAgent implements AutoCloseable {
         Informer<Node> nodes = informers.of(Node.class);
         Informer<EndpointSlice> slices = informers.of(EndpointSlice.class);
         slices.synced().thenRun(() -> masters.follow(() -> slices.inNamespace("default"), timer));
-        RuntimeFacts runtime = RuntimeFacts.await(cri);
+        RuntimeInfo runtime = RuntimeInfo.await(cri);
 
-        StatusWriter writer = opened(new StatusWriter(client, executor));
-        StatusSink statuses = new MirrorStatuses(client, writer, podInformer, () -> own(nodes), executor);
-        ApiObjects objects = new ApiObjects(client, services::all, () -> allocatable(own(nodes)), clock);
+        PodStatusWriter writer = opened(new PodStatusWriter(client, executor));
+        PodStatusSink statuses = new MirrorPodStatusSink(client, writer, podInformer, () -> own(nodes), executor);
+        ApiReferencedObjects objects =
+                new ApiReferencedObjects(client, services::all, () -> allocatable(own(nodes)), clock);
 
-        Surroundings around = new Surroundings(
+        AgentContext around = new AgentContext(
                 settings,
                 clock,
                 executor,
@@ -150,7 +151,7 @@ final class NodeAgent implements AutoCloseable {
                 runtime,
                 objects,
                 PodFiles.of(settings),
-                opened(new PluginRegistry(settings.node().kubeletDir(), executor, timer)),
+                opened(new PluginWatcher(settings.node().kubeletDir(), executor, timer)),
                 PodEvents.recordedBy(recorder),
                 activity,
                 () -> own(nodes),
@@ -158,14 +159,14 @@ final class NodeAgent implements AutoCloseable {
                 uid -> loops.ifPresent(all -> all.wake(uid)),
                 () -> status.ifPresent(NodeRegistration::lookNow),
                 this::opened);
-        PodParts parts = new PodParts(around, statuses, podInformer);
+        PodWorkersModule parts = new PodWorkersModule(around, statuses, podInformer);
         loops = Optional.of(parts.workers);
         parts.policies.ifPresent(policies -> opened(policies).start());
         PodWorkers workers = opened(parts.workers);
         writer.start();
         workers.start();
 
-        StaticPods staticPods = opened(new StaticPods(
+        StaticPodSource staticPods = opened(new StaticPodSource(
                 settings.dataDir().resolve("node/manifests"),
                 settings.node().manifestUrl(),
                 settings.nodeName(),
@@ -173,43 +174,49 @@ final class NodeAgent implements AutoCloseable {
                 workers::update,
                 workers::remove));
         staticPods.start();
-        RuntimeWatch watch = opened(new RuntimeWatch(cri, activity, workers::wake, workers::compare));
+        PodLifecycleEventGenerator watch =
+                opened(new PodLifecycleEventGenerator(cri, activity, workers::wake, workers::compare));
         watch.start();
-        opened(new LogRotation(cri, parts.files.logs(), new LogLinks(parts.files.logLinks()), clock, daemons("logs")))
+        opened(new LogRotation(
+                        cri,
+                        parts.files.logs(),
+                        new ContainerLogSymlinks(parts.files.logLinks()),
+                        clock,
+                        daemons("logs")))
                 .start();
-        AgentServer server = ServerParts.serve(
+        AgentServer server = AgentServerModule.serve(
                 around,
                 parts,
                 statuses,
                 new AgentServer.Identity(serving.certificate(), serving.key(), pki.resolve("ca.crt")),
                 new AgentMetrics(
                         activity,
-                        () -> certificates.map(CertificateKeeper::ends).orElse(Map.of())));
+                        () -> certificates.map(NodeCertificateManager::ends).orElse(Map.of())));
 
-        MachineParts machine = new MachineParts(around, parts, recorder);
+        NodeStatusModule machine = new NodeStatusModule(around, parts, recorder);
         status = Optional.of(machine.registration);
         Node node = machine.register();
         keepCertificates(
                 client,
-                new CertificateKeeper.Kept(
-                        NodeCertificate.CLIENT, known, List.of(), CertificateKeeper.Issuer.ANY, identity::changed),
-                new CertificateKeeper.Kept(
+                new NodeCertificateManager.Kept(
+                        NodeCertificate.CLIENT, known, List.of(), NodeCertificateManager.Issuer.ANY, identity::changed),
+                new NodeCertificateManager.Kept(
                         NodeCertificate.SERVING,
                         serving,
                         List.of(settings.nodeName(), settings.nodeAddress()),
-                        new ApiRequests(client)::kubeletCa,
+                        new NodeCsrClient(client)::kubeletCa,
                         server::renewed));
-        new ApiPods(podInformer, workers).start();
+        new ApiPodSource(podInformer, workers).start();
         machine.follow(nodes);
         machine.releaseLeakedAddresses(daemons("addresses"));
         informers.start();
         informers.synced().thenRun(network::start);
         informers.synced().thenRunAsync(around.plugins()::start, executor);
-        Evictions evictions = machine.evictions(node, daemons("evictions"));
+        EvictionManager evictions = machine.evictions(node, daemons("evictions"));
         podInformer.synced().thenRunAsync(workers::sourcesKnown, executor).thenRun(evictions::start);
         // only now: what is made while it starts stays alive
         ScheduledFuture<?> trimming = timer.scheduleWithFixedDelay(
-                new HeapTrim(), HeapTrim.EVERY.toSeconds(), HeapTrim.EVERY.toSeconds(), TimeUnit.SECONDS);
+                new HeapTrimmer(), HeapTrimmer.EVERY.toSeconds(), HeapTrimmer.EVERY.toSeconds(), TimeUnit.SECONDS);
         opened(() -> trimming.cancel(false));
         // the last to be opened is the first at the agent's end, while all else still works
         opened(() -> {
@@ -229,13 +236,13 @@ final class NodeAgent implements AutoCloseable {
         return node.map(Node::getStatus)
                 .map(status -> status.getAllocatable())
                 .orElse(Map.of(
-                        "cpu", new Quantity(Integer.toString(Machine.processors())),
-                        "memory", new Quantity(Long.toString(Machine.memoryBytes()))));
+                        "cpu", new Quantity(Integer.toString(MachineInfo.processors())),
+                        "memory", new Quantity(Long.toString(MachineInfo.memoryBytes()))));
     }
 
-    private void keepCertificates(KubernetesClient client, CertificateKeeper.Kept... all) {
-        CertificateKeeper keeper =
-                opened(new CertificateKeeper(settings.nodeName(), List.of(all), new ApiRequests(client), clock));
+    private void keepCertificates(KubernetesClient client, NodeCertificateManager.Kept... all) {
+        NodeCertificateManager keeper =
+                opened(new NodeCertificateManager(settings.nodeName(), List.of(all), new NodeCsrClient(client), clock));
         certificates = Optional.of(keeper);
         keeper.start();
     }

@@ -17,21 +17,21 @@ import java.util.concurrent.Future;
 import java.util.function.Predicate;
 import org.nakhoda.api.settings.Settings;
 import org.nakhoda.node.cgroup.PodCgroups;
-import org.nakhoda.node.cri.Cri;
+import org.nakhoda.node.cri.CriClient;
 import org.nakhoda.node.cri.CriException;
 import org.nakhoda.node.cri.v1.Container;
 import org.nakhoda.node.cri.v1.ContainerState;
 import org.nakhoda.node.cri.v1.PodSandbox;
 import org.nakhoda.node.csi.CsiCleanup;
-import org.nakhoda.node.deviceplugin.KubeletSocket;
-import org.nakhoda.node.grpc.SocketFile;
+import org.nakhoda.node.deviceplugin.DevicePluginRegistrationServer;
+import org.nakhoda.node.grpc.UnixSocketFile;
 import org.nakhoda.node.network.NodeNetwork;
 import org.nakhoda.node.podresources.PodResourcesService;
 import org.nakhoda.node.runtime.RuntimeLabels;
+import org.nakhoda.node.volume.DirectoryTrees;
 import org.nakhoda.node.volume.KubeletLayout;
 import org.nakhoda.node.volume.Mounts;
 import org.nakhoda.node.volume.PodFiles;
-import org.nakhoda.node.volume.Trees;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -64,8 +64,8 @@ final class NodeCleanup {
         CsiCleanup csi = new CsiCleanup(settings.node().kubeletDir(), files);
         boolean systemd = false;
         if (Files.exists(NodeAgent.criSocket(settings))) {
-            try (Cri cri = new Cri(NodeAgent.criSocket(settings), executor)) {
-                systemd = RuntimeFacts.await(cri).systemdCgroups();
+            try (CriClient cri = new CriClient(NodeAgent.criSocket(settings), executor)) {
+                systemd = RuntimeInfo.await(cri).systemdCgroups();
                 Set<String> users = csi.users();
                 stopContainers(cri, users::contains);
                 if (faults.isEmpty()) {
@@ -89,8 +89,8 @@ final class NodeCleanup {
         attempt("limits of all pods", cgroups::forgetTiers);
         attempt("volumes of CSI drivers", csi::unmountTheRest);
         attempt("mounts below " + files.node(), () -> Mounts.removeAll(files.node()));
-        attempt("files of pods", () -> Trees.delete(files.pods()));
-        attempt("memory volumes", () -> Trees.delete(files.memory()));
+        attempt("files of pods", () -> DirectoryTrees.delete(files.pods()));
+        attempt("memory volumes", () -> DirectoryTrees.delete(files.memory()));
         attempt("sockets", () -> removeSockets(settings.node().kubeletDir()));
         attempt("network", () -> NodeNetwork.remove(settings));
         executor.shutdownNow();
@@ -102,15 +102,16 @@ final class NodeCleanup {
 
     /** Those that a killed agent has left. One on which somebody listens is another's, such as a kubelet's on the same machine. */
     static void removeSockets(Path kubeletDir) throws IOException {
-        for (Path socket : List.of(KubeletSocket.socket(kubeletDir), PodResourcesService.socket(kubeletDir))) {
-            if (Files.exists(socket) && !SocketFile.listens(socket)) {
+        for (Path socket :
+                List.of(DevicePluginRegistrationServer.socket(kubeletDir), PodResourcesService.socket(kubeletDir))) {
+            if (Files.exists(socket) && !UnixSocketFile.listens(socket)) {
                 Files.delete(socket);
             }
         }
     }
 
     /** @param pods by uid */
-    private void stopContainers(Cri cri, Predicate<String> pods) {
+    private void stopContainers(CriClient cri, Predicate<String> pods) {
         List<Callable<Void>> stops = new ArrayList<>();
         for (Container container : cri.listContainers(Map.of())) {
             if (container.getState() == ContainerState.CONTAINER_RUNNING
@@ -124,7 +125,7 @@ final class NodeCleanup {
         all("container", stops);
     }
 
-    private void removeSandboxes(Cri cri, Set<String> uids) {
+    private void removeSandboxes(CriClient cri, Set<String> uids) {
         List<Callable<Void>> removals = new ArrayList<>();
         for (PodSandbox sandbox : cri.listPodSandboxes(Map.of())) {
             uids.add(sandbox.getMetadata().getUid());

@@ -1,5 +1,5 @@
 /**
  * Pool addresses of LoadBalancer services on the link: one node answers for each, and its service proxy takes what arrives.
- * {@link org.nakhoda.node.balancer.Election} decides, {@link org.nakhoda.node.balancer.LinkAddresses} acts.
+ * {@link org.nakhoda.node.balancer.AddressOwnerElection} decides, {@link org.nakhoda.node.balancer.AnnouncedAddresses} acts.
  */
 package org.nakhoda.node.balancer;

@@ -5,7 +5,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import org.nakhoda.api.json.Json;
-import org.nakhoda.node.cri.Cri;
+import org.nakhoda.node.cri.CriClient;
 
 /** Which runtimes are known to look up the CDI devices of a container. CRI has no question for it. */
 public final class CdiSupport {
@@ -14,7 +14,7 @@ public final class CdiSupport {
     private CdiSupport() {}
 
     /** Asks anew each time: the runtime may be replaced under the agent. */
-    public static boolean of(Cri cri) {
+    public static boolean of(CriClient cri) {
         org.nakhoda.node.cri.v1.VersionResponse version = cri.version();
         return of(
                 version.getRuntimeName(),

@@ -28,7 +28,7 @@ final class HugePageLimits {
         }
         // beside version 1 the unified hierarchy has the controllers that nobody has mounted
         for (Path hierarchy : List.of(root, root.resolve("unified"))) {
-            if (new GroupFolder(hierarchy).text("cgroup.controllers").contains(CONTROLLER)) {
+            if (new CgroupDirectory(hierarchy).text("cgroup.controllers").contains(CONTROLLER)) {
                 Path group = hierarchy;
                 for (String part : path) {
                     Files.writeString(group.resolve("cgroup.subtree_control"), "+" + CONTROLLER);

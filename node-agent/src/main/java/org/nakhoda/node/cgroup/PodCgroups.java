@@ -35,10 +35,10 @@ public final class PodCgroups {
     private final boolean unified;
     private final boolean systemd;
     /** Empty also where a runtime only names its groups as systemd would. */
-    private final Optional<Slices> slices;
+    private final Optional<SystemdSlices> slices;
 
     private final List<String> top;
-    private final PodLimits ofAll;
+    private final PodCgroupLimits ofAll;
     private final Object tiersLock = new Object();
     private final Map<String, Long> burstableShares = new ConcurrentHashMap<>();
 
@@ -48,12 +48,14 @@ public final class PodCgroups {
      * @param systemd whether the runtime leaves the groups to systemd
      * @param ofAll what all pods together may use
      */
-    public PodCgroups(Path root, String below, boolean systemd, PodLimits ofAll) {
+    public PodCgroups(Path root, String below, boolean systemd, PodCgroupLimits ofAll) {
         this.ofAll = ofAll;
         this.root = root;
         this.unified = Files.exists(root.resolve("cgroup.controllers"));
         this.systemd = systemd;
-        this.slices = systemd && Slices.areOnThisMachine() ? Optional.of(new Slices(unified)) : Optional.empty();
+        this.slices = systemd && SystemdSlices.areOnThisMachine()
+                ? Optional.of(new SystemdSlices(unified))
+                : Optional.empty();
         if (systemd) {
             this.top =
                     below.isEmpty() ? List.of("kubepods.slice") : List.of(below + ".slice", below + "-kubepods.slice");
@@ -68,7 +70,7 @@ public final class PodCgroups {
                 root,
                 below,
                 systemd,
-                new PodLimits(CpuUnits.shares(1000L * Runtime.getRuntime().availableProcessors()), 0, 0));
+                new PodCgroupLimits(CpuUnits.shares(1000L * Runtime.getRuntime().availableProcessors()), 0, 0));
     }
 
     /** Whether the node has cgroup v2 only. */
@@ -89,7 +91,7 @@ public final class PodCgroups {
 
     /** The bytes that the kernel cannot take from a pod, with those of its volumes in memory; 0 if it has no group. */
     public long workingSet(String podUid, QosClass qos) {
-        return GroupReader.at(root)
+        return CgroupStatsReader.at(root)
                 .usage(group(podUid, qos))
                 .map(usage -> usage.memory().workingSet())
                 .orElse(0L);
@@ -123,7 +125,7 @@ public final class PodCgroups {
     }
 
     /** Makes the pod's group and sets its limits. */
-    public void ensure(String podUid, QosClass qos, PodLimits limits) throws IOException {
+    public void ensure(String podUid, QosClass qos, PodCgroupLimits limits) throws IOException {
         limit(path(podUid, qos), limits);
         if (qos == QosClass.BURSTABLE) {
             burstableShares.put(podUid, limits.cpuShares());
@@ -154,12 +156,12 @@ public final class PodCgroups {
                                 .mapToLong(Long::longValue)
                                 .sum()
                         : 0;
-                limit(tier(qos.text().toLowerCase(Locale.ROOT)), new PodLimits(CpuUnits.bounded(shares), 0, 0));
+                limit(tier(qos.text().toLowerCase(Locale.ROOT)), new PodCgroupLimits(CpuUnits.bounded(shares), 0, 0));
             }
         }
     }
 
-    private void limit(List<String> path, PodLimits limits) throws IOException {
+    private void limit(List<String> path, PodCgroupLimits limits) throws IOException {
         if (slices.isPresent()) {
             Path group = (unified ? root : root.resolve("systemd")).resolve(String.join("/", path));
             if (slices.get().limit(path.get(path.size() - 1), Files.exists(group), limits)) {
@@ -242,7 +244,7 @@ public final class PodCgroups {
             for (QosClass qos : QosClass.values()) {
                 for (Path hierarchy : unified ? List.of(root) : hierarchies()) {
                     for (Path group : deepestFirst(hierarchy.resolve(String.join("/", path(podUid, qos))))) {
-                        new GroupFolder(group)
+                        new CgroupDirectory(group)
                                 .processes().stream()
                                         // those of other process namespaces are listed as 0
                                         .filter(pid -> pid > 0)

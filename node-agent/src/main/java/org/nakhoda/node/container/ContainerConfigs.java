@@ -17,40 +17,40 @@ import org.nakhoda.node.cri.v1.ImageSpec;
 import org.nakhoda.node.cri.v1.KeyValue;
 import org.nakhoda.node.cri.v1.LinuxContainerConfig;
 import org.nakhoda.node.cri.v1.UserNamespace;
-import org.nakhoda.node.equipment.Equipment;
-import org.nakhoda.node.equipment.EquipmentException;
-import org.nakhoda.node.objects.ClusterObjects;
-import org.nakhoda.node.runtime.Abilities;
-import org.nakhoda.node.runtime.Handlers;
+import org.nakhoda.node.objects.ReferencedObjects;
+import org.nakhoda.node.resourcemanager.NodeResourceManager;
+import org.nakhoda.node.resourcemanager.ResourceAllocationException;
+import org.nakhoda.node.runtime.HandlerFeatures;
+import org.nakhoda.node.runtime.RuntimeHandlers;
 import org.nakhoda.node.runtime.RuntimeLabels;
-import org.nakhoda.node.spec.FieldValues;
+import org.nakhoda.node.spec.DownwardApi;
 import org.nakhoda.node.spec.PodSpecs;
-import org.nakhoda.node.status.PodFacts.Failure;
+import org.nakhoda.node.status.PodStatusInputs.Failure;
 import org.nakhoda.node.volume.PodFiles;
-import org.nakhoda.node.volume.VolumeGroups;
+import org.nakhoda.node.volume.VolumeSupplementalGroups;
 
 /** A container's configuration for the runtime, out of the pod's specification and what is on the node. */
 public final class ContainerConfigs {
 
     private final PodFiles files;
     private final ContainerMounts mounts;
-    private final Handlers handlers;
-    private final Environment environment;
+    private final RuntimeHandlers handlers;
+    private final ContainerEnvironment environment;
     private final SecurityContexts securityContexts;
     private final LinuxResources resources;
-    private final Equipment equipment;
+    private final NodeResourceManager equipment;
 
     public ContainerConfigs(
             PodFiles files,
-            ClusterObjects objects,
+            ReferencedObjects objects,
             SecurityContexts securityContexts,
             LinuxResources resources,
-            Handlers handlers,
-            Equipment equipment) {
+            RuntimeHandlers handlers,
+            NodeResourceManager equipment) {
         this.files = files;
         this.mounts = new ContainerMounts(files);
         this.handlers = handlers;
-        this.environment = new Environment(objects);
+        this.environment = new ContainerEnvironment(objects);
         this.securityContexts = securityContexts;
         this.resources = resources;
         this.equipment = equipment;
@@ -69,14 +69,15 @@ public final class ContainerConfigs {
             int attempt,
             int round,
             Image image,
-            FieldValues.Placement placement,
+            DownwardApi.Placement placement,
             Map<String, Path> volumes,
             Optional<String> debugTarget) {}
 
     /** @param images those of its image volumes, by the volume's name */
-    public ContainerConfig of(Inputs in, Map<String, Image> images) throws StartException {
+    public ContainerConfig of(Inputs in, Map<String, Image> images) throws ContainerStartException {
         Container container = in.container;
-        boolean recursive = abilities(in).filter(Abilities::recursiveReadOnly).isPresent();
+        boolean recursive =
+                abilities(in).filter(HandlerFeatures::recursiveReadOnly).isPresent();
         Map<String, ByteString> variables = environment.of(in);
         ContainerConfig.Builder config = ContainerConfig.newBuilder()
                 .setMetadata(ContainerMetadata.newBuilder()
@@ -101,8 +102,8 @@ public final class ContainerConfigs {
         mounts.add(in, images, variables, recursive, config);
         try {
             equipment.equip(in.pod, container, config);
-        } catch (EquipmentException e) {
-            throw StartException.config(e.getMessage());
+        } catch (ResourceAllocationException e) {
+            throw ContainerStartException.config(e.getMessage());
         }
         UserNamespace users =
                 config.getLinux().getSecurityContext().getNamespaceOptions().getUsernsOptions();
@@ -112,26 +113,26 @@ public final class ContainerConfigs {
         return config.build();
     }
 
-    private List<Long> volumeGroups(Pod pod) throws StartException {
+    private List<Long> volumeGroups(Pod pod) throws ContainerStartException {
         try {
-            return VolumeGroups.of(pod, files);
+            return VolumeSupplementalGroups.of(pod, files);
         } catch (IOException e) {
-            throw StartException.config("cannot read the groups of the pod's volumes: " + e.getMessage());
+            throw ContainerStartException.config("cannot read the groups of the pod's volumes: " + e.getMessage());
         }
     }
 
     /** Empty if the container asks for nothing that depends on them. */
-    private Optional<Abilities> abilities(Inputs in) throws StartException {
-        RuntimeNeeds needs = new RuntimeNeeds(in.pod, List.of(in.container));
+    private Optional<HandlerFeatures> abilities(Inputs in) throws ContainerStartException {
+        RequiredRuntimeFeatures needs = new RequiredRuntimeFeatures(in.pod, List.of(in.container));
         if (needs.none() && in.container.getVolumeMounts().stream().noneMatch(ContainerMounts::wantsRecursion)) {
             return Optional.empty();
         }
-        Abilities abilities = handlers.abilities(in.pod)
-                .orElseThrow(() -> StartException.config(
+        HandlerFeatures abilities = handlers.abilities(in.pod)
+                .orElseThrow(() -> ContainerStartException.config(
                         "RuntimeClass \"" + in.pod.getSpec().getRuntimeClassName() + "\" cannot be read"));
         Optional<String> lack = needs.unmet(abilities).map(Failure::message);
         if (lack.isPresent()) {
-            throw StartException.config(lack.get());
+            throw ContainerStartException.config(lack.get());
         }
         return Optional.of(abilities);
     }
@@ -140,9 +141,9 @@ public final class ContainerConfigs {
         List<String> expanded = new ArrayList<>();
         long bytes = 0;
         for (String word : words == null ? List.<String>of() : words) {
-            ByteString value = Expansion.expand(word, variables);
+            ByteString value = VariableExpansion.expand(word, variables);
             bytes += value.size();
-            Expansion.requireWithinLimit(bytes, "command and args");
+            VariableExpansion.requireWithinLimit(bytes, "command and args");
             expanded.add(value.toStringUtf8());
         }
         return expanded;

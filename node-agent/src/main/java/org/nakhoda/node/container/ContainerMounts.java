@@ -19,11 +19,11 @@ import org.nakhoda.node.cri.v1.ImageSpec;
 import org.nakhoda.node.cri.v1.Mount;
 import org.nakhoda.node.cri.v1.MountPropagation;
 import org.nakhoda.node.spec.PodSpecs;
-import org.nakhoda.node.volume.Modes;
+import org.nakhoda.node.volume.FileModes;
 import org.nakhoda.node.volume.PodFiles;
 import org.nakhoda.node.volume.SubPaths;
 import org.nakhoda.node.volume.VolumeException;
-import org.nakhoda.node.volume.Volumes;
+import org.nakhoda.node.volume.VolumeManager;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -51,7 +51,7 @@ final class ContainerMounts {
             Map<String, ByteString> variables,
             boolean recursive,
             ContainerConfig.Builder config)
-            throws StartException {
+            throws ContainerStartException {
         List<String> taken = new ArrayList<>();
         for (VolumeMount mount : in.container().getVolumeMounts()) {
             Mount.Builder made = images.containsKey(mount.getName())
@@ -94,17 +94,17 @@ final class ContainerMounts {
         }
     }
 
-    private Path messageFile(String uid, String container) throws StartException {
+    private Path messageFile(String uid, String container) throws ContainerStartException {
         Path folder = files.terminationMessages(uid, container);
         Path file = folder.resolve(UUID.randomUUID().toString().substring(0, 8));
         try {
             Files.createDirectories(folder);
             Files.createFile(file);
             // whoever the container runs as may write it
-            Modes.set(file, 0666);
+            FileModes.set(file, 0666);
             return file;
         } catch (IOException e) {
-            throw new StartException("CreateContainerError", "no file for the termination message: " + e);
+            throw new ContainerStartException("CreateContainerError", "no file for the termination message: " + e);
         }
     }
 
@@ -122,14 +122,14 @@ final class ContainerMounts {
 
     private static String subPath(VolumeMount mount, Map<String, ByteString> variables) {
         String given = subPath(mount);
-        return given.equals(mount.getSubPathExpr()) ? Expansion.text(given, variables) : given;
+        return given.equals(mount.getSubPathExpr()) ? VariableExpansion.text(given, variables) : given;
     }
 
     private static Mount.Builder ofImage(Inputs in, VolumeMount mount, Image image, Map<String, ByteString> variables)
-            throws StartException {
+            throws ContainerStartException {
         String subPath = subPath(mount, variables);
         if (subPath.startsWith("/") || Path.of(subPath).normalize().startsWith("..")) {
-            throw StartException.config("subPath \"" + subPath + "\" of volumeMount \"" + mount.getName()
+            throw ContainerStartException.config("subPath \"" + subPath + "\" of volumeMount \"" + mount.getName()
                     + "\" must be relative and without '..'");
         }
         return Mount.newBuilder()
@@ -143,11 +143,11 @@ final class ContainerMounts {
     }
 
     private Mount.Builder ofHost(Inputs in, VolumeMount mount, Map<String, ByteString> variables)
-            throws StartException {
+            throws ContainerStartException {
         Path volume = in.volumes().get(mount.getName());
         if (volume == null) {
-            throw StartException.config("cannot find volume \"" + mount.getName() + "\" to mount into container \""
-                    + in.container().getName() + "\"");
+            throw ContainerStartException.config("cannot find volume \"" + mount.getName()
+                    + "\" to mount into container \"" + in.container().getName() + "\"");
         }
         String subPath = subPath(mount, variables);
         Path source = volume;
@@ -164,14 +164,15 @@ final class ContainerMounts {
                                     in.container().getName()));
                 }
             } catch (VolumeException e) {
-                throw StartException.config("failed to prepare subPath for volumeMount \"" + mount.getName()
+                throw ContainerStartException.config("failed to prepare subPath for volumeMount \"" + mount.getName()
                         + "\" of container \"" + in.container().getName() + "\": " + e.getMessage());
             }
         }
 
         return Mount.newBuilder()
                 .setHostPath(source.toString())
-                .setReadonly(Boolean.TRUE.equals(mount.getReadOnly()) || Volumes.isReadOnly(in.pod(), mount.getName()))
+                .setReadonly(
+                        Boolean.TRUE.equals(mount.getReadOnly()) || VolumeManager.isReadOnly(in.pod(), mount.getName()))
                 .setPropagation(
                         switch (mount.getMountPropagation() == null ? "None" : mount.getMountPropagation()) {
                             case "HostToContainer" -> MountPropagation.PROPAGATION_HOST_TO_CONTAINER;

@@ -15,39 +15,39 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ExecutorService;
 import org.nakhoda.node.budget.HeapBudget;
-import org.nakhoda.node.cri.Cri;
+import org.nakhoda.node.cri.CriClient;
 import org.nakhoda.node.cri.CriException;
 import org.nakhoda.node.cri.v1.ContainerConfig;
 import org.nakhoda.node.cri.v1.Image;
 import org.nakhoda.node.cri.v1.PodSandboxConfig;
 import org.nakhoda.node.event.PodEvents;
+import org.nakhoda.node.image.ImagePullRequest;
 import org.nakhoda.node.image.ImagePuller;
-import org.nakhoda.node.image.ImageWish;
-import org.nakhoda.node.log.LogLinks;
+import org.nakhoda.node.log.ContainerLogSymlinks;
 
 /** Brings one container from nothing to running: image, configuration, creation, start, and the hook after the start. */
 public final class ContainerStarter {
     private final HeapBudget budget = new HeapBudget(16 << 20);
-    private final Cri cri;
+    private final CriClient cri;
     private final ImagePuller images;
     private final ContainerConfigs configs;
-    private final LogLinks links;
-    private final Hooks hooks;
+    private final ContainerLogSymlinks links;
+    private final LifecycleHooks hooks;
     private final PodEvents events;
     private final ExecutorService executor;
 
     public ContainerStarter(
-            Cri cri,
+            CriClient cri,
             ImagePuller images,
             ContainerConfigs configs,
-            LogLinks links,
+            ContainerLogSymlinks links,
             PodEvents events,
             ExecutorService executor) {
         this.links = links;
         this.cri = cri;
         this.images = images;
         this.configs = configs;
-        this.hooks = new Hooks(cri);
+        this.hooks = new LifecycleHooks(cri);
         this.events = events;
         this.executor = executor;
     }
@@ -75,14 +75,14 @@ public final class ContainerStarter {
 
     /**
      * @param abandoned completes when the pod is to end: the hook is not waited for any longer then
-     * @throws StartException if it failed; an event says so already
+     * @throws ContainerStartException if it failed; an event says so already
      */
     public Outcome start(
             Pod pod, Container container, Place place, InputsForImage inputs, CompletableFuture<Void> abandoned)
-            throws StartException {
-        Map<ImageWish, ImagePuller.Answer.Ready> ready = new LinkedHashMap<>();
-        List<ImageWish> wishes = ImageWish.of(pod, container);
-        for (ImageWish wish : wishes) {
+            throws ContainerStartException {
+        Map<ImagePullRequest, ImagePuller.Answer.Ready> ready = new LinkedHashMap<>();
+        List<ImagePullRequest> wishes = ImagePullRequest.of(pod, container);
+        for (ImagePullRequest wish : wishes) {
             ImagePuller.Answer answer = images.ask(pod, wish);
             if (answer instanceof ImagePuller.Answer.Unavailable unavailable) {
                 return unavailable(pod, wish, unavailable);
@@ -108,7 +108,7 @@ public final class ContainerStarter {
                 throw failed(
                         pod,
                         container,
-                        StartException.config(
+                        ContainerStartException.config(
                                 "the node is starting other containers with large variables; this one will be retried"));
             }
             id = create(pod, container, place, config);
@@ -127,7 +127,7 @@ public final class ContainerStarter {
         return new Outcome.Started(id);
     }
 
-    private Outcome unavailable(Pod pod, ImageWish wish, ImagePuller.Answer.Unavailable unavailable) {
+    private Outcome unavailable(Pod pod, ImagePullRequest wish, ImagePuller.Answer.Unavailable unavailable) {
         if (unavailable.reason().equals("ImagePullBackOff")) {
             events.normal(pod, wish.container(), "BackOff", "Back-off pulling image \"" + wish.image() + "\"");
             events.warning(pod, wish.container(), "Failed", "Error: ImagePullBackOff");
@@ -151,7 +151,7 @@ public final class ContainerStarter {
         return message.substring(0, 1).toUpperCase(Locale.ROOT) + message.substring(1);
     }
 
-    private static String pulledMessage(ImageWish wish, ImagePuller.Answer.Ready ready) {
+    private static String pulledMessage(ImagePullRequest wish, ImagePuller.Answer.Ready ready) {
         if (ready.pulled().isEmpty()) {
             return "Container image \"" + wish.image() + "\" already present on machine and can be accessed by the pod";
         }
@@ -166,49 +166,53 @@ public final class ContainerStarter {
     }
 
     private ContainerConfig configure(ContainerConfigs.Inputs inputs, Map<String, Image> volumes)
-            throws StartException {
+            throws ContainerStartException {
         try {
             return configs.of(inputs, volumes);
         } catch (CriException e) {
-            throw failed(inputs.pod(), inputs.container(), new StartException("CreateContainerError", e.getMessage()));
+            throw failed(
+                    inputs.pod(),
+                    inputs.container(),
+                    new ContainerStartException("CreateContainerError", e.getMessage()));
         } catch (IllegalArgumentException e) {
-            throw failed(inputs.pod(), inputs.container(), StartException.config(e.getMessage()));
-        } catch (StartException e) {
+            throw failed(inputs.pod(), inputs.container(), ContainerStartException.config(e.getMessage()));
+        } catch (ContainerStartException e) {
             throw failed(inputs.pod(), inputs.container(), e);
         }
     }
 
-    private String create(Pod pod, Container container, Place place, ContainerConfig config) throws StartException {
+    private String create(Pod pod, Container container, Place place, ContainerConfig config)
+            throws ContainerStartException {
         try {
             String id = cri.createContainer(place.sandboxId(), config, place.sandbox());
             events.normal(pod, container.getName(), "Created", "Created container: " + container.getName());
             return id;
         } catch (CriException e) {
-            throw failed(pod, container, new StartException("CreateContainerError", e.getMessage()));
+            throw failed(pod, container, new ContainerStartException("CreateContainerError", e.getMessage()));
         }
     }
 
-    private void runIn(Pod pod, Container container, String id) throws StartException {
+    private void runIn(Pod pod, Container container, String id) throws ContainerStartException {
         try {
             cri.startContainer(id);
             events.normal(pod, container.getName(), "Started", "Started container " + container.getName());
         } catch (CriException e) {
-            throw failed(pod, container, new StartException("RunContainerError", e.getMessage()));
+            throw failed(pod, container, new ContainerStartException("RunContainerError", e.getMessage()));
         }
     }
 
-    private StartException failed(Pod pod, Container container, StartException failure) {
+    private ContainerStartException failed(Pod pod, Container container, ContainerStartException failure) {
         events.warning(pod, container.getName(), "Failed", "Error: " + failure.getMessage());
         return failure;
     }
 
     private void postStart(Pod pod, Container container, String id, String address, CompletableFuture<Void> abandoned)
-            throws StartException {
+            throws ContainerStartException {
         CompletableFuture<Void> hook = CompletableFuture.runAsync(
                 () -> {
                     try {
                         hooks.run(container.getLifecycle().getPostStart(), container, id, address, Duration.ZERO);
-                    } catch (Hooks.HookException | InterruptedException e) {
+                    } catch (LifecycleHooks.HookException | InterruptedException e) {
                         throw new CompletionException(e);
                     }
                 },
@@ -219,7 +223,7 @@ public final class ContainerStarter {
             String message = "PostStartHook failed: " + e.getCause().getMessage();
             events.warning(pod, container.getName(), "FailedPostStartHook", message);
             cri.stopContainer(id, Duration.ofSeconds(2));
-            throw new StartException("PostStartHookError", message);
+            throw new ContainerStartException("PostStartHookError", message);
         }
     }
 }

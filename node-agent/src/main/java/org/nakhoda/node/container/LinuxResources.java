@@ -10,16 +10,16 @@ import org.nakhoda.client.pod.PodResourceRequirements;
 import org.nakhoda.node.cgroup.CpuUnits;
 import org.nakhoda.node.cri.v1.HugepageLimit;
 import org.nakhoda.node.cri.v1.LinuxContainerResources;
-import org.nakhoda.node.machine.Machine;
+import org.nakhoda.node.machine.MachineInfo;
 
 /** A container's requests and limits as the kernel enforces them. */
 public final class LinuxResources {
     private final long memoryCapacity;
     private final boolean unified;
-    private final Swap swap;
+    private final SwapLimit swap;
 
     /** @param unified whether the node has cgroup v2 */
-    public LinuxResources(long memoryCapacity, boolean unified, Swap swap) {
+    public LinuxResources(long memoryCapacity, boolean unified, SwapLimit swap) {
         this.swap = swap;
         this.memoryCapacity = memoryCapacity;
         this.unified = unified;
@@ -45,7 +45,7 @@ public final class LinuxResources {
             // without it the kernel may leave a container half alive
             resources.putAllUnified(Map.of("memory.oom.group", "1"));
         }
-        Machine.hugePages()
+        MachineInfo.hugePages()
                 .keySet()
                 .forEach(size -> resources.addHugepageLimits(HugepageLimit.newBuilder()
                         .setPageSize(size.ofKernel())

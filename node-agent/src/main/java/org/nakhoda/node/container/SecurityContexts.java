@@ -42,13 +42,13 @@ public final class SecurityContexts {
 
     private final List<Path> seccompProfiles;
     private final boolean seccompDefault;
-    private final UserRanges users;
+    private final UserNamespaceAllocator users;
 
     /**
      * @param seccompProfiles the directories in which profiles of type Localhost are looked for, in order
      * @param seccompDefault whether no profile means the runtime's
      */
-    public SecurityContexts(List<Path> seccompProfiles, boolean seccompDefault, UserRanges users) {
+    public SecurityContexts(List<Path> seccompProfiles, boolean seccompDefault, UserNamespaceAllocator users) {
         this.seccompDefault = seccompDefault;
         this.users = users;
         this.seccompProfiles = seccompProfiles;
@@ -56,7 +56,7 @@ public final class SecurityContexts {
 
     /** @param debugTarget the container whose processes this one shares */
     LinuxContainerSecurityContext of(Pod pod, Container container, Image image, Optional<String> debugTarget)
-            throws StartException {
+            throws ContainerStartException {
         SecurityContext own =
                 container.getSecurityContext() == null ? new SecurityContext() : container.getSecurityContext();
         PodSecurityContext shared = podContext(pod);
@@ -73,8 +73,8 @@ public final class SecurityContexts {
                     .addAllMaskedPaths(THERMAL_COUNTERS)
                     .addAllReadonlyPaths(READ_ONLY);
         }
-        Confinement.appArmorOf(pod, container).ifPresent(context::setApparmor);
-        Confinement.seLinuxOf(pod, container).ifPresent(context::setSelinuxOptions);
+        ContainerIsolation.appArmorOf(pod, container).ifPresent(context::setApparmor);
+        ContainerIsolation.seLinuxOf(pod, container).ifPresent(context::setSelinuxOptions);
         if (own.getCapabilities() != null) {
             context.setCapabilities(capabilities(own.getCapabilities()));
         }
@@ -114,10 +114,10 @@ public final class SecurityContexts {
                 .toList();
     }
 
-    private static void refuseRoot(Container container, Long user, Image image) throws StartException {
+    private static void refuseRoot(Container container, Long user, Image image) throws ContainerStartException {
         if (user != null) {
             if (user == 0) {
-                throw StartException.config(
+                throw ContainerStartException.config(
                         "container's runAsUser breaks non-root policy (container: " + container.getName() + ")");
             }
             return;
@@ -126,18 +126,19 @@ public final class SecurityContexts {
             long uid = image.getUid().getValue();
             // The runtime keeps 32 bits, so 4294967296 would be root.
             if (uid < 0 || uid > Integer.MAX_VALUE) {
-                throw StartException.config("container has runAsNonRoot and image has an invalid user id (" + uid
+                throw ContainerStartException.config("container has runAsNonRoot and image has an invalid user id ("
+                        + uid
                         + "), which must be from 1 to " + Integer.MAX_VALUE + " (container: " + container.getName()
                         + ")");
             }
             return;
         }
         if (!image.hasUid() && !image.getUsername().isEmpty()) {
-            throw StartException.config("container has runAsNonRoot and image has non-numeric user ("
+            throw ContainerStartException.config("container has runAsNonRoot and image has non-numeric user ("
                     + image.getUsername() + "), cannot verify user is non-root (container: " + container.getName()
                     + ")");
         }
-        throw StartException.config(
+        throw ContainerStartException.config(
                 "container has runAsNonRoot and image will run as root (container: " + container.getName() + ")");
     }
 

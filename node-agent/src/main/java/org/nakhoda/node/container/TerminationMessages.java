@@ -5,7 +5,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
-import org.nakhoda.node.log.LogFile;
+import org.nakhoda.node.log.ContainerLogReader;
 import org.nakhoda.node.runtime.RuntimeContainer;
 import org.nakhoda.node.runtime.RuntimeLabels;
 
@@ -48,7 +48,7 @@ public final class TerminationMessages {
 
     private static String fromLog(Path log) {
         try {
-            return new String(LogFile.tail(log, LINES_FROM_LOG, LONGEST_FROM_LOG), StandardCharsets.UTF_8);
+            return new String(ContainerLogReader.tail(log, LINES_FROM_LOG, LONGEST_FROM_LOG), StandardCharsets.UTF_8);
         } catch (IOException e) {
             return "";
         }

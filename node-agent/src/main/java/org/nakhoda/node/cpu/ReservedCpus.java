@@ -2,17 +2,18 @@ package org.nakhoda.node.cpu;
 
 import io.fabric8.kubernetes.api.model.NodeStatus;
 import java.util.Set;
-import org.nakhoda.node.equipment.Equipment;
-import org.nakhoda.node.topology.Hardware;
-import org.nakhoda.node.topology.IdList;
+import org.nakhoda.node.resourcemanager.NodeResourceManager;
+import org.nakhoda.node.topology.CpuSetList;
+import org.nakhoda.node.topology.NumaTopology;
 
 /** The processors that {@code reserved-cpus} names are not allocatable, whatever {@code reserved} says of cpu. */
-public record ReservedCpus(Hardware hardware, Set<Integer> ids) implements Equipment {
+public record ReservedCpus(NumaTopology hardware, Set<Integer> ids) implements NodeResourceManager {
     /** @throws IllegalArgumentException if the machine does not have them, or has no others */
     public ReservedCpus {
         if (!hardware.ids().containsAll(ids) || ids.size() == hardware.cpus().size()) {
-            throw new IllegalArgumentException("reserved-cpus: " + IdList.text(ids)
-                    + " must be some of this machine's processors, " + IdList.text(hardware.ids()) + ", and not all");
+            throw new IllegalArgumentException(
+                    "reserved-cpus: " + CpuSetList.text(ids) + " must be some of this machine's processors, "
+                            + CpuSetList.text(hardware.ids()) + ", and not all");
         }
     }
 

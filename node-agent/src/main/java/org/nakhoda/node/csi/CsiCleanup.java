@@ -7,7 +7,7 @@ import java.util.HashSet;
 import java.util.Set;
 import java.util.concurrent.ExecutorService;
 import java.util.stream.Collectors;
-import org.nakhoda.node.csi.Publication.Phase;
+import org.nakhoda.node.csi.VolumePublication.Phase;
 import org.nakhoda.node.volume.Mounts;
 import org.nakhoda.node.volume.PodFiles;
 import org.slf4j.Logger;
@@ -18,12 +18,12 @@ public final class CsiCleanup {
     private static final Logger LOG = LoggerFactory.getLogger(CsiCleanup.class);
     private static final Duration PATIENCE = Duration.ofSeconds(15);
 
-    private final Publications publications;
-    private final KubeletFolder folder;
+    private final VolumePublicationStore publications;
+    private final CsiMountPaths folder;
 
     public CsiCleanup(Path kubeletDir, PodFiles files) throws IOException {
-        publications = new Publications(files.csi());
-        folder = new KubeletFolder(kubeletDir, files.csi());
+        publications = new VolumePublicationStore(files.csi());
+        folder = new CsiMountPaths(kubeletDir, files.csi());
     }
 
     /** The uids of the pods that have such volumes. */
@@ -33,19 +33,20 @@ public final class CsiCleanup {
 
     /** When those pods' containers have ended and the drivers' still run. A driver that has failed to answer is not asked again. */
     public void askDrivers(ExecutorService executor) {
-        Unpublisher unpublisher = new Unpublisher(publications);
+        VolumeUnpublisher unpublisher = new VolumeUnpublisher(publications);
         Set<String> silent = new HashSet<>();
-        for (Publication publication : publications.all()) {
+        for (VolumePublication publication : publications.all()) {
             try {
                 if (publication.phase() == Phase.WANTED) {
                     unpublisher.forget(publication);
                 } else if (!silent.contains(publication.endpoint())) {
-                    try (Driver driver = new Driver(Path.of(publication.endpoint()), executor, PATIENCE)) {
+                    try (CsiNodeClient driver =
+                            new CsiNodeClient(Path.of(publication.endpoint()), executor, PATIENCE)) {
                         unpublisher.undo(publication, driver);
                     }
                 }
             } catch (IOException e) {
-                if (e instanceof DriverException failure && !failure.isFinal()) {
+                if (e instanceof CsiDriverException failure && !failure.isFinal()) {
                     silent.add(publication.endpoint());
                 }
                 LOG.warn(
@@ -58,7 +59,7 @@ public final class CsiCleanup {
 
     /** What the drivers have not done stays written down, so that the agent asks them when it is started again. */
     public void unmountTheRest() throws IOException {
-        for (Publication publication : publications.all()) {
+        for (VolumePublication publication : publications.all()) {
             if (publication.phase() != Phase.WANTED) {
                 publications.put(publication.in(Phase.UNCERTAIN));
                 Mounts.removeAll(publication.target());

@@ -27,27 +27,27 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
-import org.nakhoda.node.cri.Cri;
+import org.nakhoda.node.cri.CriClient;
 import org.nakhoda.node.cri.v1.ContainerConfig;
 import org.nakhoda.node.cri.v1.Device;
-import org.nakhoda.node.csi.Publication.Phase;
+import org.nakhoda.node.csi.VolumePublication.Phase;
 import org.nakhoda.node.csi.grpc.Ability;
 import org.nakhoda.node.csi.grpc.VolumeUsage;
-import org.nakhoda.node.equipment.Equipment;
-import org.nakhoda.node.equipment.EquipmentException;
 import org.nakhoda.node.event.PodEvents;
-import org.nakhoda.node.objects.ApiObjects;
+import org.nakhoda.node.objects.ApiReferencedObjects;
 import org.nakhoda.node.plugin.PluginHandler;
+import org.nakhoda.node.resourcemanager.NodeResourceManager;
+import org.nakhoda.node.resourcemanager.ResourceAllocationException;
 import org.nakhoda.node.volume.BoundClaim;
-import org.nakhoda.node.volume.DriverVolumes;
+import org.nakhoda.node.volume.CsiMountedVolumes;
 import org.nakhoda.node.volume.PodFiles;
 import org.nakhoda.node.volume.VolumeException;
-import org.nakhoda.node.volume.Volumes;
+import org.nakhoda.node.volume.VolumeManager;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Gives pods the volumes of CSI drivers. A pod's turn only writes down what it wants; {@link VolumeLoops} brings it about. */
-public final class CsiVolumes implements Equipment, DriverVolumes, AutoCloseable {
+/** Gives pods the volumes of CSI drivers. A pod's turn only writes down what it wants; {@link CsiVolumeReconciler} brings it about. */
+public final class CsiVolumes implements NodeResourceManager, CsiMountedVolumes, AutoCloseable {
     /** As drivers call themselves when they register. */
     public static final String PLUGIN_TYPE = "CSIPlugin";
 
@@ -59,12 +59,12 @@ public final class CsiVolumes implements Equipment, DriverVolumes, AutoCloseable
 
     private final AtomicBoolean settling = new AtomicBoolean();
     private final Means means;
-    private final KubeletFolder folder;
-    private final Publications publications;
-    private final Attachments attachments;
-    private final DriverListing listing;
-    private final Drivers drivers;
-    private final VolumeLoops loops;
+    private final CsiMountPaths folder;
+    private final VolumePublicationStore publications;
+    private final NodeAttachmentTracker attachments;
+    private final CsiNodeUpdater listing;
+    private final CsiDriverRegistry drivers;
+    private final CsiVolumeReconciler loops;
 
     /**
      * @param node this one; empty while it is not known
@@ -76,8 +76,8 @@ public final class CsiVolumes implements Equipment, DriverVolumes, AutoCloseable
             Path kubeletDir,
             PodFiles files,
             KubernetesClient client,
-            ApiObjects objects,
-            Cri cri,
+            ApiReferencedObjects objects,
+            CriClient cri,
             Supplier<Optional<Node>> node,
             PodEvents events,
             Consumer<String> wake,
@@ -88,14 +88,18 @@ public final class CsiVolumes implements Equipment, DriverVolumes, AutoCloseable
 
     public CsiVolumes(Means means) throws IOException {
         this.means = means;
-        folder = new KubeletFolder(means.kubeletDir, means.files.csi());
+        folder = new CsiMountPaths(means.kubeletDir, means.files.csi());
         folder.create();
-        publications = new Publications(means.files.csi());
-        attachments = new Attachments(means.client, means.node, publications);
-        listing = new DriverListing(means.client, means.nodeName);
-        drivers = new Drivers(listing, means.objects, means.executor, means.clock, this::driverArrived);
-        loops = new VolumeLoops(
-                means, publications, attachments, drivers, new Publisher(means, folder, publications, attachments));
+        publications = new VolumePublicationStore(means.files.csi());
+        attachments = new NodeAttachmentTracker(means.client, means.node, publications);
+        listing = new CsiNodeUpdater(means.client, means.nodeName);
+        drivers = new CsiDriverRegistry(listing, means.objects, means.executor, means.clock, this::driverArrived);
+        loops = new CsiVolumeReconciler(
+                means,
+                publications,
+                attachments,
+                drivers,
+                new VolumePublisher(means, folder, publications, attachments));
     }
 
     /** Lets mounts pass between the host and pods that have the kubelet's directory. To be called before anything is mounted there. */
@@ -116,7 +120,7 @@ public final class CsiVolumes implements Equipment, DriverVolumes, AutoCloseable
         try {
             boolean ready = true;
             for (Volume volume : pod.getSpec().getVolumes()) {
-                Optional<Publication> publication = publication(pod, volume);
+                Optional<VolumePublication> publication = publication(pod, volume);
                 if (publication.isPresent()) {
                     loops.keep(pod, publication.get());
                     ready &= publication.get().usable();
@@ -129,53 +133,54 @@ public final class CsiVolumes implements Equipment, DriverVolumes, AutoCloseable
         }
     }
 
-    /** Empty also while it is not known whose the volume is; {@link Volumes} then tells the pod why. */
-    private Optional<Publication> publication(Pod pod, Volume volume) throws IOException {
+    /** Empty also while it is not known whose the volume is; {@link VolumeManager} then tells the pod why. */
+    private Optional<VolumePublication> publication(Pod pod, Volume volume) throws IOException {
         if (volume.getCsi() == null && BoundClaim.nameIn(pod, volume).isEmpty()) {
             return Optional.empty();
         }
-        Optional<Publication> known = find(pod, volume.getName());
+        Optional<VolumePublication> known = find(pod, volume.getName());
         if (known.isPresent()
                 || Files.isSymbolicLink(means.files.claimed(pod.getMetadata().getUid(), volume.getName()))) {
             return known;
         }
         try {
-            Optional<Order> order =
-                    Order.of(pod, Order.twins(pod, volume.getName()).get(0), means.objects, means.node);
+            Optional<VolumeRequest> order = VolumeRequest.of(
+                    pod, VolumeRequest.twins(pod, volume.getName()).get(0), means.objects, means.node);
             return order.isEmpty()
                     ? Optional.empty()
-                    : Optional.of(
-                            publications.put(Publication.wanted(order.get().subject(folder))));
+                    : Optional.of(publications.put(
+                            VolumePublication.wanted(order.get().subject(folder))));
         } catch (VolumeException | KubernetesClientException e) {
             return Optional.empty();
         }
     }
 
-    private Optional<Publication> find(Pod pod, String volume) {
-        return Order.twins(pod, volume).stream()
+    private Optional<VolumePublication> find(Pod pod, String volume) {
+        return VolumeRequest.twins(pod, volume).stream()
                 .findFirst()
-                .flatMap(first ->
-                        publications.get(new Publication.Key(pod.getMetadata().getUid(), first.getName())));
+                .flatMap(first -> publications.get(
+                        new VolumePublication.Key(pod.getMetadata().getUid(), first.getName())));
     }
 
-    private Optional<Publication> published(Pod pod, String volume) {
+    private Optional<VolumePublication> published(Pod pod, String volume) {
         return find(pod, volume).filter(publication -> publication.phase() == Phase.PUBLISHED);
     }
 
     @Override
     public Optional<Path> path(Pod pod, String volume) {
-        return published(pod, volume).map(Publication::target);
+        return published(pod, volume).map(VolumePublication::target);
     }
 
     @Override
-    public void equip(Pod pod, Container container, ContainerConfig.Builder config) throws EquipmentException {
+    public void equip(Pod pod, Container container, ContainerConfig.Builder config) throws ResourceAllocationException {
         for (VolumeMount mount : container.getVolumeMounts()) {
-            Optional<Publication.Subject> subject = find(pod, mount.getName()).map(Publication::subject);
-            if (subject.filter(Publication.Subject::block).isPresent()) {
-                throw new EquipmentException("volume " + mount.getName()
+            Optional<VolumePublication.Subject> subject =
+                    find(pod, mount.getName()).map(VolumePublication::subject);
+            if (subject.filter(VolumePublication.Subject::block).isPresent()) {
+                throw new ResourceAllocationException("volume " + mount.getName()
                         + " has volumeMode Block, but is specified in volumeMounts; name it in volumeDevices");
             }
-            if (subject.filter(Publication.Subject::readOnly).isPresent()) {
+            if (subject.filter(VolumePublication.Subject::readOnly).isPresent()) {
                 String path = (mount.getMountPath().startsWith("/") ? "" : "/") + mount.getMountPath();
                 config.getMountsBuilderList().stream()
                         .filter(made -> made.getContainerPath().equals(path))
@@ -183,34 +188,35 @@ public final class CsiVolumes implements Equipment, DriverVolumes, AutoCloseable
             }
         }
         for (VolumeDevice device : container.getVolumeDevices()) {
-            Publication.Subject subject = published(pod, device.getName())
-                    .map(Publication::subject)
-                    .filter(Publication.Subject::block)
+            VolumePublication.Subject subject = published(pod, device.getName())
+                    .map(VolumePublication::subject)
+                    .filter(VolumePublication.Subject::block)
                     .orElseThrow(
-                            () -> new EquipmentException(
+                            () -> new ResourceAllocationException(
                                     "volume " + device.getName()
                                             + " has volumeMode Filesystem, but is specified in volumeDevices; name it in volumeMounts"));
             config.addDevices(Device.newBuilder()
                     .setContainerPath(device.getDevicePath())
                     .setHostPath(subject.target())
-                    .setPermissions(subject.readOnly() || Volumes.isReadOnly(pod, device.getName()) ? "r" : "rwm"));
+                    .setPermissions(
+                            subject.readOnly() || VolumeManager.isReadOnly(pod, device.getName()) ? "r" : "rwm"));
         }
     }
 
     @Override
     public Optional<Usage> usage(Pod pod, String volume) {
-        Optional<Publication> publication = published(pod, volume);
+        Optional<VolumePublication> publication = published(pod, volume);
         if (publication.isEmpty()) {
             return Optional.empty();
         }
         try {
-            Driver driver = drivers.named(publication.get().id().driver());
+            CsiNodeClient driver = drivers.named(publication.get().id().driver());
             if (!driver.abilities().contains(Ability.GET_VOLUME_STATS)) {
                 return Optional.empty();
             }
             List<VolumeUsage> said = driver.usage(publication.get());
             return Optional.of(new Usage(amount(said, VolumeUsage.Unit.BYTES), amount(said, VolumeUsage.Unit.INODES)));
-        } catch (DriverException | VolumeException e) {
+        } catch (CsiDriverException | VolumeException e) {
             LOG.debug(
                     "volume {} is not measured: {}", publication.get().subject().name(), e.getMessage());
             return Optional.empty();

@@ -45,7 +45,7 @@ final class DnsServer implements AutoCloseable {
     private final EventLoopGroup group =
             new MultiThreadIoEventLoopGroup(1, new DefaultThreadFactory("dns", true), EpollIoHandler.newFactory());
     private final Resolver resolver;
-    private final TcpClients tcpClients;
+    private final DnsTcpHandler tcpClients;
     private final Object lock = new Object();
 
     /** Changed under the lock. */
@@ -66,7 +66,7 @@ final class DnsServer implements AutoCloseable {
             }
         };
         resolver = new Resolver(zone, settings, listeners::containsKey, new SocketTransport(loop), clock);
-        tcpClients = new TcpClients(resolver);
+        tcpClients = new DnsTcpHandler(resolver);
     }
 
     /**

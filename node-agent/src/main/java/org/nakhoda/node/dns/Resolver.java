@@ -33,7 +33,7 @@ final class Resolver {
     private final ReplyCache cache;
 
     /** The most specific domain first; the last one is the root. */
-    private final List<Forwarder> forwarders = new ArrayList<>();
+    private final List<UpstreamForwarder> forwarders = new ArrayList<>();
 
     /** The last one of the server's own, so that a client that repeats its query does not fill the log. */
     private String failure = "";
@@ -52,12 +52,13 @@ final class Resolver {
                 .collect(Collectors.groupingBy(
                         stub -> DnsNames.absolute(stub.domain()),
                         Collectors.mapping(stub -> stub.server().toSocketAddress(), Collectors.toList())))
-                .forEach((domain, servers) -> forwarders.add(new Forwarder(domain, () -> servers, transport, clock)));
+                .forEach((domain, servers) ->
+                        forwarders.add(new UpstreamForwarder(domain, () -> servers, transport, clock)));
         List<InetSocketAddress> named = settings.upstreams().stream()
                 .map(DnsSettings.Server::toSocketAddress)
                 .toList();
         ResolvConf file = new ResolvConf(settings.resolvConf());
-        forwarders.add(new Forwarder(
+        forwarders.add(new UpstreamForwarder(
                 Name.root,
                 () -> named.isEmpty()
                         ? file.servers().stream().filter(own.negate()).toList()
@@ -110,7 +111,7 @@ final class Resolver {
     private void resolve(Question question, DnsClient client, boolean inZone, Consumer<Reply> done) {
         Name name = question.name();
         Zone zone = zones.get();
-        Forwarder forwarder = forwarders.stream()
+        UpstreamForwarder forwarder = forwarders.stream()
                 .filter(one -> name.subdomain(one.domain()))
                 .findFirst()
                 .orElseThrow();
@@ -136,7 +137,7 @@ final class Resolver {
         }
     }
 
-    private void forward(Forwarder forwarder, Question question, DnsClient client, Consumer<Reply> done) {
+    private void forward(UpstreamForwarder forwarder, Question question, DnsClient client, Consumer<Reply> done) {
         cache.get(question)
                 .ifPresentOrElse(
                         done,

@@ -55,7 +55,7 @@ final class DeviceHealth {
         return known.values().removeIf(said -> said.until.isBefore(now));
     }
 
-    ResourceHealth of(ClaimUse.Prepared device) {
+    ResourceHealth of(PodClaimReference.Prepared device) {
         Optional<Said> said = Optional.ofNullable(known.get(new Name(device.driver(), device.pool(), device.device())));
         return new ResourceHealthBuilder()
                 .withResourceID(device.cdiIds().stream()

@@ -44,7 +44,7 @@ public final class UnixServer implements AutoCloseable {
 
     /** @throws IOException if another serves there, such as a kubelet on the same machine */
     public static void requireUnused(Path socket) throws IOException {
-        if (SocketFile.listens(socket)) {
+        if (UnixSocketFile.listens(socket)) {
             throw new IOException("another process listens on " + socket);
         }
     }

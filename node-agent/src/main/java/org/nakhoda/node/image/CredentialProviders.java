@@ -31,7 +31,7 @@ public final class CredentialProviders {
     private static final Logger LOG = LoggerFactory.getLogger(CredentialProviders.class);
     private static final Duration LONGEST = Duration.ofMinutes(1);
 
-    private final List<ProviderConfig> providers;
+    private final List<CredentialProviderConfig> providers;
     private final Accounts accounts;
     private final InstantSource clock;
     private final Map<Key, Kept> kept = new ConcurrentHashMap<>();
@@ -53,7 +53,7 @@ public final class CredentialProviders {
     public CredentialProviders(ImageSettings settings, Accounts accounts, InstantSource clock) throws IOException {
         this.providers = settings.providerConfig().isEmpty()
                 ? List.of()
-                : ProviderConfig.read(
+                : CredentialProviderConfig.read(
                         settings.providerConfig().orElseThrow(),
                         settings.providerFolder().orElseThrow());
         this.accounts = accounts;
@@ -61,32 +61,34 @@ public final class CredentialProviders {
     }
 
     /** Empty unless a provider for this image wants to know it. */
-    Optional<PodAccount> account(Pod pod, String image) {
+    Optional<PodServiceAccount> account(Pod pod, String image) {
         if (providers.stream().noneMatch(one -> one.token().isPresent() && one.matches(image))) {
             return Optional.empty();
         }
         return accounts.of(pod)
                 .map(ServiceAccount::getMetadata)
-                .map(account -> new PodAccount(
+                .map(account -> new PodServiceAccount(
                         account.getNamespace(),
                         account.getName(),
                         account.getUid(),
                         account.getAnnotations() == null ? Map.of() : Map.copyOf(account.getAnnotations())));
     }
 
-    void addTo(Keyring keyring, Pod pod, String image, Optional<PodAccount> account, Consumer<String> faults)
+    void addTo(
+            DockerKeyring keyring, Pod pod, String image, Optional<PodServiceAccount> account, Consumer<String> faults)
             throws InterruptedException {
-        for (ProviderConfig provider : providers) {
-            boolean needsAccount =
-                    provider.token().filter(ProviderConfig.Token::required).isPresent();
+        for (CredentialProviderConfig provider : providers) {
+            boolean needsAccount = provider.token()
+                    .filter(CredentialProviderConfig.Token::required)
+                    .isPresent();
             if (!provider.matches(image) || (needsAccount && account.isEmpty())) {
                 continue;
             }
-            Optional<PodAccount> told = provider.token().flatMap(token -> account);
+            Optional<PodServiceAccount> told = provider.token().flatMap(token -> account);
             try {
                 keyring.add(auths(provider, pod, image, told), auth -> told.map(
-                                known -> new Login(auth, Set.of(known.proof())))
-                        .orElse(Login.ofNode(auth)));
+                                known -> new RegistryCredential(auth, Set.of(known.proof())))
+                        .orElse(RegistryCredential.ofNode(auth)));
             } catch (IOException | KubernetesClientException | IllegalArgumentException e) {
                 String fault = "credential provider " + provider.name() + ": " + e.getMessage();
                 LOG.warn("{}: {}", image, fault);
@@ -95,7 +97,8 @@ public final class CredentialProviders {
         }
     }
 
-    private JsonNode auths(ProviderConfig provider, Pod pod, String image, Optional<PodAccount> account)
+    private JsonNode auths(
+            CredentialProviderConfig provider, Pod pod, String image, Optional<PodServiceAccount> account)
             throws IOException, InterruptedException {
         String repository = ImageReferences.repository(image);
         ObjectNode request = Json.object()
@@ -125,13 +128,15 @@ public final class CredentialProviders {
         if (boundToPod && !provider.token().orElseThrow().cachedByToken()) {
             throw new IOException("it gives the pod's token as a password, so its cacheType must be Token");
         }
-        Duration lasting = ProviderConfig.duration(answer.path("cacheDuration")).orElse(provider.cacheDuration());
+        Duration lasting =
+                CredentialProviderConfig.duration(answer.path("cacheDuration")).orElse(provider.cacheDuration());
         kept.put(key, new Kept(answer.path("auth"), now.plus(lasting)));
         return answer.path("auth");
     }
 
     /** @return whom the answer is kept for */
-    private String introduce(ProviderConfig.Token wanted, Pod pod, PodAccount account, ObjectNode request)
+    private String introduce(
+            CredentialProviderConfig.Token wanted, Pod pod, PodServiceAccount account, ObjectNode request)
             throws IOException {
         for (String key : wanted.requiredAnnotations()) {
             if (!account.annotations().containsKey(key)) {
@@ -148,7 +153,8 @@ public final class CredentialProviders {
     }
 
     /** No message has its arguments or its output in it: they are shown to pods' owners. */
-    private static JsonNode run(ProviderConfig provider, JsonNode request) throws IOException, InterruptedException {
+    private static JsonNode run(CredentialProviderConfig provider, JsonNode request)
+            throws IOException, InterruptedException {
         ProcessBuilder program = new ProcessBuilder(provider.command()).redirectError(ProcessBuilder.Redirect.INHERIT);
         program.environment().putAll(provider.environment());
         HostCommand.Result result;

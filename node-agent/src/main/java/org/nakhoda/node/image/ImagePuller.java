@@ -17,7 +17,7 @@ import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import org.nakhoda.client.queue.Backoff;
-import org.nakhoda.node.cri.Cri;
+import org.nakhoda.node.cri.CriClient;
 import org.nakhoda.node.cri.v1.Image;
 import org.nakhoda.node.event.PodEvents;
 import org.slf4j.Logger;
@@ -38,11 +38,11 @@ public final class ImagePuller {
     private static final Duration BETWEEN_NEWS = Duration.ofSeconds(30);
 
     private final Object lock = new Object();
-    private final Cri cri;
-    private final Credentials credentials;
-    private final PullRecords records;
-    private final Registries registries;
-    private final PullQueue queue;
+    private final CriClient cri;
+    private final ImagePullCredentials credentials;
+    private final ImagePullRecords records;
+    private final ImagePullAttempt registries;
+    private final ImagePullQueue queue;
     private final PodEvents events;
     private final InstantSource clock;
     private final Consumer<String> wake;
@@ -50,9 +50,9 @@ public final class ImagePuller {
     @GuardedBy("lock")
     private final Map<Source, Pull> pulls = new HashMap<>();
 
-    private record Source(String image, Credentials.Own own) {}
+    private record Source(String image, ImagePullCredentials.Own own) {}
 
-    private record Asker(String podUid, ImageWish wish) {}
+    private record Asker(String podUid, ImagePullRequest wish) {}
 
     /** @param told when it has last heard of the pull */
     private record Waiter(Pod pod, Instant since, Instant told) {}
@@ -61,7 +61,7 @@ public final class ImagePuller {
     public record Took(Duration pulling, Duration waited) {}
 
     /** The last pull from one source, under way or over. All but {@code waiting} and {@code arrived} is read and written under the lock. */
-    private final class Pull implements PullQueue.Task {
+    private final class Pull implements ImagePullQueue.Task {
         private final Source source;
         private final Map<Asker, Waiter> waiting = new ConcurrentHashMap<>();
         private final Map<Asker, Took> served = new HashMap<>();
@@ -105,9 +105,9 @@ public final class ImagePuller {
      * @param wake gets the uid of each pod that waited for a pull which has ended
      */
     public ImagePuller(
-            Cri cri,
-            Credentials credentials,
-            PullRecords records,
+            CriClient cri,
+            ImagePullCredentials credentials,
+            ImagePullRecords records,
             int most,
             Executor executor,
             PodEvents events,
@@ -116,15 +116,15 @@ public final class ImagePuller {
         this.cri = cri;
         this.credentials = credentials;
         this.records = records;
-        this.registries = new Registries(cri, credentials, records);
-        this.queue = new PullQueue(executor, most);
+        this.registries = new ImagePullAttempt(cri, credentials, records);
+        this.queue = new ImagePullQueue(executor, most);
         this.events = events;
         this.clock = clock;
         this.wake = wake;
     }
 
     /** Says whether the image can be used, and begins to get it if its policy says so. A pull counts until {@link #used}. */
-    public Answer ask(Pod pod, ImageWish wish) {
+    public Answer ask(Pod pod, ImagePullRequest wish) {
         String image = wish.image();
         Instant now = clock.instant();
         if (!ImageReferences.isName(image)) {

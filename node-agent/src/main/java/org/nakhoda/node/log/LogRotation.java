@@ -12,7 +12,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.TimeUnit;
-import org.nakhoda.node.cri.Cri;
+import org.nakhoda.node.cri.CriClient;
 import org.nakhoda.node.cri.CriException;
 import org.nakhoda.node.cri.v1.Container;
 import org.nakhoda.node.cri.v1.ContainerState;
@@ -28,9 +28,9 @@ public final class LogRotation implements AutoCloseable {
     private static final long LARGEST = 10L << 20;
     private static final int EVERY_SECONDS = 10;
 
-    private final Cri cri;
+    private final CriClient cri;
     private final Path logs;
-    private final LogLinks links;
+    private final ContainerLogSymlinks links;
     private final InstantSource clock;
     private final ScheduledExecutorService thread;
 
@@ -38,7 +38,8 @@ public final class LogRotation implements AutoCloseable {
     private final Map<String, String> paths = new HashMap<>();
 
     /** @param logs has those of all pods */
-    public LogRotation(Cri cri, Path logs, LogLinks links, InstantSource clock, ThreadFactory threads) {
+    public LogRotation(
+            CriClient cri, Path logs, ContainerLogSymlinks links, InstantSource clock, ThreadFactory threads) {
         this.cri = cri;
         this.logs = logs;
         this.links = links;
@@ -86,7 +87,7 @@ public final class LogRotation implements AutoCloseable {
     }
 
     private void rotate(String container, Path log) throws IOException {
-        OldLogs old = new OldLogs(log);
+        RotatedContainerLogs old = new RotatedContainerLogs(log);
         Path aside = old.nameAt(clock.instant());
         Files.move(log, aside);
         try {

@@ -51,7 +51,8 @@ public final class LogStream {
         try {
             RandomAccessFile file = log.file();
             if (options.tailLines().isPresent()) {
-                file.seek(LogFile.startOfLast(file, options.tailLines().get()));
+                file.seek(
+                        ContainerLogReader.startOfLast(file, options.tailLines().get()));
             }
             LineReader reader = new LineReader(file);
             boolean following = options.follow();

@@ -33,7 +33,7 @@ public final class KnownMasters implements AutoCloseable {
     private static final String NAMESPACE = "default";
     private static final String SERVICE = "kubernetes";
 
-    private final ServersFile file;
+    private final ApiServersFile file;
     private final String nodeName;
     private final URI configured;
     private final URI ownNode;
@@ -46,7 +46,7 @@ public final class KnownMasters implements AutoCloseable {
      * @param nodeAddress this machine's
      */
     public KnownMasters(Path file, URI configured, String nodeName, String nodeAddress, InstantSource clock) {
-        this.file = new ServersFile(file);
+        this.file = new ApiServersFile(file);
         this.nodeName = nodeName;
         this.configured = configured;
         this.ownNode = server(nodeAddress, configured.getPort());

@@ -83,7 +83,7 @@ final class NetworkRepair {
     private static Optional<IpAddress> gateway(IpAddress address, List<IpRange> podCidrs) {
         return podCidrs.stream()
                 .filter(range -> range.toPrefix().contains(address))
-                .map(PodRanges::gateway)
+                .map(PodCidrs::gateway)
                 .filter(gateway -> !gateway.equals(address))
                 .findFirst();
     }
@@ -96,7 +96,7 @@ final class NetworkRepair {
             // "add" fails if a new pod has got the address meanwhile
             for (String command : List.of(
                     "link set " + link + " up",
-                    Bridge.addition(gateway, link),
+                    NodeBridge.addition(gateway, link),
                     "route add " + IpPrefix.of(pod) + " dev " + link)) {
                 HostCommand.run(("ip " + command).split(" "));
             }

@@ -22,7 +22,7 @@ import org.nakhoda.api.net.IpPrefix;
  * What the kernel holds of the node's network, read without starting a process, so that it can be compared every few seconds.
  *
  * @param routes except those to single addresses and those of pods' links, which change with every pod
- * @param addresses of the {@link Bridge}
+ * @param addresses of the {@link NodeBridge}
  * @param options values by file below {@code /proc/sys/net}
  */
 record NetworkState(Set<Route> routes, Set<InetAddress> addresses, Map<String, String> options) {
@@ -48,7 +48,7 @@ record NetworkState(Set<Route> routes, Set<InetAddress> addresses, Map<String, S
             Path file = Path.of("/proc/sys/net", option);
             values.put(option, Files.exists(file) ? Files.readString(file) : "");
         }
-        NetworkInterface bridge = NetworkInterface.getByName(Bridge.NAME);
+        NetworkInterface bridge = NetworkInterface.getByName(NodeBridge.NAME);
         return new NetworkState(
                 routes.stream()
                         .filter(route -> !route.isToOneAddress()

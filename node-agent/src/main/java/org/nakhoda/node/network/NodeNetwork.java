@@ -28,13 +28,13 @@ import org.nakhoda.client.queue.ObjectName;
 import org.nakhoda.client.queue.WorkQueue;
 import org.nakhoda.client.reconcile.ControllerRunner;
 import org.nakhoda.client.reconcile.Result;
-import org.nakhoda.node.balancer.PoolAnnouncer;
+import org.nakhoda.node.balancer.LoadBalancerAnnouncer;
 import org.nakhoda.node.dns.DnsAddresses;
 import org.nakhoda.node.dns.ZonePublisher;
 import org.nakhoda.node.dns.ZoneSource;
 import org.nakhoda.node.event.ObjectWarnings;
 import org.nakhoda.node.firewall.ForwardRules;
-import org.nakhoda.node.firewall.TableStamp;
+import org.nakhoda.node.firewall.NftTableStamp;
 import org.nakhoda.node.policy.PolicyEnforcer;
 import org.nakhoda.node.proxy.ServiceProxy;
 import org.slf4j.Logger;
@@ -54,7 +54,7 @@ import org.slf4j.LoggerFactory;
  */
 public final class NodeNetwork implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(NodeNetwork.class);
-    private static final Backoff RETRY = new Backoff(Duration.ofMillis(500), TableStamp.CHECK_INTERVAL);
+    private static final Backoff RETRY = new Backoff(Duration.ofMillis(500), NftTableStamp.CHECK_INTERVAL);
 
     /** For what {@link NetworkState} does not show: the CNI configuration, and a route that could not be set. */
     private static final Duration FULL_SETUP_INTERVAL = Duration.ofMinutes(1);
@@ -62,7 +62,7 @@ public final class NodeNetwork implements AutoCloseable {
     private final Settings settings;
     private final Informers informers;
     private final ServiceProxy proxy;
-    private final PoolAnnouncer announcer;
+    private final LoadBalancerAnnouncer announcer;
     private final ObjectWarnings nodeWarnings;
     private final NetworkRepair repair = new NetworkRepair();
     private final ControllerRunner<String> runner;
@@ -79,7 +79,7 @@ public final class NodeNetwork implements AutoCloseable {
     private record Plan(
             List<IpRange> podCidrs,
             List<IpAddress> dnsAddresses,
-            Uplink uplink,
+            UplinkInterface uplink,
             SortedMap<IpPrefix, PeerRoute> peers) {}
 
     /** @param informers not started yet: this asks for nodes, services, endpoint slices and namespaces */
@@ -91,7 +91,7 @@ public final class NodeNetwork implements AutoCloseable {
                         "node-network",
                         node -> {
                             update();
-                            return Result.after(TableStamp.CHECK_INTERVAL);
+                            return Result.after(NftTableStamp.CHECK_INTERVAL);
                         },
                         executor)
                 .queue(() -> new WorkQueue<>(RETRY))
@@ -101,7 +101,7 @@ public final class NodeNetwork implements AutoCloseable {
                 ZoneSource.of(settings.clusterDomain(), informers),
                 DnsFiles.of(new DataDirectoryLayout(settings.dataDir())).zone(),
                 new ObjectWarnings(events, "InvalidDNSRecords")::setAll);
-        this.announcer = new PoolAnnouncer(settings, informers);
+        this.announcer = new LoadBalancerAnnouncer(settings, informers);
         informers.of(Node.class).onChange(change -> nodesChanged());
         informers.of(Service.class).onChange(change -> {
             dns.changed();
@@ -132,7 +132,7 @@ public final class NodeNetwork implements AutoCloseable {
     }
 
     private void update() throws IOException {
-        Uplink uplink = Uplink.of(settings.nodeAddresses());
+        UplinkInterface uplink = UplinkInterface.of(settings.nodeAddresses());
         if (clusterChanged.getAndSet(false) || plan != null && !uplink.equals(plan.uplink())) {
             plan(uplink).filter(next -> !next.equals(plan)).ifPresent(this::follow);
         }
@@ -144,7 +144,7 @@ public final class NodeNetwork implements AutoCloseable {
         }
     }
 
-    private Optional<Plan> plan(Uplink uplink) {
+    private Optional<Plan> plan(UplinkInterface uplink) {
         List<IpAddress> addresses = DnsAddresses.of(settings.dnsServiceAddress(), informers.of(Service.class));
         if (!settings.ownNetwork()) {
             return Optional.of(new Plan(List.of(), addresses, uplink, new TreeMap<>()));
@@ -152,7 +152,7 @@ public final class NodeNetwork implements AutoCloseable {
         List<IpRange> given = informers
                 .of(Node.class)
                 .get(new ObjectName("", settings.nodeName()))
-                .map(PodRanges::of)
+                .map(PodCidrs::of)
                 .orElse(List.of());
         if (given.isEmpty()) {
             return Optional.empty();
@@ -201,11 +201,11 @@ public final class NodeNetwork implements AutoCloseable {
         setUpAt = System.nanoTime();
         if (!settings.ownNetwork()) {
             Set<String> options =
-                    new ServiceLink(settings.serviceCidrs(), plan.dnsAddresses()).ensure(settings.nodeAddresses());
+                    new ServiceInterface(settings.serviceCidrs(), plan.dnsAddresses()).ensure(settings.nodeAddresses());
             dns.serveAt(plan.dnsAddresses());
             return options;
         }
-        Set<String> options = new Bridge(settings.clusterCidrs(), settings.serviceCidrs(), plan.dnsAddresses())
+        Set<String> options = new NodeBridge(settings.clusterCidrs(), settings.serviceCidrs(), plan.dnsAddresses())
                 .ensure(plan.podCidrs());
         dns.serveAt(plan.dnsAddresses());
         boolean wrapped = plan.peers().values().stream().anyMatch(peer -> !peer.sameLink());
@@ -232,7 +232,7 @@ public final class NodeNetwork implements AutoCloseable {
         ServiceProxy.removeRules();
         PolicyEnforcer.removeRules();
         NodeRoutes.remove(settings.clusterCidrs());
-        Bridge.remove(settings.clusterCidrs());
+        NodeBridge.remove(settings.clusterCidrs());
         ForwardRules.HOST.remove(settings.clusterCidrs());
     }
 }

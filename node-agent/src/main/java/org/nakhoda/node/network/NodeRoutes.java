@@ -33,7 +33,8 @@ final class NodeRoutes {
      *
      * @param own ranges of this node
      */
-    static void update(SortedMap<IpPrefix, PeerRoute> wanted, Uplink uplink, List<IpRange> own) throws IOException {
+    static void update(SortedMap<IpPrefix, PeerRoute> wanted, UplinkInterface uplink, List<IpRange> own)
+            throws IOException {
         if (wanted.values().stream().anyMatch(route -> !route.sameLink())) {
             NetworkInterface existing = NetworkInterface.getByName(VXLAN);
             if (existing == null || !existing.isUp()) {
@@ -61,7 +62,7 @@ final class NodeRoutes {
     }
 
     /** The device carries IP packets without Ethernet, so that no hardware addresses need to be known. */
-    static List<String> device(Uplink uplink) {
+    static List<String> device(UplinkInterface uplink) {
         return List.of(
                 "link add " + VXLAN + " type vxlan external gpe dstport 4790",
                 "link set " + VXLAN + " mtu " + (uplink.mtu() - VXLAN_OVERHEAD) + " up");

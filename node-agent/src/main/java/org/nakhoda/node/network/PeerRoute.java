@@ -50,7 +50,7 @@ record PeerRoute(IpPrefix pods, IpAddress node, boolean sameLink) {
             String ownName,
             List<IpRange> own,
             List<IpRange> clusterCidrs,
-            Uplink uplink,
+            UplinkInterface uplink,
             Consumer<ObjectWarnings.Warning> rejected) {
         List<Family> families = own.stream().map(IpRange::family).toList();
         List<IpPrefix> cluster = clusterCidrs.stream().map(IpRange::toPrefix).toList();
@@ -60,7 +60,7 @@ record PeerRoute(IpPrefix pods, IpAddress node, boolean sameLink) {
                 .filter(node -> !ownName.equals(node.getMetadata().getName()))
                 .sorted(OLDEST_FIRST)
                 .toList()) {
-            for (IpRange range : PodRanges.of(node)) {
+            for (IpRange range : PodCidrs.of(node)) {
                 IpPrefix pods = range.toPrefix();
                 if (!families.contains(range.family())) {
                     continue;
@@ -82,7 +82,7 @@ record PeerRoute(IpPrefix pods, IpAddress node, boolean sameLink) {
         return routes;
     }
 
-    private static Optional<PeerRoute> to(IpPrefix pods, List<IpAddress> addresses, Uplink uplink) {
+    private static Optional<PeerRoute> to(IpPrefix pods, List<IpAddress> addresses, UplinkInterface uplink) {
         return addresses.stream()
                 .filter(address -> Family.of(address) == Family.of(pods.address()))
                 .findFirst()
@@ -151,7 +151,7 @@ record PeerRoute(IpPrefix pods, IpAddress node, boolean sameLink) {
     private IpAddress source(List<IpRange> own) {
         return own.stream()
                 .filter(range -> range.family() == Family.of(pods.address()))
-                .map(PodRanges::gateway)
+                .map(PodCidrs::gateway)
                 .findFirst()
                 .orElseThrow();
     }

@@ -8,10 +8,10 @@ public interface PluginHandler {
     /**
      * This instance takes the place of any other of its name.
      *
-     * @throws PluginException if it does not; it is offered again later
+     * @throws PluginRegistrationException if it does not; it is offered again later
      */
-    void register(Plugin plugin) throws PluginException;
+    void register(RegisteredPlugin plugin) throws PluginRegistrationException;
 
     /** The driver's last socket is gone. The agent's own end is no such case. */
-    void deregister(Plugin plugin);
+    void deregister(RegisteredPlugin plugin);
 }

@@ -10,9 +10,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.nakhoda.client.meta.Timestamps;
-import org.nakhoda.node.probe.ProbeVerdicts;
-import org.nakhoda.node.runtime.PodRuntime;
-import org.nakhoda.node.runtime.Round;
+import org.nakhoda.node.probe.ProbeResults;
+import org.nakhoda.node.runtime.PodRestartRound;
+import org.nakhoda.node.runtime.PodRuntimeState;
 import org.nakhoda.node.runtime.RuntimeContainer;
 import org.nakhoda.node.runtime.RuntimeSandbox;
 import org.nakhoda.node.spec.PodSpecs;
@@ -26,7 +26,7 @@ import org.nakhoda.node.spec.PodSpecs;
  *            --> main containers, all at once --> finished, when all have ended and none is to run again
  * </pre>
  *
- * A new {@link Round} takes the same way from the init containers on.
+ * A new {@link PodRestartRound} takes the same way from the init containers on.
  *
  * @param newSandbox the pod has no usable sandbox; nothing else can be done before it has
  * @param starts containers to start now, in order
@@ -48,7 +48,8 @@ public record PodPlan(
         Instant restartAt(RuntimeContainer ended);
     }
 
-    public static PodPlan of(Pod pod, PodRuntime runtime, ProbeVerdicts probes, RestartTimes restarts, Instant now) {
+    public static PodPlan of(
+            Pod pod, PodRuntimeState runtime, ProbeResults probes, RestartTimes restarts, Instant now) {
         return new Planner(pod, runtime, probes, restarts, now).plan();
     }
 
@@ -59,18 +60,18 @@ public record PodPlan(
 
     private static final class Planner {
         private final Pod pod;
-        private final Round round;
-        private final PodRuntime runtime;
-        private final ProbeVerdicts probes;
+        private final PodRestartRound round;
+        private final PodRuntimeState runtime;
+        private final ProbeResults probes;
         private final RestartTimes restarts;
         private final Instant now;
         private final List<Container> starts = new ArrayList<>();
         private final List<Stop> stops = new ArrayList<>();
         private final Map<String, Instant> waiting = new LinkedHashMap<>();
 
-        Planner(Pod pod, PodRuntime runtime, ProbeVerdicts probes, RestartTimes restarts, Instant now) {
+        Planner(Pod pod, PodRuntimeState runtime, ProbeResults probes, RestartTimes restarts, Instant now) {
             this.pod = pod;
-            this.round = new Round(pod, runtime);
+            this.round = new PodRestartRound(pod, runtime);
             this.runtime = round.runtime();
             this.probes = probes;
             this.restarts = restarts;

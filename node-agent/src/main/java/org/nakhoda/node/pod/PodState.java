@@ -11,11 +11,11 @@ import java.util.concurrent.CompletableFuture;
 import org.nakhoda.client.queue.Backoff;
 import org.nakhoda.client.queue.RetryDelays;
 import org.nakhoda.node.container.TerminationMessages;
-import org.nakhoda.node.resize.Resize;
+import org.nakhoda.node.resize.PodResizer;
 import org.nakhoda.node.runtime.PodIdentity;
 import org.nakhoda.node.runtime.RuntimeContainer;
-import org.nakhoda.node.status.PodFacts.Failure;
-import org.nakhoda.node.status.Waiting;
+import org.nakhoda.node.status.PodStatusInputs.Failure;
+import org.nakhoda.node.status.WaitingReason;
 
 /**
  * What the agent remembers of one pod between two turns of its loop. Everything in it can be lost at the price of some
@@ -27,7 +27,7 @@ final class PodState {
     /** Completes when the pod is to end, so that nothing waits for it any longer. */
     final CompletableFuture<Void> ending = new CompletableFuture<>();
 
-    final Map<String, Waiting> waiting = new HashMap<>();
+    final Map<String, WaitingReason> waiting = new HashMap<>();
     private final Map<String, String> messages = new HashMap<>();
 
     private volatile Pod pod;
@@ -68,9 +68,9 @@ final class PodState {
     /** Completes when the pod takes nothing of the machine any more, and its last status is known. */
     final CompletableFuture<Void> cleared = new CompletableFuture<>();
 
-    final Resize resize;
+    final PodResizer resize;
 
-    PodState(Pod pod, Resize resize) {
+    PodState(Pod pod, PodResizer resize) {
         this.resize = resize;
         this.pod = pod;
         this.identity = PodIdentity.of(pod);

@@ -15,19 +15,19 @@ import java.util.Optional;
 import org.nakhoda.client.meta.Timestamps;
 import org.nakhoda.client.pod.PodResourceRequirements;
 import org.nakhoda.node.container.ContainerConfigs;
+import org.nakhoda.node.container.ContainerStartException;
 import org.nakhoda.node.container.ContainerStarter;
-import org.nakhoda.node.container.StartException;
 import org.nakhoda.node.cri.CriException;
-import org.nakhoda.node.machine.Machine;
-import org.nakhoda.node.runtime.PodRuntime;
-import org.nakhoda.node.runtime.Round;
+import org.nakhoda.node.machine.MachineInfo;
+import org.nakhoda.node.runtime.PodRestartRound;
+import org.nakhoda.node.runtime.PodRuntimeState;
 import org.nakhoda.node.runtime.RuntimeContainer;
 import org.nakhoda.node.runtime.RuntimeSandbox;
-import org.nakhoda.node.sandbox.Sandboxes;
-import org.nakhoda.node.spec.FieldValues;
+import org.nakhoda.node.sandbox.SandboxManager;
+import org.nakhoda.node.spec.DownwardApi;
 import org.nakhoda.node.spec.PodSpecs;
-import org.nakhoda.node.status.PodFacts.Failure;
-import org.nakhoda.node.status.Waiting;
+import org.nakhoda.node.status.PodStatusInputs.Failure;
+import org.nakhoda.node.status.WaitingReason;
 import org.nakhoda.node.volume.VolumeException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -42,16 +42,16 @@ final class PodSync {
     private static final Duration REFRESH = Duration.ofMinutes(1);
     private static final Duration LOOK_FOR_IMAGES = Duration.ofSeconds(10);
 
-    private final PodServices services;
+    private final PodWorkerContext services;
     private final PodTeardown teardown;
-    private final PodEntry entry;
-    private final PodReports reports;
+    private final PodAdmissionSteps entry;
+    private final PodStatusReporter reports;
 
-    PodSync(PodServices services) {
+    PodSync(PodWorkerContext services) {
         this.services = services;
         this.teardown = new PodTeardown(services);
-        this.entry = new PodEntry(services);
-        this.reports = new PodReports(services);
+        this.entry = new PodAdmissionSteps(services);
+        this.reports = new PodStatusReporter(services);
     }
 
     /** How a turn ended. */
@@ -65,7 +65,7 @@ final class PodSync {
 
     Outcome sync(PodState state) {
         Pod pod = state.pod();
-        PodRuntime runtime = services.reader().read(state.identity.uid());
+        PodRuntimeState runtime = services.reader().read(state.identity.uid());
         Optional<Duration> held = entry.pass(state, pod, runtime);
         if (held.isPresent()) {
             return new Outcome.Again(held.get());
@@ -115,8 +115,8 @@ final class PodSync {
         return true;
     }
 
-    private Outcome run(PodState state, Pod pod, PodRuntime found) {
-        PodRuntime runtime = found;
+    private Outcome run(PodState state, Pod pod, PodRuntimeState found) {
+        PodRuntimeState runtime = found;
         Instant now = services.clock().instant();
         services.probes().track(pod, runtime, reports.addresses(pod, runtime));
         PodPlan plan = plan(state, pod, runtime, now);
@@ -167,7 +167,7 @@ final class PodSync {
         }
         runtime = services.reader().read(state.identity.uid());
         services.probes().track(pod, runtime, reports.addresses(pod, runtime));
-        DeadContainers.remove(services, state.identity.uid(), runtime);
+        ContainerGarbageCollector.remove(services, state.identity.uid(), runtime);
         reports.publish(state, pod, runtime);
         return new Outcome.Again(sooner(again, pod, state));
     }
@@ -184,7 +184,7 @@ final class PodSync {
         return left.compareTo(again) < 0 ? left : again;
     }
 
-    private PodPlan plan(PodState state, Pod pod, PodRuntime runtime, Instant now) {
+    private PodPlan plan(PodState state, Pod pod, PodRuntimeState runtime, Instant now) {
         return PodPlan.of(
                 pod,
                 runtime,
@@ -194,7 +194,8 @@ final class PodSync {
     }
 
     /** @return when to try again, if it failed */
-    private Optional<Duration> newSandbox(PodState state, Pod pod, PodRuntime runtime, Instant now) throws IOException {
+    private Optional<Duration> newSandbox(PodState state, Pod pod, PodRuntimeState runtime, Instant now)
+            throws IOException {
         int attempt = runtime.sandbox().map(old -> old.attempt() + 1).orElse(0);
         try {
             Optional<String> fault = services.sandboxes().networkFault(pod);
@@ -216,11 +217,11 @@ final class PodSync {
                     .parent(
                             state.identity.uid(),
                             PodResourceRequirements.of(pod.getSpec()).qosClass());
-            services.cgroups().limitHugePages(pod, Machine.hugePages());
+            services.cgroups().limitHugePages(pod, MachineInfo.hugePages());
             services.sandboxes().run(pod, attempt, parent);
             state.sandboxRetries.reset();
             return Optional.empty();
-        } catch (CriException | Sandboxes.NoHandlerException e) {
+        } catch (CriException | SandboxManager.NoHandlerException e) {
             if (!(e instanceof CriException ofRuntime && ofRuntime.kind() == CriException.Kind.UNAVAILABLE)) {
                 String message = "Failed to create pod sandbox: " + e.getMessage();
                 services.events().warning(pod, "", "FailedCreatePodSandBox", message);
@@ -232,7 +233,7 @@ final class PodSync {
     }
 
     /** @return when to look again */
-    private Duration carryOut(PodState state, Pod pod, PodRuntime runtime, PodPlan plan, Map<String, Path> volumes)
+    private Duration carryOut(PodState state, Pod pod, PodRuntimeState runtime, PodPlan plan, Map<String, Path> volumes)
             throws IOException {
         Instant now = services.clock().instant();
         String address = reports.addresses(pod, runtime).stream().findFirst().orElse("");
@@ -272,7 +273,7 @@ final class PodSync {
                         && plan.starts().stream().noneMatch(c -> c.getName().equals(name)));
         for (String name : plan.waiting().keySet()) {
             Duration delay = services.backoff().delay(state.identity.uid(), name);
-            Waiting waiting = new Waiting(
+            WaitingReason waiting = new WaitingReason(
                     "CrashLoopBackOff",
                     "back-off " + readable(delay) + " restarting failed container=" + name + " pod=" + state.identity);
             if (!waiting.equals(state.waiting.put(name, waiting))) {
@@ -296,7 +297,7 @@ final class PodSync {
     private Optional<Instant> start(
             PodState state,
             Pod pod,
-            PodRuntime runtime,
+            PodRuntimeState runtime,
             Container container,
             Map<String, Path> volumes,
             String address) {
@@ -310,7 +311,7 @@ final class PodSync {
         latest.filter(c -> c.state() == RuntimeContainer.State.CREATED)
                 .ifPresent(c -> services.cri().removeContainer(c.id()));
         int attempt = latest.map(c -> c.attempt() + 1).orElseGet(() -> attemptsReported(pod, name));
-        int round = new Round(pod, runtime).number();
+        int round = new PodRestartRound(pod, runtime).number();
         RuntimeSandbox sandbox = runtime.readySandbox().orElseThrow();
         String parent = services.cgroups()
                 .parent(uid, PodResourceRequirements.of(pod.getSpec()).qosClass());
@@ -318,7 +319,7 @@ final class PodSync {
                 sandbox.id(), services.sandboxes().config(pod, sandbox.attempt(), parent), address);
         Optional<String> debugTarget =
                 PodSpecs.debugTarget(pod, name).flatMap(runtime::latest).map(RuntimeContainer::id);
-        FieldValues.Placement placement = placement(pod, runtime);
+        DownwardApi.Placement placement = placement(pod, runtime);
         try {
             ContainerStarter.Outcome outcome = services.starter()
                     .start(
@@ -329,7 +330,7 @@ final class PodSync {
                                     pod, container, attempt, round, image, placement, volumes, debugTarget),
                             state.ending);
             if (outcome instanceof ContainerStarter.Outcome.Waiting waiting) {
-                state.waiting.put(name, new Waiting(waiting.reason(), waiting.message()));
+                state.waiting.put(name, new WaitingReason(waiting.reason(), waiting.message()));
                 // somebody may bring the image to the node meanwhile
                 Instant look = services.clock().instant().plus(LOOK_FOR_IMAGES);
                 return waiting.retryAt().map(at -> at.isAfter(look) ? look : at);
@@ -339,21 +340,22 @@ final class PodSync {
                 state.starts.started(name);
                 latest.filter(RuntimeContainer::exited).ifPresent(ended -> services.backoff()
                         .restarted(uid, ended, services.clock().instant()));
-                PodRuntime withIt = services.reader().read(uid);
+                PodRuntimeState withIt = services.reader().read(uid);
                 // first, or one without probes would be told as running and not ready
                 services.probes().track(pod, withIt, reports.addresses(pod, withIt));
                 reports.publish(state, pod, withIt);
             }
             return Optional.empty();
-        } catch (StartException e) {
+        } catch (ContainerStartException e) {
             LOG.debug("{}: container {} not started: {}", state.identity, name, e.getMessage());
-            state.waiting.put(name, new Waiting(e.reason(), e.getMessage()));
+            state.waiting.put(name, new WaitingReason(e.reason(), e.getMessage()));
             latest.filter(RuntimeContainer::exited).ifPresent(ended -> services.backoff()
                     .restarted(uid, ended, services.clock().instant()));
         } catch (KubernetesClientException e) {
             state.waiting.put(
                     name,
-                    new Waiting("CreateContainerConfigError", "the API server cannot be asked: " + e.getMessage()));
+                    new WaitingReason(
+                            "CreateContainerConfigError", "the API server cannot be asked: " + e.getMessage()));
         }
         return Optional.of(state.starts.failed(name, services.clock().instant()));
     }
@@ -370,8 +372,8 @@ final class PodSync {
                 .orElse(0);
     }
 
-    private FieldValues.Placement placement(Pod pod, PodRuntime runtime) {
-        return new FieldValues.Placement(
+    private DownwardApi.Placement placement(Pod pod, PodRuntimeState runtime) {
+        return new DownwardApi.Placement(
                 services.node().name(), services.node().addresses(), reports.addresses(pod, runtime));
     }
 }

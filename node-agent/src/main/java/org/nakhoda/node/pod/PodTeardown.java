@@ -13,12 +13,12 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import org.nakhoda.node.cri.CriException;
 import org.nakhoda.node.runtime.PodIdentity;
-import org.nakhoda.node.runtime.PodRuntime;
+import org.nakhoda.node.runtime.PodRuntimeState;
 import org.nakhoda.node.runtime.RuntimeContainer;
 import org.nakhoda.node.runtime.RuntimeSandbox;
 import org.nakhoda.node.spec.PodSpecs;
-import org.nakhoda.node.status.PodFacts;
-import org.nakhoda.node.volume.Trees;
+import org.nakhoda.node.status.PodStatusInputs;
+import org.nakhoda.node.volume.DirectoryTrees;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -37,15 +37,15 @@ final class PodTeardown {
     private static final Duration LOOK_AGAIN = Duration.ofSeconds(10);
     private static final Duration LEAST = Duration.ofSeconds(2);
 
-    private final PodServices services;
-    private final PodReports reports;
+    private final PodWorkerContext services;
+    private final PodStatusReporter reports;
 
-    PodTeardown(PodServices services) {
+    PodTeardown(PodWorkerContext services) {
         this.services = services;
-        this.reports = new PodReports(services);
+        this.reports = new PodStatusReporter(services);
     }
 
-    PodSync.Outcome continueWith(PodState state, Pod pod, PodRuntime runtime) {
+    PodSync.Outcome continueWith(PodState state, Pod pod, PodRuntimeState runtime) {
         services.probes().onlyReadiness(state.identity.uid());
         if (!runtime.alive().isEmpty()) {
             stopContainers(state, pod, runtime);
@@ -73,7 +73,7 @@ final class PodTeardown {
         return "Succeeded".equals(phase) || "Failed".equals(phase);
     }
 
-    private void stopContainers(PodState state, Pod pod, PodRuntime runtime) {
+    private void stopContainers(PodState state, Pod pod, PodRuntimeState runtime) {
         Instant now = services.clock().instant();
         Instant wanted = state.forced ? now : now.plus(PodSpecs.grace(pod));
         Instant deadline = state.stopDeadline.filter(d -> d.isBefore(wanted)).orElse(wanted);
@@ -113,7 +113,7 @@ final class PodTeardown {
         return alive;
     }
 
-    private void clear(PodState state, PodRuntime runtime, boolean leave) throws IOException {
+    private void clear(PodState state, PodRuntimeState runtime, boolean leave) throws IOException {
         PodIdentity identity = state.identity;
         for (RuntimeSandbox sandbox : runtime.sandboxes()) {
             if (sandbox.ready()) {
@@ -131,20 +131,20 @@ final class PodTeardown {
             services.resizes().allocations().release(identity.uid());
             state.tornDown = true;
         }
-        if (leave || state.failure.filter(PodFacts.Failure::isEviction).isPresent()) {
+        if (leave || state.failure.filter(PodStatusInputs.Failure::isEviction).isPresent()) {
             remove(identity, runtime);
         }
     }
 
-    private void remove(PodIdentity identity, PodRuntime runtime) throws IOException {
+    private void remove(PodIdentity identity, PodRuntimeState runtime) throws IOException {
         runtime.containers().forEach(container -> services.cri().removeContainer(container.id()));
         runtime.sandboxes().forEach(sandbox -> services.cri().removePodSandbox(sandbox.id()));
-        Trees.delete(services.files().logs(identity.namespace(), identity.name(), identity.uid()));
+        DirectoryTrees.delete(services.files().logs(identity.namespace(), identity.name(), identity.uid()));
     }
 
     /** Ends a pod of which nothing is known but what the runtime has: it was deleted while the agent was away. */
     void removeOrphan(PodIdentity identity) throws IOException {
-        PodRuntime runtime = services.reader().read(identity.uid());
+        PodRuntimeState runtime = services.reader().read(identity.uid());
         for (RuntimeContainer container : runtime.alive()) {
             services.cri().stopContainer(container.id(), LEAST);
         }
@@ -160,7 +160,7 @@ final class PodTeardown {
     void removeFormer(String uid) throws IOException {
         release(uid);
         for (Path logs : services.files().logsOf(uid)) {
-            Trees.delete(logs);
+            DirectoryTrees.delete(logs);
         }
     }
 

@@ -18,15 +18,15 @@ import org.nakhoda.client.queue.RetryDelays;
 import org.nakhoda.client.queue.WorkQueue;
 import org.nakhoda.client.reconcile.ControllerRunner;
 import org.nakhoda.client.reconcile.Result;
-import org.nakhoda.node.activity.Activity;
+import org.nakhoda.node.activity.OperationMetrics;
 import org.nakhoda.node.cri.CriException;
-import org.nakhoda.node.equipment.Equipment;
-import org.nakhoda.node.eviction.Evictions;
-import org.nakhoda.node.resize.Resize;
+import org.nakhoda.node.eviction.EvictionManager;
+import org.nakhoda.node.resize.PodResizer;
+import org.nakhoda.node.resourcemanager.NodeResourceManager;
 import org.nakhoda.node.runtime.PodIdentity;
-import org.nakhoda.node.shutdown.MachineShutdown;
+import org.nakhoda.node.shutdown.GracefulNodeShutdown;
 import org.nakhoda.node.spec.PodSpecs;
-import org.nakhoda.node.status.PodFacts;
+import org.nakhoda.node.status.PodStatusInputs;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -35,7 +35,7 @@ import org.slf4j.LoggerFactory;
  * something of its pod has changed. A pod's loop never runs twice at a time, and different pods' loops do not wait for each
  * other.
  */
-public final class PodWorkers implements Evictions.Pods, MachineShutdown.Pods, AutoCloseable {
+public final class PodWorkers implements EvictionManager.Pods, GracefulNodeShutdown.Pods, AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(PodWorkers.class);
     private static final Backoff BACKOFF = new Backoff(Duration.ofMillis(200), Duration.ofSeconds(20));
     private static final Backoff ORPHAN_BACKOFF = new Backoff(Duration.ofSeconds(1), Duration.ofSeconds(20));
@@ -46,7 +46,7 @@ public final class PodWorkers implements Evictions.Pods, MachineShutdown.Pods, A
 
     private final Map<String, PodState> pods = new ConcurrentHashMap<>();
     private final Set<String> orphans = ConcurrentHashMap.newKeySet();
-    private final PodServices services;
+    private final PodWorkerContext services;
     private final PodSync sync;
     private final PodTeardown teardown;
     private final Executor executor;
@@ -54,7 +54,7 @@ public final class PodWorkers implements Evictions.Pods, MachineShutdown.Pods, A
     private volatile boolean sourcesKnown;
 
     /** @param maxPods of the node; each may block its loop, for example in a postStart hook that never returns */
-    public PodWorkers(PodServices services, int maxPods, Executor executor) {
+    public PodWorkers(PodWorkerContext services, int maxPods, Executor executor) {
         this.services = services;
         this.sync = new PodSync(services);
         this.teardown = new PodTeardown(services);
@@ -72,7 +72,7 @@ public final class PodWorkers implements Evictions.Pods, MachineShutdown.Pods, A
     /** The pod is to be on this node, as it is here. */
     public void update(Pod pod) {
         String uid = pod.getMetadata().getUid();
-        PodState state = pods.computeIfAbsent(uid, u -> new PodState(pod, new Resize(services.resizes())));
+        PodState state = pods.computeIfAbsent(uid, u -> new PodState(pod, new PodResizer(services.resizes())));
         state.update(pod);
         runner.add(uid);
     }
@@ -100,23 +100,23 @@ public final class PodWorkers implements Evictions.Pods, MachineShutdown.Pods, A
 
     @Override
     public CompletableFuture<Void> evict(String uid, String message, Duration longestGrace) {
-        return dismiss(uid, new PodFacts.Failure(PodFacts.Failure.EVICTED, message), longestGrace);
+        return dismiss(uid, new PodStatusInputs.Failure(PodStatusInputs.Failure.EVICTED, message), longestGrace);
     }
 
     @Override
     public CompletableFuture<Void> terminate(String uid, Duration longestGrace) {
-        return dismiss(uid, PodFacts.Failure.SHUTDOWN, longestGrace);
+        return dismiss(uid, PodStatusInputs.Failure.SHUTDOWN, longestGrace);
     }
 
     /** For a pod that was taken, and of which it turns out later that it cannot have what it needs. */
-    public void fail(String uid, Equipment.Refusal why) {
-        var unused = dismiss(uid, new PodFacts.Failure(why.reason(), why.message()), Duration.ZERO);
+    public void fail(String uid, NodeResourceManager.Refusal why) {
+        var unused = dismiss(uid, new PodStatusInputs.Failure(why.reason(), why.message()), Duration.ZERO);
     }
 
     /** From the loop of the critical pod, which then waits for them; but not for ever, should one of them hang. */
     public void makeRoom(Pod critical, List<Pod> victims) {
-        PodFacts.Failure why =
-                new PodFacts.Failure(PodFacts.Failure.PREEMPTED, "Preempted in order to admit critical pod");
+        PodStatusInputs.Failure why = new PodStatusInputs.Failure(
+                PodStatusInputs.Failure.PREEMPTED, "Preempted in order to admit critical pod");
         CompletableFuture<?>[] ends = victims.stream()
                 .map(victim -> dismiss(victim.getMetadata().getUid(), why, PodSpecs.grace(victim))
                         .completeOnTimeout(
@@ -130,7 +130,7 @@ public final class PodWorkers implements Evictions.Pods, MachineShutdown.Pods, A
         var unused = state.room.thenRun(() -> wake(uid));
     }
 
-    private CompletableFuture<Void> dismiss(String uid, PodFacts.Failure why, Duration grace) {
+    private CompletableFuture<Void> dismiss(String uid, PodStatusInputs.Failure why, Duration grace) {
         PodState state = pods.get(uid);
         if (state == null) {
             return CompletableFuture.completedFuture(null);
@@ -152,7 +152,7 @@ public final class PodWorkers implements Evictions.Pods, MachineShutdown.Pods, A
     public void sourcesKnown() {
         sourcesKnown = true;
         services.equipment().keepOnly(pods.keySet());
-        new FormerPods(this::removeFormer, executor).removeAll(services.files());
+        new OrphanedPodCleaner(this::removeFormer, executor).removeAll(services.files());
     }
 
     /** @param found the pods that the runtime has something of, by uid */
@@ -202,7 +202,7 @@ public final class PodWorkers implements Evictions.Pods, MachineShutdown.Pods, A
         String sort = state.over || state.ending.isDone() ? "kill" : state.admitted ? "sync" : "create";
         long began = System.nanoTime();
         PodSync.Outcome outcome = sync.sync(state);
-        services.activity().ended(Activity.Kind.POD_TURN, sort, began);
+        services.activity().ended(OperationMetrics.Kind.POD_TURN, sort, began);
         if (outcome instanceof PodSync.Outcome.Again again) {
             Duration delay = again.delay();
             return Result.after(delay.isNegative() || delay.isZero() ? Duration.ofMillis(1) : delay);

@@ -15,14 +15,14 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.nakhoda.client.host.PrivateFiles;
 import org.nakhoda.client.pod.PodContainers;
-import org.nakhoda.node.cpu.OwnCpus;
-import org.nakhoda.node.deviceplugin.Inventory;
-import org.nakhoda.node.deviceplugin.Offered;
-import org.nakhoda.node.deviceplugin.PluginDevices;
-import org.nakhoda.node.dra.ClaimUse;
-import org.nakhoda.node.dra.ClaimedDevices;
+import org.nakhoda.node.cpu.CpuManager;
+import org.nakhoda.node.deviceplugin.DeviceInventory;
+import org.nakhoda.node.deviceplugin.DevicePluginManager;
+import org.nakhoda.node.deviceplugin.PluginDevice;
+import org.nakhoda.node.dra.DraManager;
+import org.nakhoda.node.dra.PodClaimReference;
 import org.nakhoda.node.grpc.UnixServer;
-import org.nakhoda.node.memory.PinnedMemory;
+import org.nakhoda.node.memory.MemoryManager;
 import org.nakhoda.node.podresources.v1.AllocatableResourcesRequest;
 import org.nakhoda.node.podresources.v1.AllocatableResourcesResponse;
 import org.nakhoda.node.podresources.v1.ClaimResource;
@@ -43,11 +43,11 @@ public final class PodResourcesService extends PodResourcesListerGrpc.PodResourc
     /** Processors and memory are told of only under their static managers. */
     public record Sources(
             Supplier<List<Pod>> pods,
-            Inventory inventory,
-            PluginDevices devices,
-            ClaimedDevices claims,
-            Optional<OwnCpus> cpus,
-            Optional<PinnedMemory> memory) {}
+            DeviceInventory inventory,
+            DevicePluginManager devices,
+            DraManager claims,
+            Optional<CpuManager> cpus,
+            Optional<MemoryManager> memory) {}
 
     private final Sources sources;
 
@@ -99,7 +99,7 @@ public final class PodResourcesService extends PodResourcesListerGrpc.PodResourc
         AllocatableResourcesResponse.Builder all = AllocatableResourcesResponse.newBuilder();
         for (String resource : sources.inventory.resources()) {
             sources.inventory.devices(resource).stream()
-                    .filter(Offered::healthy)
+                    .filter(PluginDevice::healthy)
                     .forEach(device -> all.addDevices(device(resource, device.id(), device.nodes())));
         }
         sources.cpus.ifPresent(cpus -> cpus.allocatable().forEach(all::addCpuIds));
@@ -124,8 +124,8 @@ public final class PodResourcesService extends PodResourcesListerGrpc.PodResourc
         String name = container.getName();
         ContainerResources.Builder holds = ContainerResources.newBuilder().setName(name);
         sources.devices.of(uid, name).forEach((resource, ids) -> {
-            Map<String, Set<Integer>> nodes =
-                    sources.inventory.devices(resource).stream().collect(Collectors.toMap(Offered::id, Offered::nodes));
+            Map<String, Set<Integer>> nodes = sources.inventory.devices(resource).stream()
+                    .collect(Collectors.toMap(PluginDevice::id, PluginDevice::nodes));
             ids.forEach(id -> holds.addDevices(device(resource, id, nodes.getOrDefault(id, Set.of()))));
         });
         sources.cpus.ifPresent(cpus -> cpus.of(uid, name).stream().sorted().forEach(holds::addCpuIds));
@@ -156,10 +156,10 @@ public final class PodResourcesService extends PodResourcesListerGrpc.PodResourc
         return topology.build();
     }
 
-    private static DynamicResource claim(ClaimUse use) {
+    private static DynamicResource claim(PodClaimReference use) {
         DynamicResource.Builder claim =
                 DynamicResource.newBuilder().setClaimName(use.name()).setClaimNamespace(use.namespace());
-        for (ClaimUse.Prepared device : use.devices()) {
+        for (PodClaimReference.Prepared device : use.devices()) {
             ClaimResource.Builder one = claim.addClaimResourcesBuilder()
                     .setDriverName(device.driver())
                     .setPoolName(device.pool())

@@ -14,8 +14,8 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 import org.nakhoda.api.net.IpAddress;
 import org.nakhoda.node.budget.NamespaceBudget;
+import org.nakhoda.node.firewall.NftTable.Elements;
 import org.nakhoda.node.firewall.Protocol;
-import org.nakhoda.node.firewall.Table.Elements;
 import org.nakhoda.node.policy.PolicyRules.Cluster;
 
 /**
@@ -48,10 +48,10 @@ final class AllowRules {
     private final Map<String, Long> steps = new HashMap<>();
 
     /** A part of a rule. It may apply to one family only. */
-    private record Match(Optional<Family> family, String text) {
+    private record Match(Optional<NftFamily> family, String text) {
         static final Match ALL = new Match(Optional.empty(), "");
 
-        static Match of(Family family, String text) {
+        static Match of(NftFamily family, String text) {
             return new Match(Optional.of(family), family.keyword + " " + text + " ");
         }
 
@@ -74,13 +74,13 @@ final class AllowRules {
      *
      * @param selectedPods how many of the node's pods it applies to, each of which needs a rule that leads to it
      */
-    Map<Direction, List<String>> of(NetworkPolicy policy, int selectedPods) throws UnusablePolicyException {
+    Map<PolicyDirection, List<String>> of(NetworkPolicy policy, int selectedPods) throws UnusablePolicyException {
         Draft draft = new Draft(policy.getMetadata().getNamespace());
-        Map<Direction, List<String>> all = new EnumMap<>(Direction.class);
-        for (Direction direction : Direction.values()) {
+        Map<PolicyDirection, List<String>> all = new EnumMap<>(PolicyDirection.class);
+        for (PolicyDirection direction : PolicyDirection.values()) {
             Set<String> rules = new LinkedHashSet<>();
             if (direction.isIsolatedBy(policy)) {
-                for (Direction.Allowed allowed : direction.allowedBy(policy)) {
+                for (PolicyDirection.Allowed allowed : direction.allowedBy(policy)) {
                     draft.addRules(direction, PolicyRule.parse(draft.namespace, allowed), rules);
                 }
             }
@@ -104,7 +104,7 @@ final class AllowRules {
             this.available = budget.available(namespace);
         }
 
-        void addRules(Direction direction, PolicyRule rule, Set<String> rules) throws UnusablePolicyException {
+        void addRules(PolicyDirection direction, PolicyRule rule, Set<String> rules) throws UnusablePolicyException {
             List<Match> ports = rule.allPorts() ? List.of(Match.ALL) : ports(rule);
             for (Match peer : rule.allPeers() ? List.of(Match.ALL) : peers(direction, rule)) {
                 for (Match port : ports) {
@@ -115,19 +115,19 @@ final class AllowRules {
             }
         }
 
-        private List<Match> peers(Direction direction, PolicyRule rule) throws UnusablePolicyException {
+        private List<Match> peers(PolicyDirection direction, PolicyRule rule) throws UnusablePolicyException {
             List<Match> matches = new ArrayList<>();
-            for (Family family : Family.values()) {
-                Intervals blocks = rule.blocks().getOrDefault(family, new Intervals());
-                if (direction == Direction.EGRESS) {
+            for (NftFamily family : NftFamily.values()) {
+                IntervalSet blocks = rule.blocks().getOrDefault(family, new IntervalSet());
+                if (direction == PolicyDirection.EGRESS) {
                     cluster.dns().addTo(family, blocks);
                 }
                 ranges(family.type, blocks.format(family::address))
                         .ifPresent(ranges -> matches.add(Match.of(family, direction.peerAddress + " " + ranges)));
             }
             if (!rule.selectors().isEmpty()) {
-                String name =
-                        Names.hashed("pods", String.join("||", rule.selectors().keySet()));
+                String name = NftNames.hashed(
+                        "pods", String.join("||", rule.selectors().keySet()));
                 if (!exists(name)) {
                     addPods(name, rule.selectors());
                 }
@@ -153,14 +153,14 @@ final class AllowRules {
                     chargeElements(addresses.size() - before, ADDRESS_BYTES);
                 }
             }
-            for (Family family : Family.values()) {
+            for (NftFamily family : NftFamily.values()) {
                 add(
                         name,
                         family,
                         Elements.set(
                                 family.type,
                                 addresses.stream()
-                                        .filter(address -> Family.of(address) == family)
+                                        .filter(address -> NftFamily.of(address) == family)
                                         .toList()));
             }
         }
@@ -175,13 +175,13 @@ final class AllowRules {
 
         private List<Match> ports(PolicyRule rule) throws UnusablePolicyException {
             List<Match> matches = new ArrayList<>();
-            for (Map.Entry<Protocol, Intervals> ports : rule.ports().entrySet()) {
+            for (Map.Entry<Protocol, IntervalSet> ports : rule.ports().entrySet()) {
                 ranges("inet_service", ports.getValue().format(Function.identity()))
                         .ifPresent(ranges -> matches.add(new Match(
                                 Optional.empty(), "meta l4proto " + ports.getKey() + " th dport " + ranges + " ")));
             }
             if (!rule.namedPorts().isEmpty()) {
-                String name = Names.hashed("ports", rule.namedPorts().toString());
+                String name = NftNames.hashed("ports", rule.namedPorts().toString());
                 if (!exists(name)) {
                     addNamedPorts(name, rule.namedPorts());
                 }
@@ -192,20 +192,21 @@ final class AllowRules {
 
         /** A name means what each destination calls so: these may be different numbers. */
         private void addNamedPorts(String name, Map<String, Set<Protocol>> names) throws UnusablePolicyException {
-            Map<Family, List<String>> places = Map.of(Family.IPV4, new ArrayList<>(), Family.IPV6, new ArrayList<>());
+            Map<NftFamily, List<String>> places =
+                    Map.of(NftFamily.IPV4, new ArrayList<>(), NftFamily.IPV6, new ArrayList<>());
             for (List<NetworkPod> pods : podsByNamespace.values()) {
                 work(pods.size());
                 for (NetworkPod pod : pods) {
                     for (NetworkPod.Port port : pod.ports()) {
                         if (names.getOrDefault(port.name(), Set.of()).contains(port.protocol())) {
                             chargeElements(pod.addresses().size(), ELEMENT_BYTES);
-                            pod.addresses().forEach(address -> places.get(Family.of(address))
+                            pod.addresses().forEach(address -> places.get(NftFamily.of(address))
                                     .add(address + " . " + port.protocol() + " . " + port.number()));
                         }
                     }
                 }
             }
-            for (Family family : Family.values()) {
+            for (NftFamily family : NftFamily.values()) {
                 add(name, family, Elements.set(family.type + " . inet_proto . inet_service", places.get(family)));
             }
         }
@@ -215,7 +216,7 @@ final class AllowRules {
             if (ranges.size() <= 1) {
                 return ranges.stream().findFirst();
             }
-            String name = Names.hashed("ranges", type + ranges);
+            String name = NftNames.hashed("ranges", type + ranges);
             if (!has(name)) {
                 charge(SET_BYTES);
                 chargeElements(ranges.size(), ELEMENT_BYTES);
@@ -224,7 +225,7 @@ final class AllowRules {
             return Optional.of("@" + name);
         }
 
-        private void add(String name, Family family, Elements elements) throws UnusablePolicyException {
+        private void add(String name, NftFamily family, Elements elements) throws UnusablePolicyException {
             if (!elements.entries().isEmpty()) {
                 charge(SET_BYTES);
                 newSets.put(name + "-" + family.suffix, elements);
@@ -232,14 +233,14 @@ final class AllowRules {
         }
 
         private List<Match> lookups(String name, String key) {
-            return Stream.of(Family.values())
+            return Stream.of(NftFamily.values())
                     .filter(family -> has(name + "-" + family.suffix))
                     .map(family -> Match.of(family, key + " @" + name + "-" + family.suffix))
                     .toList();
         }
 
         private boolean exists(String name) {
-            return Stream.of(Family.values()).anyMatch(family -> has(name + "-" + family.suffix));
+            return Stream.of(NftFamily.values()).anyMatch(family -> has(name + "-" + family.suffix));
         }
 
         private boolean has(String set) {

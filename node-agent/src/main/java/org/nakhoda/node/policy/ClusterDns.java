@@ -32,15 +32,15 @@ record ClusterDns(List<IpAddress> addresses, List<IpPrefix> podNetworks) {
     }
 
     /** Blocks that allow the whole pod network would allow CoreDNS, so the server's address is added to them. */
-    void addTo(Family family, Intervals blocks) {
+    void addTo(NftFamily family, IntervalSet blocks) {
         if (podNetworks.stream()
-                .anyMatch(network -> Family.of(network.address()) == family && blocks.contains(network))) {
+                .anyMatch(network -> NftFamily.of(network.address()) == family && blocks.contains(network))) {
             family.addresses(asPod()).map(IpPrefix::of).forEach(blocks::add);
         }
     }
 
     /** The start of a rule for each address, which matches queries. */
-    Stream<String> queries(Family family) {
+    Stream<String> queries(NftFamily family) {
         return family.addresses(asPod())
                 .map(address -> family.keyword + " daddr " + address + " meta l4proto { tcp, udp } th dport " + PORT);
     }

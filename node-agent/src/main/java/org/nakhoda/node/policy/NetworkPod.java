@@ -71,7 +71,7 @@ public record NetworkPod(
     }
 
     /** The same, with parts that other pods have, too. */
-    NetworkPod sharing(SharedValues shared) {
+    NetworkPod sharing(ValueInterner shared) {
         return new NetworkPod(
                 uid, shared.one(namespace), shared.one(node), shared.one(labels), addresses, shared.one(ports));
     }

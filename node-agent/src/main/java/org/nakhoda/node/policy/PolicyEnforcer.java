@@ -33,11 +33,11 @@ import org.nakhoda.client.reconcile.KeySource;
 import org.nakhoda.client.reconcile.Result;
 import org.nakhoda.node.dns.DnsAddresses;
 import org.nakhoda.node.event.ObjectWarnings;
+import org.nakhoda.node.firewall.NftTableStamp;
+import org.nakhoda.node.firewall.NftTableWriter;
 import org.nakhoda.node.firewall.Nftables;
-import org.nakhoda.node.firewall.SavedTable;
-import org.nakhoda.node.firewall.TableStamp;
-import org.nakhoda.node.firewall.TableStore;
-import org.nakhoda.node.pod.PodIsolation;
+import org.nakhoda.node.firewall.SavedNftTable;
+import org.nakhoda.node.pod.NetworkPolicyGate;
 import org.nakhoda.node.spec.PodSpecs;
 import org.nakhoda.node.volume.PodFiles;
 import org.slf4j.Logger;
@@ -49,9 +49,9 @@ import org.slf4j.LoggerFactory;
  *
  * <p>A new pod's address is {@link #isInForce asked about} before its containers start. Closing leaves the rules in place.
  */
-public final class PolicyEnforcer implements PodIsolation, AutoCloseable {
+public final class PolicyEnforcer implements NetworkPolicyGate, AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(PolicyEnforcer.class);
-    private static final Backoff BACKOFF = new Backoff(Duration.ofMillis(200), TableStamp.CHECK_INTERVAL);
+    private static final Backoff BACKOFF = new Backoff(Duration.ofMillis(200), NftTableStamp.CHECK_INTERVAL);
 
     /** All rules are one thing to bring up to date. */
     private static final String RULES = "rules";
@@ -77,8 +77,8 @@ public final class PolicyEnforcer implements PodIsolation, AutoCloseable {
     private final Map<String, Map<String, String>> namespaces = new ConcurrentHashMap<>();
     private final RemotePods remotePods;
     private final AtomicBoolean remoteChange = new AtomicBoolean();
-    private final TableStore table = new TableStore(Nftables.HOST);
-    private final SavedTable saved;
+    private final NftTableWriter table = new NftTableWriter(Nftables.HOST);
+    private final SavedNftTable saved;
     private final ControllerRunner<String> runner;
 
     private volatile boolean appliesToDns;
@@ -105,7 +105,7 @@ public final class PolicyEnforcer implements PodIsolation, AutoCloseable {
         this.services = informers.of(Service.class);
         this.warnings = new ObjectWarnings(events, "NetworkPolicyRejected");
         this.policies = informers.of(NetworkPolicy.class);
-        this.saved = new SavedTable(
+        this.saved = new SavedNftTable(
                 Nftables.HOST, PolicyRules.TABLE, PodFiles.of(settings).savedTables());
         this.wake = wake;
         this.executor = executor;
@@ -158,7 +158,7 @@ public final class PolicyEnforcer implements PodIsolation, AutoCloseable {
     private Result verify() throws IOException {
         table.restore();
         table.saveTo(saved);
-        return Result.after(TableStamp.CHECK_INTERVAL);
+        return Result.after(NftTableStamp.CHECK_INTERVAL);
     }
 
     private Result update() throws IOException {
@@ -240,6 +240,6 @@ public final class PolicyEnforcer implements PodIsolation, AutoCloseable {
 
     /** Takes all rules away. */
     public static void removeRules() throws IOException {
-        TableStore.remove(PolicyRules.TABLE);
+        NftTableWriter.remove(PolicyRules.TABLE);
     }
 }

@@ -26,9 +26,9 @@ import org.nakhoda.node.firewall.Protocol;
 record PolicyRule(
         boolean allPeers,
         SortedMap<String, PodSelector> selectors,
-        Map<Family, Intervals> blocks,
+        Map<NftFamily, IntervalSet> blocks,
         boolean allPorts,
-        Map<Protocol, Intervals> ports,
+        Map<Protocol, IntervalSet> ports,
         SortedMap<String, Set<Protocol>> namedPorts) {
     private static final int MAX_PORT = 65535;
 
@@ -36,11 +36,11 @@ record PolicyRule(
     record PodSelector(Optional<LabelSelector> namespaces, LabelSelector pods) {}
 
     /** @param namespace the policy's own */
-    static PolicyRule parse(String namespace, Direction.Allowed source) throws UnusablePolicyException {
+    static PolicyRule parse(String namespace, PolicyDirection.Allowed source) throws UnusablePolicyException {
         PolicyRule rule = new PolicyRule(
                 source.peers().isEmpty(),
                 new TreeMap<>(),
-                new EnumMap<>(Family.class),
+                new EnumMap<>(NftFamily.class),
                 source.ports().isEmpty(),
                 new EnumMap<>(Protocol.class),
                 new TreeMap<>());
@@ -84,7 +84,7 @@ record PolicyRule(
 
     private void addBlock(IPBlock block) throws UnusablePolicyException {
         IpPrefix cidr = prefix(block.getCidr(), "ipBlock.cidr");
-        Intervals addresses = new Intervals();
+        IntervalSet addresses = new IntervalSet();
         addresses.add(cidr);
         for (String text : block.getExcept()) {
             IpPrefix except = prefix(text, "ipBlock.except");
@@ -93,7 +93,7 @@ record PolicyRule(
             }
             addresses.remove(except);
         }
-        blocks.computeIfAbsent(Family.of(cidr.address()), family -> new Intervals())
+        blocks.computeIfAbsent(NftFamily.of(cidr.address()), family -> new IntervalSet())
                 .addAll(addresses);
     }
 
@@ -122,7 +122,7 @@ record PolicyRule(
     }
 
     private void addPorts(Protocol protocol, int first, int last) {
-        ports.computeIfAbsent(protocol, absent -> new Intervals())
+        ports.computeIfAbsent(protocol, absent -> new IntervalSet())
                 .add(BigInteger.valueOf(first), BigInteger.valueOf(last));
     }
 }

@@ -14,9 +14,9 @@ import java.util.stream.Stream;
 import org.nakhoda.api.net.IpPrefix;
 import org.nakhoda.api.selector.LabelSelector;
 import org.nakhoda.node.event.ObjectWarnings;
-import org.nakhoda.node.firewall.Table;
-import org.nakhoda.node.firewall.Table.Chain;
-import org.nakhoda.node.firewall.Table.Elements;
+import org.nakhoda.node.firewall.NftTable;
+import org.nakhoda.node.firewall.NftTable.Chain;
+import org.nakhoda.node.firewall.NftTable.Elements;
 
 /**
  * What the node's packet filter is to hold for the cluster's NetworkPolicies.
@@ -44,11 +44,11 @@ final class PolicyRules {
     private final List<ObjectWarnings.Warning> warnings = new ArrayList<>();
 
     /** By direction, the isolated pods with the chains of their policies. A pod may have no policy that allows anything. */
-    private final Map<Direction, Map<NetworkPod, List<String>>> isolatedPods =
-            Map.of(Direction.INGRESS, new LinkedHashMap<>(), Direction.EGRESS, new LinkedHashMap<>());
+    private final Map<PolicyDirection, Map<NetworkPod, List<String>>> isolatedPods =
+            Map.of(PolicyDirection.INGRESS, new LinkedHashMap<>(), PolicyDirection.EGRESS, new LinkedHashMap<>());
 
     /** @param warnings for the policies that allow nothing because they cannot be used */
-    record Plan(Table table, List<ObjectWarnings.Warning> warnings) {}
+    record Plan(NftTable table, List<ObjectWarnings.Warning> warnings) {}
 
     /**
      * What is known of the cluster.
@@ -76,17 +76,17 @@ final class PolicyRules {
         cluster.policies.stream()
                 .sorted(Comparator.comparingLong(PolicyRules::size).thenComparing(PolicyRules::name))
                 .forEach(rules::add);
-        for (Direction direction : Direction.values()) {
+        for (PolicyDirection direction : PolicyDirection.values()) {
             rules.isolate(direction);
         }
         if (!cluster.policies.isEmpty() && !cluster.podNetworks.isEmpty()) {
-            rules.chains.putAll(SourceGuard.chains(cluster.podNetworks));
+            rules.chains.putAll(AntiSpoofingRules.chains(cluster.podNetworks));
         }
-        return new Plan(new Table(TABLE, rules.chains, rules.sets), rules.warnings);
+        return new Plan(new NftTable(TABLE, rules.chains, rules.sets), rules.warnings);
     }
 
     private static long size(NetworkPolicy policy) {
-        return Stream.of(Direction.values())
+        return Stream.of(PolicyDirection.values())
                 .flatMap(direction -> direction.allowedBy(policy).stream())
                 .mapToLong(rule -> 1L + rule.peers().size() + rule.ports().size())
                 .sum();
@@ -100,7 +100,7 @@ final class PolicyRules {
         List<NetworkPod> selected = own.stream()
                 .filter(pod -> pod.namespace().equals(policy.getMetadata().getNamespace()))
                 .toList();
-        Map<Direction, List<String>> rules = Map.of();
+        Map<PolicyDirection, List<String>> rules = Map.of();
         try {
             // if the selector is invalid, the whole namespace stays selected
             LabelSelector selector = PolicyRule.selector(policy.getSpec().getPodSelector());
@@ -114,7 +114,7 @@ final class PolicyRules {
             warnings.add(new ObjectWarnings.Warning(
                     policy, e.getMessage() + ". The policy isolates its pods and allows nothing."));
         }
-        for (Direction direction : Direction.values()) {
+        for (PolicyDirection direction : PolicyDirection.values()) {
             if (direction.isIsolatedBy(policy)) {
                 List<String> chain = policyChain(direction, policy, rules.getOrDefault(direction, List.of()));
                 selected.forEach(pod -> isolatedPods
@@ -125,14 +125,14 @@ final class PolicyRules {
         }
     }
 
-    private void isolate(Direction direction) {
+    private void isolate(PolicyDirection direction) {
         Map<NetworkPod, List<String>> isolated = isolatedPods.get(direction);
         if (isolated.isEmpty()) {
             return;
         }
         List<String> entry = new ArrayList<>(List.of("ct state established,related accept"));
         List<String> queries = new ArrayList<>();
-        for (Family family : Family.values()) {
+        for (NftFamily family : NftFamily.values()) {
             SortedMap<String, String> verdicts = new TreeMap<>();
             TreeSet<String> selves = new TreeSet<>();
             isolated.forEach((pod, policies) -> family.addresses(pod).forEach(address -> {
@@ -147,9 +147,9 @@ final class PolicyRules {
                 entry.add(keyword + " saddr . " + keyword + " daddr @self-" + name + " accept");
                 sets.put(name, Elements.verdicts(family.type, verdicts));
                 entry.add(keyword + " " + direction.ownAddress + " vmap @" + name);
-                if (direction == Direction.EGRESS) {
+                if (direction == PolicyDirection.EGRESS) {
                     cluster.dns.queries(family).forEach(query -> {
-                        if (family == Family.IPV6) {
+                        if (family == NftFamily.IPV6) {
                             // a pod's link-local address is in no map
                             queries.add(query + " ip6 saddr fe80::/10 drop");
                         }
@@ -165,19 +165,19 @@ final class PolicyRules {
     }
 
     /** @return the name of the chain that accepts what the policy allows; none if it allows nothing */
-    private List<String> policyChain(Direction direction, NetworkPolicy policy, List<String> rules) {
+    private List<String> policyChain(PolicyDirection direction, NetworkPolicy policy, List<String> rules) {
         if (rules.isEmpty()) {
             return List.of();
         }
-        String name = Names.readable(direction.lowerCase() + "-policy", name(policy));
+        String name = NftNames.readable(direction.lowerCase() + "-policy", name(policy));
         chains.put(name, Chain.of(rules));
         return List.of(name);
     }
 
     /** Pods with the same policies share a chain. */
-    private String podsChain(Direction direction, List<String> policies) {
+    private String podsChain(PolicyDirection direction, List<String> policies) {
         List<String> sorted = policies.stream().sorted().toList();
-        String name = Names.hashed(direction.lowerCase() + "-pods", String.join(" ", sorted));
+        String name = NftNames.hashed(direction.lowerCase() + "-pods", String.join(" ", sorted));
         chains.computeIfAbsent(
                 name,
                 n -> Chain.of(Stream.concat(sorted.stream().map(policy -> "jump " + policy), Stream.of("drop"))

@@ -114,7 +114,7 @@ final class RemotePods implements AutoCloseable {
     /** Their fields stand where a Pod has them. */
     private Function<byte[], Optional<NetworkPod>> reader() {
         Function<byte[], Pod> pods = ClientSerialization.reader(Pod.class);
-        SharedValues shared = new SharedValues();
+        ValueInterner shared = new ValueInterner();
         return json -> NetworkPod.of(pods.apply(json))
                 .filter(pod -> !pod.node().equals(node))
                 .map(pod -> pod.sharing(shared));

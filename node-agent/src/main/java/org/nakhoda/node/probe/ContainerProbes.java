@@ -45,7 +45,7 @@ final class ContainerProbes {
     /** What all probes share. */
     record Means(
             ProbeAction action,
-            ProbeTally tally,
+            ProbeCounters tally,
             PodEvents events,
             ScheduledExecutorService timer,
             Executor executor) {}
@@ -173,7 +173,7 @@ final class ContainerProbes {
             // what is counted after the stop would outlive the pod
             if (!stopped) {
                 means.tally.count(
-                        new ProbeTally.Subject(PodIdentity.of(pod), container.getName(), kind.title),
+                        new ProbeCounters.Subject(PodIdentity.of(pod), container.getName(), kind.title),
                         result.success(),
                         took);
             }

@@ -15,7 +15,7 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
-import org.nakhoda.node.cri.Cri;
+import org.nakhoda.node.cri.CriClient;
 import org.nakhoda.node.cri.CriException;
 import org.nakhoda.node.cri.v1.ExecSyncResponse;
 import org.nakhoda.node.probe.grpc.HealthCheckRequest;
@@ -26,9 +26,9 @@ import org.nakhoda.node.probe.grpc.HealthGrpc;
 final class ProbeAction {
     private static final int LONGEST_OUTPUT = 10 * 1024;
 
-    private final Cri cri;
+    private final CriClient cri;
 
-    ProbeAction(Cri cri) {
+    ProbeAction(CriClient cri) {
         this.cri = cri;
     }
 
@@ -87,11 +87,11 @@ final class ProbeAction {
     }
 
     private static Result http(HTTPGetAction action, Container container, String address, Duration timeout) {
-        HttpCheck.Target target = HttpCheck.Target.of(action, container, address);
+        HttpProbe.Target target = HttpProbe.Target.of(action, container, address);
         try {
-            HttpCheck.Answer answer = HttpCheck.get(target, timeout);
+            HttpProbe.Answer answer = HttpProbe.get(target, timeout);
             int status = answer.status();
-            return HttpCheck.good(status)
+            return HttpProbe.good(status)
                     ? new Result(
                             true,
                             answer.location()
@@ -106,8 +106,8 @@ final class ProbeAction {
     }
 
     private static Result tcp(TCPSocketAction action, Container container, String address, Duration timeout) {
-        int port = Ports.number(action.getPort(), container);
-        String host = HttpCheck.host(action.getHost(), address);
+        int port = ContainerPortResolver.number(action.getPort(), container);
+        String host = HttpProbe.host(action.getHost(), address);
         try (Socket socket = new Socket()) {
             socket.connect(new InetSocketAddress(host, port), (int) timeout.toMillis());
             return new Result(true, "");
@@ -117,7 +117,7 @@ final class ProbeAction {
     }
 
     private static Result grpc(GRPCAction action, String address, Duration timeout) {
-        ManagedChannel channel = NettyChannelBuilder.forAddress(HttpCheck.host(null, address), action.getPort())
+        ManagedChannel channel = NettyChannelBuilder.forAddress(HttpProbe.host(null, address), action.getPort())
                 .usePlaintext()
                 .maxInboundMessageSize(LONGEST_OUTPUT)
                 .build();

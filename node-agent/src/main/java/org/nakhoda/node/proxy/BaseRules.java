@@ -51,15 +51,15 @@ final class BaseRules {
         return address + " . " + address + " . " + protocol + " . " + port;
     }
 
-    static Rules of(Site site) {
+    static OwnerRules of(ProxyNodeConfig site) {
         String ip = site.ip();
         String type = site.addressType();
         String address = ip + " daddr . meta l4proto . th dport vmap @";
         String port = "fib daddr type local meta l4proto . th dport vmap @";
         String nodePort = site.nodePortNetworks().isEmpty()
                 ? port
-                : ip + " daddr " + Site.oneOf(site.nodePortNetworks()) + " " + port;
-        Rules.Builder rules = new Rules.Builder();
+                : ip + " daddr " + ProxyNodeConfig.oneOf(site.nodePortNetworks()) + " " + port;
+        OwnerRules.Builder rules = new OwnerRules.Builder();
         for (String map : List.of(SERVICES, HOST_ADDRESSES, UNSERVED, RESTRICTED)) {
             rules.map(map, "type " + type + " . inet_proto . inet_service : verdict;");
         }
@@ -79,8 +79,8 @@ final class BaseRules {
         List<String> dispatch = new ArrayList<>();
         if (!site.podNetworks().isEmpty()) {
             // who has a route to the services by way of this node must get the answer by the same way
-            dispatch.add(ip + " daddr @" + CLUSTER_ADDRESSES + " " + ip + " saddr != " + Site.oneOf(site.podNetworks())
-                    + " " + MASQUERADE);
+            dispatch.add(ip + " daddr @" + CLUSTER_ADDRESSES + " " + ip + " saddr != "
+                    + ProxyNodeConfig.oneOf(site.podNetworks()) + " " + MASQUERADE);
         }
         dispatch.add(address + SERVICES);
         // The DNS address is local too, and a host port 53 must not get the node's queries.
@@ -111,7 +111,7 @@ final class BaseRules {
         return rules.build();
     }
 
-    private static List<String> postrouting(Site site) {
+    private static List<String> postrouting(ProxyNodeConfig site) {
         String ip = site.ip();
         List<String> rules = new ArrayList<>();
         rules.add("type nat hook postrouting priority 100; policy accept;");
@@ -122,20 +122,20 @@ final class BaseRules {
         if (site.masquerades() && !site.podNetworks().isEmpty()) {
             List<IpPrefix> kept = new ArrayList<>(site.podNetworks());
             kept.add(IpPrefix.parse(site.family() == Family.IPV4 ? "224.0.0.0/4" : "ff00::/8"));
-            rules.add(ip + " saddr " + Site.oneOf(site.podNetworks()) + " " + ip + " daddr != " + Site.oneOf(kept)
-                    + " masquerade fully-random");
+            rules.add(ip + " saddr " + ProxyNodeConfig.oneOf(site.podNetworks()) + " " + ip + " daddr != "
+                    + ProxyNodeConfig.oneOf(kept) + " masquerade fully-random");
         }
         return rules;
     }
 
     /** What still has a service's address after its translation belongs to no port with endpoints. */
-    private static List<String> unanswered(Site site, String address) {
+    private static List<String> unanswered(ProxyNodeConfig site, String address) {
         List<String> rules = new ArrayList<>();
         rules.add(address + UNSERVED);
         rules.add(site.ip() + " daddr @" + CLUSTER_ADDRESSES + " " + REFUSE);
         site.dnsAddress().ifPresent(dns -> rules.add(site.ip() + " daddr " + dns + " return"));
         if (!site.serviceNetworks().isEmpty()) {
-            rules.add(site.ip() + " daddr " + Site.oneOf(site.serviceNetworks()) + " drop");
+            rules.add(site.ip() + " daddr " + ProxyNodeConfig.oneOf(site.serviceNetworks()) + " drop");
         }
         return rules;
     }

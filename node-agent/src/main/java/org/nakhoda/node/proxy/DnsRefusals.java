@@ -14,7 +14,7 @@ public final class DnsRefusals {
     private DnsRefusals() {}
 
     static List<String> rules(IpAddress dns) {
-        String ip = Site.keyword(Family.of(dns));
+        String ip = ProxyNodeConfig.keyword(Family.of(dns));
         String icmp = dns.isIpv4() ? "icmp" : "icmpv6";
         return List.of(
                 "type filter hook output priority 0; policy accept;",
@@ -26,7 +26,7 @@ public final class DnsRefusals {
 
     /** An nft script that adds the chain to the table of an earlier release. */
     public static String additionToTable(IpAddress dns) {
-        return "table " + Ruleset.table(Family.of(dns)) + " {\nchain " + CHAIN + " {\n" + String.join("\n", rules(dns))
-                + "\n}\n}\n";
+        return "table " + ProxyRuleset.table(Family.of(dns)) + " {\nchain " + CHAIN + " {\n"
+                + String.join("\n", rules(dns)) + "\n}\n}\n";
     }
 }

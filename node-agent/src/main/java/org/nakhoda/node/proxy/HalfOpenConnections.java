@@ -23,7 +23,8 @@ final class HalfOpenConnections {
             return;
         }
         try {
-            TrackedRoute.list(family, Protocol.TCP, route -> silent.contains(route.answering()), "--state", "SYN_SENT")
+            ConntrackRoute.list(
+                            family, Protocol.TCP, route -> silent.contains(route.answering()), "--state", "SYN_SENT")
                     .forEach(route -> route.forget(family, Protocol.TCP));
         } catch (IOException e) {
             LOG.warn("clients may go on waiting for endpoints that do not answer: {}", e.getMessage());

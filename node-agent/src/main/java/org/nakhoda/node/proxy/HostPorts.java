@@ -77,8 +77,8 @@ final class HostPorts {
     }
 
     /** @param pod {@code namespace/name} */
-    static Rules rules(String pod, List<HostPort> ports, Site site) {
-        Rules.Builder rules = new Rules.Builder();
+    static OwnerRules rules(String pod, List<HostPort> ports, ProxyNodeConfig site) {
+        OwnerRules.Builder rules = new OwnerRules.Builder();
         for (HostPort port : ports) {
             String chain = "host-"
                     + ChainName.of(

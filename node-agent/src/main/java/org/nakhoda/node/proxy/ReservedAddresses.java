@@ -72,7 +72,7 @@ record ReservedAddresses(
         Settings.MasterPorts master = settings.masterPorts();
         IntStream.of(
                         SSH_PORT,
-                        NodeHealth.PORT,
+                        ProxyHealthz.PORT,
                         settings.apiPort(),
                         settings.kubeletPort(),
                         master.peer(),

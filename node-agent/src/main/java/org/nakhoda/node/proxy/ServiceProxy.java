@@ -40,9 +40,9 @@ import org.nakhoda.client.reconcile.ControllerRunner;
 import org.nakhoda.client.reconcile.Result;
 import org.nakhoda.node.dns.DnsAddresses;
 import org.nakhoda.node.event.ObjectWarnings;
+import org.nakhoda.node.firewall.NftTableStamp;
 import org.nakhoda.node.firewall.Nftables;
-import org.nakhoda.node.firewall.SavedTable;
-import org.nakhoda.node.firewall.TableStamp;
+import org.nakhoda.node.firewall.SavedNftTable;
 import org.nakhoda.node.volume.PodFiles;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -50,7 +50,7 @@ import org.slf4j.LoggerFactory;
 /**
  * Keeps the node's service rules, host ports and health ports in line with the cluster. Changes are only noted by name; one
  * loop looks at what was noted, so that a burst costs one transaction, and a change the price of its own service. A
- * transaction that fails is tried again. The tables are verified every two seconds (see {@link TableStamp}) and rewritten each hour.
+ * transaction that fails is tried again. The tables are verified every two seconds (see {@link NftTableStamp}) and rewritten each hour.
  */
 public final class ServiceProxy implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(ServiceProxy.class);
@@ -66,18 +66,18 @@ public final class ServiceProxy implements AutoCloseable {
     private final Informer<Service> services;
     private final Informer<EndpointSlice> slices;
     private final Informer<Pod> pods;
-    private final List<FamilyRules> families;
-    private final Map<Family, SavedTable> saved = new EnumMap<>(Family.class);
+    private final List<IpFamilyProxier> families;
+    private final Map<Family, SavedNftTable> saved = new EnumMap<>(Family.class);
     private final Executor executor;
-    private final SilentNodes silent = new SilentNodes();
-    private final NodeCalls calls;
+    private final UnreachableNodes silent = new UnreachableNodes();
+    private final NodePinger calls;
     private final ObjectWarnings serviceWarnings;
     private final ObjectWarnings podWarnings;
     private final AtomicBoolean reservedChanged = new AtomicBoolean(true);
-    private final HealthPorts health = new HealthPorts(() -> !behind());
+    private final HealthCheckNodePorts health = new HealthCheckNodePorts(() -> !behind());
 
     @GuardedBy("lock")
-    private Optional<NodeHealth> nodeHealth = Optional.empty();
+    private Optional<ProxyHealthz> nodeHealth = Optional.empty();
 
     private final ControllerRunner<String> runner;
     private final Object lock = new Object();
@@ -87,7 +87,7 @@ public final class ServiceProxy implements AutoCloseable {
 
     private ReservedAddresses reserved;
     private long verifiedAt = System.nanoTime();
-    private long trustedUntil = System.nanoTime() + TableStamp.REWRITE_INTERVAL.toNanos();
+    private long trustedUntil = System.nanoTime() + NftTableStamp.REWRITE_INTERVAL.toNanos();
 
     private volatile boolean failing;
 
@@ -119,20 +119,20 @@ public final class ServiceProxy implements AutoCloseable {
                 .distinct()
                 .toList();
         this.families = used.stream()
-                .map(family ->
-                        new FamilyRules(family, silent::has, FamilyRules.BUDGET_BYTES / used.size(), Nftables.HOST))
+                .map(family -> new IpFamilyProxier(
+                        family, silent::has, IpFamilyProxier.BUDGET_BYTES / used.size(), Nftables.HOST))
                 .toList();
         this.executor = executor;
         used.forEach(family -> saved.put(
                 family,
-                new SavedTable(
+                new SavedNftTable(
                         Nftables.HOST,
-                        Ruleset.table(family),
+                        ProxyRuleset.table(family),
                         PodFiles.of(settings).savedTables())));
         slices.index(
                 BY_SERVICE, slice -> ServiceTable.serviceOf(slice).map(List::of).orElse(List.of()));
         slices.index(BY_NODE, ServiceProxy::nodesOf);
-        this.calls = new NodeCalls(
+        this.calls = new NodePinger(
                 this::otherNodes,
                 silent,
                 changed -> note(seen -> {
@@ -219,8 +219,8 @@ public final class ServiceProxy implements AutoCloseable {
     /** To be called once the informers are synced: rules made of half a cluster would refuse the other half. */
     public void start() {
 
-        ConnectionTracking.prepare();
-        saved.values().forEach(SavedTable::stopRestoring);
+        ConntrackSettings.prepare();
+        saved.values().forEach(SavedNftTable::stopRestoring);
         runner.start();
         runner.add(settings.nodeName());
         calls.start();
@@ -229,13 +229,13 @@ public final class ServiceProxy implements AutoCloseable {
 
     private void openNodeHealth() {
         try {
-            NodeHealth opened = new NodeHealth(
-                    NodeHealth.PORT, () -> !behind(), () -> nodes.get(ObjectName.clusterScoped(settings.nodeName())));
+            ProxyHealthz opened = new ProxyHealthz(
+                    ProxyHealthz.PORT, () -> !behind(), () -> nodes.get(ObjectName.clusterScoped(settings.nodeName())));
             synchronized (lock) {
                 nodeHealth = Optional.of(opened);
             }
         } catch (IOException e) {
-            LOG.warn("load balancers cannot ask for this node at port {}: {}", NodeHealth.PORT, e.getMessage());
+            LOG.warn("load balancers cannot ask for this node at port {}: {}", ProxyHealthz.PORT, e.getMessage());
         }
     }
 
@@ -248,8 +248,8 @@ public final class ServiceProxy implements AutoCloseable {
 
     private Result turn() throws IOException {
         if (System.nanoTime() - trustedUntil >= 0) {
-            families.forEach(FamilyRules::doubt);
-            trustedUntil = System.nanoTime() + TableStamp.REWRITE_INTERVAL.toNanos();
+            families.forEach(IpFamilyProxier::doubt);
+            trustedUntil = System.nanoTime() + NftTableStamp.REWRITE_INTERVAL.toNanos();
         }
         Noted changes;
         synchronized (lock) {
@@ -269,17 +269,17 @@ public final class ServiceProxy implements AutoCloseable {
             }
             throw e;
         }
-        return Result.after(TableStamp.CHECK_INTERVAL);
+        return Result.after(NftTableStamp.CHECK_INTERVAL);
     }
 
     private void verify(Noted changes) throws IOException {
         // half the interval, so that a timer that fires a little early does not skip a check
-        if (System.nanoTime() - verifiedAt < TableStamp.CHECK_INTERVAL.toNanos() / 2) {
+        if (System.nanoTime() - verifiedAt < NftTableStamp.CHECK_INTERVAL.toNanos() / 2) {
             return;
         }
         verifiedAt = System.nanoTime();
-        ConnectionTracking.prepare();
-        for (FamilyRules family : families) {
+        ConntrackSettings.prepare();
+        for (IpFamilyProxier family : families) {
             family.verify();
             family.saveTo(saved.get(family.family()));
             changes.services().addAll(family.mayFit());
@@ -315,7 +315,7 @@ public final class ServiceProxy implements AutoCloseable {
                 .map(node -> node.getMetadata().getLabels())
                 .map(labels -> labels.get(ZONE))
                 .orElse("");
-        for (FamilyRules family : families) {
+        for (IpFamilyProxier family : families) {
             if (family.at(site(family.family(), zone))) {
                 services.all().forEach(service -> changes.services().add(ObjectName.of(service)));
                 pods.all().forEach(pod -> changes.pods().add(ObjectName.of(pod)));
@@ -327,10 +327,10 @@ public final class ServiceProxy implements AutoCloseable {
             Optional<Service> service = services.get(name);
             List<EndpointSlice> its = slices.indexed(BY_SERVICE, name.toString());
             Set<String> problems = new TreeSet<>();
-            for (FamilyRules family : families) {
+            for (IpFamilyProxier family : families) {
                 ServiceTable.Parsed parsed = family.set(name, service, its, reserved);
                 problems.addAll(parsed.problems());
-                readyHere.merge(name, HealthPorts.readyHere(parsed.ports()), Math::max);
+                readyHere.merge(name, HealthCheckNodePorts.readyHere(parsed.ports()), Math::max);
             }
             serviceWarnings.set(name.toString(), warning(service, problems));
         }
@@ -340,7 +340,7 @@ public final class ServiceProxy implements AutoCloseable {
             families.forEach(family -> family.set(name, pod, problems::add));
             podWarnings.set(name.toString(), warning(pod, problems));
         }
-        for (FamilyRules family : families) {
+        for (IpFamilyProxier family : families) {
             family.apply();
         }
         Set<IpAddress> unanswered = changes.nodes().stream()
@@ -366,8 +366,8 @@ public final class ServiceProxy implements AutoCloseable {
                 .flatMap(address -> IpAddress.tryParse(address).stream());
     }
 
-    private Site site(Family family, String zone) {
-        return new Site(
+    private ProxyNodeConfig site(Family family, String zone) {
+        return new ProxyNodeConfig(
                 family,
                 settings.nodeName(),
                 IpAddress.parse(settings.nodeAddresses().stream()
@@ -393,7 +393,7 @@ public final class ServiceProxy implements AutoCloseable {
 
     /** A port that cannot be opened leaves the rules alone; the service's next change tries again. */
     private void tellHealth(ObjectName name, int ready) {
-        int port = services.get(name).map(HealthPorts::wanted).orElse(0);
+        int port = services.get(name).map(HealthCheckNodePorts::wanted).orElse(0);
         try {
             health.set(name.toString(), port, ready);
         } catch (IOException e) {
@@ -408,10 +408,10 @@ public final class ServiceProxy implements AutoCloseable {
     /** Stops following the cluster. The rules stay, so that a restart of the agent interrupts nothing. */
     @Override
     public void close() {
-        saved.values().forEach(SavedTable::stopRestoring);
+        saved.values().forEach(SavedNftTable::stopRestoring);
         runner.stop();
         synchronized (lock) {
-            nodeHealth.ifPresent(NodeHealth::close);
+            nodeHealth.ifPresent(ProxyHealthz::close);
         }
         calls.close();
         health.close();
@@ -419,6 +419,6 @@ public final class ServiceProxy implements AutoCloseable {
 
     /** Takes all rules away. */
     public static void removeRules() throws IOException {
-        RulesetStore.remove();
+        ProxyRulesetWriter.remove();
     }
 }

@@ -20,14 +20,14 @@ final class ServiceRules {
     /** Up to this many endpoints get a rule each, because the kernel's time to load a table grows with the square of the number of maps. */
     static final int MAX_WITHOUT_MAP = 16;
 
-    private final Site site;
-    private final Rules.Builder rules = new Rules.Builder();
+    private final ProxyNodeConfig site;
+    private final OwnerRules.Builder rules = new OwnerRules.Builder();
 
-    private ServiceRules(Site site) {
+    private ServiceRules(ProxyNodeConfig site) {
         this.site = site;
     }
 
-    static Rules of(List<ServicePort> ports, Site site) {
+    static OwnerRules of(List<ServicePort> ports, ProxyNodeConfig site) {
         ServiceRules made = new ServiceRules(site);
         ports.forEach(made::add);
         return made.rules.build();
@@ -35,7 +35,7 @@ final class ServiceRules {
 
     private void add(ServicePort port) {
         String name = ChainName.of(port);
-        EndpointChoice choice = EndpointChoice.of(port.endpoints(), site);
+        EndpointSelection choice = EndpointSelection.of(port.endpoints(), site);
         ServicePort.Outside outside = port.outside();
         boolean usesLocal = port.internalLocal() || outside.local() && outside.exists();
         boolean usesCluster = !port.internalLocal() || outside.exists();
@@ -63,7 +63,7 @@ final class ServiceRules {
         }
     }
 
-    private void addInside(ServicePort port, String name, EndpointChoice choice) {
+    private void addInside(ServicePort port, String name, EndpointSelection choice) {
         IpAddress address = port.clusterAddress();
         boolean answeredByNode = site.dnsAddress().equals(Optional.of(address));
         if (!answeredByNode) {
@@ -76,7 +76,7 @@ final class ServiceRules {
         }
     }
 
-    private void addOutside(ServicePort port, String name, EndpointChoice choice) {
+    private void addOutside(ServicePort port, String name, EndpointSelection choice) {
         ServicePort.Outside outside = port.outside();
         List<IpAddress> addresses = Stream.concat(outside.addresses().stream(), outside.balancers().stream())
                 .distinct()
@@ -104,7 +104,7 @@ final class ServiceRules {
     }
 
     /** Nobody at all: refused at once. Somebody elsewhere: dropped, so that a balancer tries another node. */
-    private static String verdict(EndpointChoice choice) {
+    private static String verdict(EndpointSelection choice) {
         return choice.anywhere() ? "drop" : BaseRules.REFUSE;
     }
 
@@ -115,7 +115,7 @@ final class ServiceRules {
         List<String> way = new ArrayList<>();
         // Pods and processes of the node reach all endpoints, as if they came back through a balancer.
         if (!site.podNetworks().isEmpty()) {
-            way.add(site.ip() + " saddr " + Site.oneOf(site.podNetworks()) + " goto svc-" + name);
+            way.add(site.ip() + " saddr " + ProxyNodeConfig.oneOf(site.podNetworks()) + " goto svc-" + name);
         }
         way.add("fib saddr type local " + BaseRules.MASQUERADE);
         way.add("fib saddr type local goto svc-" + name);
@@ -204,7 +204,7 @@ final class ServiceRules {
 
     /** The timeout is part of the name because a set's timeout cannot be changed. */
     private static String affinitySet(String name, Endpoint endpoint, Duration timeout) {
-        return Ruleset.AFFINITY + timeout.toSeconds() + "-" + name + place(endpoint);
+        return ProxyRuleset.AFFINITY + timeout.toSeconds() + "-" + name + place(endpoint);
     }
 
     private static String place(Endpoint endpoint) {

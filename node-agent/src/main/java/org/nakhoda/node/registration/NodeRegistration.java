@@ -25,7 +25,7 @@ import org.nakhoda.api.settings.RegistrationSettings;
 import org.nakhoda.client.event.EventRecorder;
 import org.nakhoda.client.queue.Backoff;
 import org.nakhoda.client.queue.RetryDelays;
-import org.nakhoda.node.cri.Cri;
+import org.nakhoda.node.cri.CriClient;
 import org.nakhoda.node.cri.CriException;
 import org.nakhoda.node.cri.v1.Image;
 import org.nakhoda.node.cri.v1.RuntimeCondition;
@@ -49,8 +49,8 @@ public final class NodeRegistration implements AutoCloseable {
     private static final int EXPECTED_FAILURES = 120;
 
     private final KubernetesClient client;
-    private final Cri cri;
-    private final NodeObjects objects;
+    private final CriClient cri;
+    private final NodeObjectBuilder objects;
     private final String name;
     private final boolean lasting;
     private final Room room;
@@ -80,11 +80,12 @@ public final class NodeRegistration implements AutoCloseable {
      * @param disk a path on the file system that they use
      * @param equipment adds what it has to a status
      */
-    public record Room(Path disk, NodeSettings settings, Supplier<Health> health, Consumer<NodeStatus> equipment) {}
+    public record Room(
+            Path disk, NodeSettings settings, Supplier<MachineHealth> health, Consumer<NodeStatus> equipment) {}
 
     public NodeRegistration(
             KubernetesClient client,
-            Cri cri,
+            CriClient cri,
             Address address,
             String runtimeVersion,
             Room room,
@@ -92,7 +93,8 @@ public final class NodeRegistration implements AutoCloseable {
             InstantSource clock) {
         this.client = client;
         this.cri = cri;
-        this.objects = new NodeObjects(address.name, address.addresses, address.port, runtimeVersion, room.settings);
+        this.objects =
+                new NodeObjectBuilder(address.name, address.addresses, address.port, runtimeVersion, room.settings);
         this.name = address.name;
         this.lasting = address.lasting;
         this.room = room;
@@ -214,10 +216,10 @@ public final class NodeRegistration implements AutoCloseable {
             written = node.getStatus() == null ? new NodeStatus() : node.getStatus();
         }
         NodeStatus status = measure(written);
-        boolean ready = NodeObjects.isReady(status);
-        if (NodeObjects.differ(written, status) || now.isAfter(writtenAt.plus(WRITE))) {
+        boolean ready = NodeObjectBuilder.isReady(status);
+        if (NodeObjectBuilder.differ(written, status) || now.isAfter(writtenAt.plus(WRITE))) {
             write(status);
-            NodeObjects.news(written, status).forEach(this::announce);
+            NodeObjectBuilder.news(written, status).forEach(this::announce);
             written = status;
             writtenAt = now;
         }
@@ -236,7 +238,7 @@ public final class NodeRegistration implements AutoCloseable {
     /** The masters overwrite the conditions of a node that they have not heard of for a while, and it has to contradict them. */
     private boolean isGivenUp() {
         Node node = client.nodes().withName(name).get();
-        return node != null && node.getStatus() != null && NodeObjects.isUnknown(node.getStatus());
+        return node != null && node.getStatus() != null && NodeObjectBuilder.isUnknown(node.getStatus());
     }
 
     private void write(NodeStatus status) {
@@ -279,7 +281,7 @@ public final class NodeRegistration implements AutoCloseable {
             LOG.debug("{}: {}", room.disk, e.toString());
         }
         NodeStatus status = objects.status(
-                before, new NodeObjects.Measured(conditions, images, room.health.get(), total, clock.instant()));
+                before, new NodeObjectBuilder.Measured(conditions, images, room.health.get(), total, clock.instant()));
         room.equipment.accept(status);
         return status;
     }

@@ -12,7 +12,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.nakhoda.node.cri.Cri;
+import org.nakhoda.node.cri.CriClient;
 import org.nakhoda.node.cri.v1.Container;
 import org.nakhoda.node.cri.v1.ContainerState;
 import org.nakhoda.node.cri.v1.PodSandbox;
@@ -20,14 +20,14 @@ import org.nakhoda.node.cri.v1.PodSandboxState;
 
 /** Lists all that runs in two calls to the runtime, however many pods there are, and one more for each new sandbox. */
 public final class RunningPods {
-    private final Cri cri;
+    private final CriClient cri;
     private final Supplier<Collection<Pod>> pods;
 
     /** By sandbox: what one is from stays the same. */
     private final Map<String, String> sandboxImages = new ConcurrentHashMap<>();
 
     /** @param pods as the API knows them; their statuses have the names of images */
-    public RunningPods(Cri cri, Supplier<Collection<Pod>> pods) {
+    public RunningPods(CriClient cri, Supplier<Collection<Pod>> pods) {
         this.cri = cri;
         this.pods = pods;
     }

@@ -33,7 +33,7 @@ public record RuntimeContainer(
         String logPath,
         Optional<Path> messageFile,
         Map<String, String> annotations,
-        Granted granted) {
+        ContainerRuntimeGrants granted) {
 
     public RuntimeContainer(
             String id,
@@ -69,7 +69,7 @@ public record RuntimeContainer(
                 logPath,
                 messageFile,
                 annotations,
-                Granted.UNTOLD);
+                ContainerRuntimeGrants.UNTOLD);
     }
 
     /** In the order of its life. */

@@ -16,7 +16,7 @@ public final class RuntimeLabels {
     /** Annotation: the same for the limits that it takes from its pod. */
     public static final String FIXED_POD_LIMITS = "nakhoda.org/fixed-pod-limits";
 
-    /** Annotation: the number of its {@link Round}. */
+    /** Annotation: the number of its {@link PodRestartRound}. */
     public static final String ROUND = "nakhoda.org/round";
 
     public static final String RESTART_COUNT = "io.kubernetes.container.restartCount";

@@ -6,7 +6,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import org.nakhoda.node.cri.Cri;
+import org.nakhoda.node.cri.CriClient;
 import org.nakhoda.node.cri.CriException;
 import org.nakhoda.node.cri.v1.Container;
 import org.nakhoda.node.cri.v1.ContainerStatus;
@@ -20,14 +20,14 @@ public final class RuntimeReader {
     /** Annotation of a sandbox: that it shares the host's network. */
     public static final String HOST_NETWORK = "nakhoda.org/host-network";
 
-    private final Cri cri;
+    private final CriClient cri;
 
-    public RuntimeReader(Cri cri) {
+    public RuntimeReader(CriClient cri) {
         this.cri = cri;
     }
 
     /** All of one pod. What disappears while it is read is left out. */
-    public PodRuntime read(String podUid) {
+    public PodRuntimeState read(String podUid) {
         Map<String, String> labels = Map.of(RuntimeLabels.POD_UID, podUid);
         List<RuntimeSandbox> sandboxes = new ArrayList<>();
         for (PodSandbox listed : cri.listPodSandboxes(labels)) {
@@ -38,7 +38,7 @@ public final class RuntimeReader {
             unlessGone(() -> container(listed.getPodSandboxId(), cri.containerStatus(listed.getId())))
                     .ifPresent(containers::add);
         }
-        return new PodRuntime(sandboxes, containers);
+        return new PodRuntimeState(sandboxes, containers);
     }
 
     private RuntimeSandbox sandbox(PodSandbox listed) {
@@ -89,7 +89,7 @@ public final class RuntimeReader {
                 status.getLogPath(),
                 messageFile(status),
                 Map.copyOf(status.getAnnotationsMap()),
-                Granted.of(status));
+                ContainerRuntimeGrants.of(status));
     }
 
     private static Optional<Path> messageFile(ContainerStatus status) {

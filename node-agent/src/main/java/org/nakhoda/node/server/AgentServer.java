@@ -37,10 +37,10 @@ public final class AgentServer implements AutoCloseable {
     private final AnonymousConnections anonymous = new AnonymousConnections();
     private final StreamLimits limits = new StreamLimits();
     private final Identity identity;
-    private final TokenAccess tokens;
+    private final TokenAuthorizer tokens;
     private final CertificateAccess certificates;
-    private final Pages pages;
-    private final Streams streams;
+    private final ReadOnlyEndpoints pages;
+    private final StreamingEndpoints streams;
     private final Executor executor;
     /** Null until there is a certificate. */
     private volatile SslContext tls;
@@ -65,10 +65,10 @@ public final class AgentServer implements AutoCloseable {
      */
     public AgentServer(
             Identity identity,
-            TokenAccess tokens,
+            TokenAuthorizer tokens,
             CertificateAccess certificates,
-            Pages pages,
-            Streams streams,
+            ReadOnlyEndpoints pages,
+            StreamingEndpoints streams,
             Executor executor)
             throws IOException {
         this.identity = identity;

@@ -37,7 +37,7 @@ public final class CertificateAccess {
     }
 
     /** May wait for the first update. */
-    void check(Channel channel, X509Certificate client) throws HttpProblem {
+    void check(Channel channel, X509Certificate client) throws HttpErrorException {
         awaitKnown();
         CertificateId certificate = CertificateId.ifReadable(client).orElseThrow(CertificateAccess::unauthorized);
         // registered before the check, so that no update falls between the two
@@ -49,7 +49,7 @@ public final class CertificateAccess {
         }
     }
 
-    private void awaitKnown() throws HttpProblem {
+    private void awaitKnown() throws HttpErrorException {
         try {
             if (known.await(FIRST_UPDATE_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)) {
                 return;
@@ -57,7 +57,7 @@ public final class CertificateAccess {
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
-        throw new HttpProblem(
+        throw new HttpErrorException(
                 HttpResponseStatus.SERVICE_UNAVAILABLE,
                 "the agent has not reached an API server since it started, so it does not know which certificates are revoked");
     }
@@ -66,7 +66,7 @@ public final class CertificateAccess {
         return Revocation.covering(certificate, revocations).isPresent();
     }
 
-    private static HttpProblem unauthorized() {
-        return new HttpProblem(HttpResponseStatus.UNAUTHORIZED, "Unauthorized");
+    private static HttpErrorException unauthorized() {
+        return new HttpErrorException(HttpResponseStatus.UNAUTHORIZED, "Unauthorized");
     }
 }

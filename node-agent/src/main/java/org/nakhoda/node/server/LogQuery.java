@@ -34,14 +34,14 @@ record LogQuery(
     private static final Pattern TIME =
             Pattern.compile("(?:time=\")?(\\d{4}-\\d\\d-\\d\\dT[\\d:.]+)(Z|[+-]\\d\\d:?\\d\\d)");
 
-    static LogQuery of(Query query) throws HttpProblem {
+    static LogQuery of(QueryParameters query) throws HttpErrorException {
         Optional<Long> tail = query.number("tailLines");
         if (tail.filter(count -> count < 0 || count > LONGEST_TAIL).isPresent()) {
-            throw HttpProblem.badRequest("tailLines must be from 0 to " + LONGEST_TAIL);
+            throw HttpErrorException.badRequest("tailLines must be from 0 to " + LONGEST_TAIL);
         }
         Optional<Long> boot = query.number("boot");
         if (boot.filter(number -> number > 0).isPresent()) {
-            throw HttpProblem.badRequest("boot must be 0 for the present one, -1 for the one before, and so on");
+            throw HttpErrorException.badRequest("boot must be 0 for the present one, -1 for the one before, and so on");
         }
         try {
             return new LogQuery(
@@ -51,15 +51,15 @@ record LogQuery(
                     tail,
                     boot);
         } catch (PatternSyntaxException e) {
-            throw HttpProblem.badRequest("pattern is no regular expression: " + e.getDescription());
+            throw HttpErrorException.badRequest("pattern is no regular expression: " + e.getDescription());
         }
     }
 
-    private static Optional<Instant> time(Query query, String name) throws HttpProblem {
+    private static Optional<Instant> time(QueryParameters query, String name) throws HttpErrorException {
         try {
             return query.text(name).map(text -> OffsetDateTime.parse(text).toInstant());
         } catch (DateTimeParseException e) {
-            throw HttpProblem.badRequest(name + " is no time such as 2026-01-31T12:00:00Z");
+            throw HttpErrorException.badRequest(name + " is no time such as 2026-01-31T12:00:00Z");
         }
     }
 

@@ -37,10 +37,10 @@ final class RequestHandler extends SimpleChannelInboundHandler<FullHttpRequest> 
     private final AtomicInteger pending = new AtomicInteger();
     private final AnonymousConnections anonymous;
     private final StreamLimits limits;
-    private final TokenAccess tokens;
+    private final TokenAuthorizer tokens;
     private final CertificateAccess certificates;
-    private final Pages pages;
-    private final Streams streams;
+    private final ReadOnlyEndpoints pages;
+    private final StreamingEndpoints streams;
     private final Executor executor;
 
     /** The connection's latest request. Used only on its event loop. */
@@ -49,10 +49,10 @@ final class RequestHandler extends SimpleChannelInboundHandler<FullHttpRequest> 
     RequestHandler(
             AnonymousConnections anonymous,
             StreamLimits limits,
-            TokenAccess tokens,
+            TokenAuthorizer tokens,
             CertificateAccess certificates,
-            Pages pages,
-            Streams streams,
+            ReadOnlyEndpoints pages,
+            StreamingEndpoints streams,
             Executor executor) {
         this.anonymous = anonymous;
         this.limits = limits;
@@ -87,18 +87,19 @@ final class RequestHandler extends SimpleChannelInboundHandler<FullHttpRequest> 
     private void answer(ChannelHandlerContext context, FullHttpRequest request) {
         try {
             if (request.decoderResult().isFailure()) {
-                throw HttpProblem.badRequest("the request is not valid HTTP, or its URL or headers are too long");
+                throw HttpErrorException.badRequest(
+                        "the request is not valid HTTP, or its URL or headers are too long");
             }
-            Route route = Route.parse(request.uri());
+            AgentRoute route = AgentRoute.parse(request.uri());
             authorize(context, request, route);
             anonymous.remove(context.channel());
             if (!route.endpoint().methods().contains(request.method())) {
-                throw new HttpProblem(
+                throw new HttpErrorException(
                         HttpResponseStatus.METHOD_NOT_ALLOWED,
                         "the allowed methods are " + route.endpoint().methods());
             }
             dispatch(context.channel(), request, route);
-        } catch (HttpProblem e) {
+        } catch (HttpErrorException e) {
             text(context, request, e.status(), e.getMessage());
         } catch (CriException e) {
             text(context, request, HttpResponseStatus.INTERNAL_SERVER_ERROR, e.getMessage());
@@ -108,7 +109,7 @@ final class RequestHandler extends SimpleChannelInboundHandler<FullHttpRequest> 
         }
     }
 
-    private void dispatch(Channel channel, FullHttpRequest request, Route route) throws HttpProblem {
+    private void dispatch(Channel channel, FullHttpRequest request, AgentRoute route) throws HttpErrorException {
         Runnable release =
                 route.namespace().isPresent() ? limits.acquire(route.namespace().get()) : () -> {};
         boolean tunnel = false;
@@ -129,23 +130,26 @@ final class RequestHandler extends SimpleChannelInboundHandler<FullHttpRequest> 
     }
 
     /** Who has a certificate is judged by it alone. */
-    private void authorize(ChannelHandlerContext context, FullHttpRequest request, Route route) throws HttpProblem {
+    private void authorize(ChannelHandlerContext context, FullHttpRequest request, AgentRoute route)
+            throws HttpErrorException {
         try {
             SslHandler tls = context.pipeline().get(SslHandler.class);
             if (tls == null) {
-                throw new HttpProblem(HttpResponseStatus.REQUEST_TIMEOUT, "the client has gone before its turn came");
+                throw new HttpErrorException(
+                        HttpResponseStatus.REQUEST_TIMEOUT, "the client has gone before its turn came");
             }
             X509Certificate client = (X509Certificate) tls.engine().getSession().getPeerCertificates()[0];
             Subject subject = Subject.ofClient(client);
             if (!subject.commonName().equals(API_SERVER)
                     && !subject.organizations().contains(Subject.ADMINISTRATORS)) {
-                throw new HttpProblem(HttpResponseStatus.FORBIDDEN, "Forbidden (user=" + subject.commonName() + ")");
+                throw new HttpErrorException(
+                        HttpResponseStatus.FORBIDDEN, "Forbidden (user=" + subject.commonName() + ")");
             }
             certificates.check(context.channel(), client);
         } catch (SSLPeerUnverifiedException e) {
             tokens.check(request.headers().get(HttpHeaderNames.AUTHORIZATION), route.endpoint());
         } catch (CertificateParsingException e) {
-            throw new HttpProblem(HttpResponseStatus.UNAUTHORIZED, "Unauthorized");
+            throw new HttpErrorException(HttpResponseStatus.UNAUTHORIZED, "Unauthorized");
         }
     }
 

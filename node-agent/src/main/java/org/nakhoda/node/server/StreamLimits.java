@@ -17,10 +17,10 @@ final class StreamLimits {
     private final List<String> open = new ArrayList<>();
 
     /** @return releases the stream; must be run exactly once */
-    Runnable acquire(String namespace) throws HttpProblem {
+    Runnable acquire(String namespace) throws HttpErrorException {
         synchronized (lock) {
             if (Collections.frequency(open, namespace) >= MAX_PER_NAMESPACE || open.size() >= MAX_TOTAL) {
-                throw new HttpProblem(
+                throw new HttpErrorException(
                         HttpResponseStatus.TOO_MANY_REQUESTS,
                         "this node allows " + MAX_PER_NAMESPACE
                                 + " open log, exec, attach and port-forward streams for a namespace, and " + MAX_TOTAL

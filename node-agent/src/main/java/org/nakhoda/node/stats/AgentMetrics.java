@@ -5,19 +5,19 @@ import java.time.Instant;
 import java.util.Map;
 import java.util.function.Supplier;
 import org.nakhoda.client.certificate.NodeCertificate;
-import org.nakhoda.node.activity.Activity;
-import org.nakhoda.node.activity.Activity.Kind;
-import org.nakhoda.node.machine.Machine;
+import org.nakhoda.node.activity.OperationMetrics;
+import org.nakhoda.node.activity.OperationMetrics.Kind;
+import org.nakhoda.node.machine.MachineInfo;
 
 /**
  * What the agent tells of itself, under the names by which dashboards and alerts ask a kubelet.
  *
  * @param certificateEnds of those that are in use
  */
-public record AgentMetrics(Activity activity, Supplier<Map<NodeCertificate, Instant>> certificateEnds) {
+public record AgentMetrics(OperationMetrics activity, Supplier<Map<NodeCertificate, Instant>> certificateEnds) {
     private static final String OPERATION = "operation_type";
 
-    void write(MetricText text, Instant now) {
+    void write(PrometheusText text, Instant now) {
         count(
                 text.counter("kubelet_runtime_operations_total", "Calls to the container runtime."),
                 Kind.RUNTIME_CALL,
@@ -45,21 +45,21 @@ public record AgentMetrics(Activity activity, Supplier<Map<NodeCertificate, Inst
                         "kubelet_certificate_manager_" + (kind == NodeCertificate.CLIENT ? "client" : "server")
                                 + "_ttl_seconds",
                         "How long the certificate is still valid.")
-                .sample(Labels.NONE, Duration.between(now, end).toSeconds()));
+                .sample(MetricLabels.NONE, Duration.between(now, end).toSeconds()));
         text.gauge("process_resident_memory_bytes", "The agent's own memory.")
-                .sample(Labels.NONE, Machine.ownResidentBytes());
+                .sample(MetricLabels.NONE, MachineInfo.ownResidentBytes());
         ProcessHandle.current().info().totalCpuDuration().ifPresent(used -> text.counter(
                         "process_cpu_seconds_total", "The processors' time that the agent has taken.")
-                .sample(Labels.NONE, used.toMillis() / 1000.0));
+                .sample(MetricLabels.NONE, used.toMillis() / 1000.0));
     }
 
-    private void count(MetricText.Family family, Kind kind, String label) {
-        activity.of(kind).forEach((sort, times) -> family.sample(Labels.NONE.with(label, sort), times.count()));
+    private void count(PrometheusText.Family family, Kind kind, String label) {
+        activity.of(kind).forEach((sort, times) -> family.sample(MetricLabels.NONE.with(label, sort), times.count()));
     }
 
-    private void time(MetricText.Family family, Kind kind) {
+    private void time(PrometheusText.Family family, Kind kind) {
         activity.of(kind)
-                .forEach((sort, times) ->
-                        family.samples(sort.isEmpty() ? Labels.NONE : Labels.NONE.with(OPERATION, sort), times));
+                .forEach((sort, times) -> family.samples(
+                        sort.isEmpty() ? MetricLabels.NONE : MetricLabels.NONE.with(OPERATION, sort), times));
     }
 }

@@ -7,10 +7,10 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.ToDoubleFunction;
 import java.util.function.ToLongFunction;
-import org.nakhoda.node.cgroup.GroupUsage;
-import org.nakhoda.node.cgroup.GroupUsage.DeviceIo;
-import org.nakhoda.node.cgroup.GroupUsage.Pressure;
-import org.nakhoda.node.cgroup.GroupUsage.Share;
+import org.nakhoda.node.cgroup.CgroupStats;
+import org.nakhoda.node.cgroup.CgroupStats.DeviceIo;
+import org.nakhoda.node.cgroup.CgroupStats.Pressure;
+import org.nakhoda.node.cgroup.CgroupStats.Share;
 import org.nakhoda.node.stats.InterfaceUsage.Direction;
 
 /**
@@ -22,26 +22,26 @@ final class ContainerMetrics {
     private static final double MICROS = 1e6;
 
     /** A group with its labels, which are written once and used many times. */
-    private record Row(MeasuredGroup group, Labels labels) {
-        GroupUsage usage() {
+    private record Row(CgroupSample group, MetricLabels labels) {
+        CgroupStats usage() {
             return group.usage();
         }
     }
 
-    private final MetricText text;
+    private final PrometheusText text;
     private final List<Row> rows = new ArrayList<>();
 
     /** Devices by {@code MAJOR:MINOR}. */
     private final Map<String, String> devices;
 
-    private ContainerMetrics(MetricText text, NodeUsage node, Map<String, String> devices) {
+    private ContainerMetrics(PrometheusText text, NodeUsage node, Map<String, String> devices) {
         this.text = text;
         this.devices = devices;
         node.groups().forEach(group -> rows.add(new Row(group, group.owner().labels())));
     }
 
     /** @param devices names of disks by {@code MAJOR:MINOR} */
-    static void write(MetricText text, NodeUsage node, Map<String, String> devices) {
+    static void write(PrometheusText text, NodeUsage node, Map<String, String> devices) {
         ContainerMetrics metrics = new ContainerMetrics(text, node, devices);
         metrics.seen(node);
         metrics.processors();
@@ -53,15 +53,15 @@ final class ContainerMetrics {
         metrics.pressure();
     }
 
-    private void write(MetricText.Family family, Predicate<Row> which, ToDoubleFunction<Row> value) {
+    private void write(PrometheusText.Family family, Predicate<Row> which, ToDoubleFunction<Row> value) {
         rows.stream().filter(which).forEach(row -> family.sample(row.labels(), value.applyAsDouble(row)));
     }
 
-    private void counter(String name, String help, ToDoubleFunction<GroupUsage> value) {
+    private void counter(String name, String help, ToDoubleFunction<CgroupStats> value) {
         write(text.counter(name, help), row -> true, row -> value.applyAsDouble(row.usage()));
     }
 
-    private void gauge(String name, String help, ToDoubleFunction<GroupUsage> value) {
+    private void gauge(String name, String help, ToDoubleFunction<CgroupStats> value) {
         write(text.gauge(name, help), row -> true, row -> value.applyAsDouble(row.usage()));
     }
 
@@ -77,7 +77,7 @@ final class ContainerMetrics {
     }
 
     private void processors() {
-        MetricText.Family usage =
+        PrometheusText.Family usage =
                 text.counter("container_cpu_usage_seconds_total", "Cumulative cpu time consumed in seconds.");
         for (Row row : rows) {
             usage.sample(row.labels().with("cpu", "total"), row.usage().cpu().nanos() / NANOS);
@@ -93,11 +93,11 @@ final class ContainerMetrics {
         throttling(
                 "container_cpu_cfs_periods_total",
                 "Number of elapsed enforcement period intervals.",
-                GroupUsage.Throttling::periods);
+                CgroupStats.Throttling::periods);
         throttling(
                 "container_cpu_cfs_throttled_periods_total",
                 "Number of throttled period intervals.",
-                GroupUsage.Throttling::throttledPeriods);
+                CgroupStats.Throttling::throttledPeriods);
         throttling(
                 "container_cpu_cfs_throttled_seconds_total",
                 "Total time duration the container has been throttled.",
@@ -105,14 +105,14 @@ final class ContainerMetrics {
         throttling(
                 "container_cpu_cfs_burst_periods_total",
                 "Number of periods when burst occurs.",
-                GroupUsage.Throttling::burstPeriods);
+                CgroupStats.Throttling::burstPeriods);
         throttling(
                 "container_cpu_cfs_burst_seconds_total",
                 "Total time duration the container has been bursted.",
                 throttling -> throttling.burstNanos() / NANOS);
     }
 
-    private void throttling(String name, String help, ToDoubleFunction<GroupUsage.Throttling> value) {
+    private void throttling(String name, String help, ToDoubleFunction<CgroupStats.Throttling> value) {
         write(
                 text.counter(name, help),
                 row -> row.usage().cpu().quota() > 0,
@@ -120,33 +120,33 @@ final class ContainerMetrics {
     }
 
     private void memory() {
-        bytes("container_memory_cache", "Number of bytes of page cache memory.", GroupUsage.Memory::cache);
-        bytes("container_memory_rss", "Size of RSS in bytes.", GroupUsage.Memory::anonymous);
-        bytes("container_memory_kernel_usage", "Size of kernel memory allocated in bytes.", GroupUsage.Memory::kernel);
-        bytes("container_memory_mapped_file", "Size of memory mapped files in bytes.", GroupUsage.Memory::mappedFiles);
-        bytes("container_memory_swap", "Container swap usage in bytes.", GroupUsage.Memory::swap);
+        bytes("container_memory_cache", "Number of bytes of page cache memory.", CgroupStats.Memory::cache);
+        bytes("container_memory_rss", "Size of RSS in bytes.", CgroupStats.Memory::anonymous);
+        bytes("container_memory_kernel_usage", "Size of kernel memory allocated in bytes.", CgroupStats.Memory::kernel);
+        bytes("container_memory_mapped_file", "Size of memory mapped files in bytes.", CgroupStats.Memory::mappedFiles);
+        bytes("container_memory_swap", "Container swap usage in bytes.", CgroupStats.Memory::swap);
         bytes(
                 "container_memory_usage_bytes",
                 "Current memory usage in bytes, including all memory regardless of when it was accessed",
-                GroupUsage.Memory::usage);
-        bytes("container_memory_max_usage_bytes", "Maximum memory usage recorded in bytes", GroupUsage.Memory::peak);
-        bytes("container_memory_working_set_bytes", "Current working set in bytes.", GroupUsage.Memory::workingSet);
+                CgroupStats.Memory::usage);
+        bytes("container_memory_max_usage_bytes", "Maximum memory usage recorded in bytes", CgroupStats.Memory::peak);
+        bytes("container_memory_working_set_bytes", "Current working set in bytes.", CgroupStats.Memory::workingSet);
         bytes(
                 "container_memory_total_active_file_bytes",
                 "Current total active file in bytes.",
-                GroupUsage.Memory::activeFiles);
+                CgroupStats.Memory::activeFiles);
         bytes(
                 "container_memory_total_inactive_file_bytes",
                 "Current total inactive file in bytes.",
-                GroupUsage.Memory::inactiveFiles);
+                CgroupStats.Memory::inactiveFiles);
         counter("container_memory_failcnt", "Number of memory usage hits limits", used -> used.memory()
                 .limitHits());
-        MetricText.Family failures =
+        PrometheusText.Family failures =
                 text.counter("container_memory_failures_total", "Cumulative count of memory allocation failures.");
         for (Row row : rows) {
             for (String scope : List.of("container", "hierarchy")) {
-                Labels labels = row.labels().with("scope", scope);
-                GroupUsage.Memory memory = row.usage().memory();
+                MetricLabels labels = row.labels().with("scope", scope);
+                CgroupStats.Memory memory = row.usage().memory();
                 failures.sample(labels.with("failure_type", "pgfault"), memory.pageFaults());
                 failures.sample(labels.with("failure_type", "pgmajfault"), memory.majorPageFaults());
             }
@@ -157,7 +157,7 @@ final class ContainerMetrics {
                 used -> used.memory().kills());
     }
 
-    private void bytes(String name, String help, ToLongFunction<GroupUsage.Memory> value) {
+    private void bytes(String name, String help, ToLongFunction<CgroupStats.Memory> value) {
         gauge(name, help, used -> value.applyAsLong(used.memory()));
     }
 
@@ -170,15 +170,15 @@ final class ContainerMetrics {
                 row -> row.usage().cpu().quota());
         gauge("container_spec_cpu_shares", "CPU share of the container.", used -> used.cpu()
                 .shares());
-        bytes("container_spec_memory_limit_bytes", "Memory limit for the container.", GroupUsage.Memory::limit);
+        bytes("container_spec_memory_limit_bytes", "Memory limit for the container.", CgroupStats.Memory::limit);
         bytes(
                 "container_spec_memory_swap_limit_bytes",
                 "Memory swap limit for the container.",
-                GroupUsage.Memory::swapLimit);
+                CgroupStats.Memory::swapLimit);
         bytes(
                 "container_spec_memory_reservation_limit_bytes",
                 "Memory reservation limit for the container.",
-                GroupUsage.Memory::reservation);
+                CgroupStats.Memory::reservation);
     }
 
     private void disks() {
@@ -189,7 +189,7 @@ final class ContainerMetrics {
     }
 
     private void io(String name, String help, ToLongFunction<DeviceIo> value) {
-        MetricText.Family family = text.counter(name, help);
+        PrometheusText.Family family = text.counter(name, help);
         for (Row row : rows) {
             for (DeviceIo io : row.usage().io()) {
                 family.sample(
@@ -221,7 +221,7 @@ final class ContainerMetrics {
 
     private void interfaces(
             String name, String help, Function<InterfaceUsage, Direction> which, ToLongFunction<Direction> value) {
-        MetricText.Family family = text.counter(name, help);
+        PrometheusText.Family family = text.counter(name, help);
         for (Row row : rows) {
             for (InterfaceUsage network : row.group().network()) {
                 family.sample(row.labels().with("interface", network.name()), value.applyAsLong(which.apply(network)));
@@ -238,15 +238,12 @@ final class ContainerMetrics {
                 "container_threads_max",
                 "Maximum number of threads allowed inside the container, infinity if value is zero",
                 used -> used.tasks().maxThreads());
-        open(
-                "container_file_descriptors",
-                "Number of open file descriptors for the container.",
-                ProcessFiles.Open::files);
-        open("container_sockets", "Number of open sockets for the container.", ProcessFiles.Open::sockets);
+        open("container_file_descriptors", "Number of open file descriptors for the container.", ProcFs.Open::files);
+        open("container_sockets", "Number of open sockets for the container.", ProcFs.Open::sockets);
     }
 
-    private void open(String name, String help, ToLongFunction<ProcessFiles.Open> value) {
-        MetricText.Family family = text.gauge(name, help);
+    private void open(String name, String help, ToLongFunction<ProcFs.Open> value) {
+        PrometheusText.Family family = text.gauge(name, help);
         for (Row row : rows) {
             row.group().open().ifPresent(open -> family.sample(row.labels(), value.applyAsLong(open)));
         }
@@ -258,7 +255,7 @@ final class ContainerMetrics {
         waiting("io", "IO", Pressure::io);
     }
 
-    private void waiting(String name, String title, Function<Pressure, GroupUsage.Stall> which) {
+    private void waiting(String name, String title, Function<Pressure, CgroupStats.Stall> which) {
         stalls(
                 "container_pressure_" + name + "_stalled_seconds_total",
                 "Total time duration no tasks in the container could make progress due to " + title + " congestion.",
@@ -270,7 +267,7 @@ final class ContainerMetrics {
     }
 
     private void stalls(String name, String help, Function<Pressure, Share> which) {
-        MetricText.Family family = text.counter(name, help);
+        PrometheusText.Family family = text.counter(name, help);
         for (Row row : rows) {
             row.usage()
                     .pressure()

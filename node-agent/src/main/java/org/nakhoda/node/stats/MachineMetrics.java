@@ -2,38 +2,38 @@ package org.nakhoda.node.stats;
 
 import java.util.List;
 import java.util.function.ToLongFunction;
-import org.nakhoda.node.machine.Machine;
-import org.nakhoda.node.stats.Disks.Disk;
+import org.nakhoda.node.machine.MachineInfo;
+import org.nakhoda.node.stats.FileSystemStats.Disk;
 
 /** What cAdvisor tells of the machine itself, and of its file systems as the root group's. */
 final class MachineMetrics {
     private MachineMetrics() {}
 
-    static void write(MetricText text, List<Disk> disks) {
-        Labels labels = Labels.NONE
-                .with("boot_id", Machine.bootId())
-                .with("machine_id", Machine.machineId())
-                .with("system_uuid", Machine.systemUuid());
-        text.gauge("machine_cpu_cores", "Number of logical CPU cores.").sample(labels, Machine.processors());
+    static void write(PrometheusText text, List<Disk> disks) {
+        MetricLabels labels = MetricLabels.NONE
+                .with("boot_id", MachineInfo.bootId())
+                .with("machine_id", MachineInfo.machineId())
+                .with("system_uuid", MachineInfo.systemUuid());
+        text.gauge("machine_cpu_cores", "Number of logical CPU cores.").sample(labels, MachineInfo.processors());
         text.gauge("machine_memory_bytes", "Amount of memory installed on the machine.")
-                .sample(labels, Machine.memoryBytes());
+                .sample(labels, MachineInfo.memoryBytes());
         text.gauge("machine_swap_bytes", "Amount of swap memory available on the machine.")
-                .sample(labels, Machine.swapBytes());
+                .sample(labels, MachineInfo.swapBytes());
         text.gauge("machine_scrape_error", "1 if there was an error while getting machine metrics, 0 otherwise.")
-                .sample(Labels.NONE, 0);
+                .sample(MetricLabels.NONE, 0);
         text.gauge("container_scrape_error", "1 if there was an error while getting container metrics, 0 otherwise")
-                .sample(Labels.NONE, 0);
+                .sample(MetricLabels.NONE, 0);
         text.gauge(
                         "cadvisor_version_info",
                         "A metric with a constant '1' value labeled by kernel version, OS version, docker version,"
                                 + " cadvisor version & cadvisor revision.")
                 .sample(
-                        Labels.NONE
+                        MetricLabels.NONE
                                 .with("cadvisorRevision", "")
                                 .with("cadvisorVersion", "")
                                 .with("dockerVersion", "")
-                                .with("kernelVersion", Machine.kernel())
-                                .with("osVersion", Machine.osImage()),
+                                .with("kernelVersion", MachineInfo.kernel())
+                                .with("osVersion", MachineInfo.osImage()),
                         1);
         disks(text, disks, "container_fs_inodes_free", "Number of available Inodes", Disk::freeInodes);
         disks(text, disks, "container_fs_inodes_total", "Number of Inodes", Disk::inodes);
@@ -51,9 +51,10 @@ final class MachineMetrics {
                 Disk::used);
     }
 
-    private static void disks(MetricText text, List<Disk> disks, String name, String help, ToLongFunction<Disk> value) {
-        MetricText.Family family = text.gauge(name, help);
-        Labels root = MeasuredGroup.Owner.nobody("/").labels();
+    private static void disks(
+            PrometheusText text, List<Disk> disks, String name, String help, ToLongFunction<Disk> value) {
+        PrometheusText.Family family = text.gauge(name, help);
+        MetricLabels root = CgroupSample.Owner.nobody("/").labels();
         for (Disk disk : disks) {
             family.sample(root.with("device", disk.device()), value.applyAsLong(disk));
         }

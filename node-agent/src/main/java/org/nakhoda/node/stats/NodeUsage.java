@@ -14,23 +14,18 @@ import org.nakhoda.node.runtime.RunningPod;
  * @param agent the agent's own; empty where that is the root group
  */
 record NodeUsage(
-        Instant time,
-        MeasuredGroup root,
-        List<MeasuredGroup> tiers,
-        Optional<MeasuredGroup> agent,
-        List<PodUsage> pods) {
+        Instant time, CgroupSample root, List<CgroupSample> tiers, Optional<CgroupSample> agent, List<PodUsage> pods) {
     /**
      * @param group of the pod as a whole; the sandbox and the containers are below it
      * @param sandbox empty where the runtime keeps sandboxes without a process
      */
-    record PodUsage(
-            RunningPod pod, MeasuredGroup group, Optional<MeasuredGroup> sandbox, List<MeasuredGroup> containers) {
-        Stream<MeasuredGroup> groups() {
+    record PodUsage(RunningPod pod, CgroupSample group, Optional<CgroupSample> sandbox, List<CgroupSample> containers) {
+        Stream<CgroupSample> groups() {
             return Stream.concat(Stream.concat(Stream.of(group), sandbox.stream()), containers.stream());
         }
     }
 
-    Stream<MeasuredGroup> groups() {
+    Stream<CgroupSample> groups() {
         return Stream.of(
                         Stream.of(root),
                         tiers.stream(),

@@ -11,24 +11,24 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.nakhoda.client.meta.Timestamps;
-import org.nakhoda.node.runtime.Round;
+import org.nakhoda.node.runtime.PodRestartRound;
 import org.nakhoda.node.runtime.RuntimeContainer;
 import org.nakhoda.node.spec.PodSpecs;
 
 /** The statuses of a pod's containers. */
 final class ContainerStatuses {
     private static final int UNKNOWN_EXIT_CODE = 137;
-    private static final Waiting NEXT_ROUND =
-            new Waiting("RestartingAllContainers", "all containers of the pod are restarted by a rule");
+    private static final WaitingReason NEXT_ROUND =
+            new WaitingReason("RestartingAllContainers", "all containers of the pod are restarted by a rule");
 
-    private final PodFacts facts;
-    private final Progress progress;
-    private final Round round;
+    private final PodStatusInputs facts;
+    private final InitializationProgress progress;
+    private final PodRestartRound round;
 
-    ContainerStatuses(PodFacts facts) {
+    ContainerStatuses(PodStatusInputs facts) {
         this.facts = facts;
-        this.round = new Round(facts.pod(), facts.runtime());
-        this.progress = new Progress(facts, name -> before(name).orElse(null));
+        this.round = new PodRestartRound(facts.pod(), facts.runtime());
+        this.progress = new InitializationProgress(facts, name -> before(name).orElse(null));
     }
 
     List<ContainerStatus> main() {
@@ -72,7 +72,8 @@ final class ContainerStatuses {
         boolean ready = init && !sidecar
                 ? current.succeeded()
                 : running && facts.probes().ready(current.id());
-        Waiting waiting = facts.terminal() ? null : facts.waiting().getOrDefault(name, former ? NEXT_ROUND : null);
+        WaitingReason waiting =
+                facts.terminal() ? null : facts.waiting().getOrDefault(name, former ? NEXT_ROUND : null);
         boolean held = current.exited() && waiting != null && !waiting.reason().isEmpty();
         status.withContainerID(facts.runtimeName() + "://" + current.id())
                 .withImageID(current.imageRef())
@@ -114,13 +115,13 @@ final class ContainerStatuses {
                     .endTerminated()
                     .build());
         }
-        Waiting waiting = facts.waiting().get(container.getName());
+        WaitingReason waiting = facts.waiting().get(container.getName());
         boolean hasInit = !facts.pod().getSpec().getInitContainers().isEmpty();
-        Waiting usual = new Waiting(hasInit ? "PodInitializing" : "ContainerCreating", null);
+        WaitingReason usual = new WaitingReason(hasInit ? "PodInitializing" : "ContainerCreating", null);
         return status.withState(waiting(waiting == null || waiting.reason().isEmpty() ? usual : waiting));
     }
 
-    private static ContainerState waiting(Waiting waiting) {
+    private static ContainerState waiting(WaitingReason waiting) {
         return new ContainerStateBuilder()
                 .withNewWaiting()
                 .withReason(waiting.reason())
@@ -138,8 +139,8 @@ final class ContainerStatuses {
                         .endRunning()
                         .build();
             case EXITED -> terminated(container);
-            case CREATED -> waiting(new Waiting("ContainerCreating", null));
-            case UNKNOWN -> waiting(new Waiting("ContainerStatusUnknown", "the runtime does not know its state"));
+            case CREATED -> waiting(new WaitingReason("ContainerCreating", null));
+            case UNKNOWN -> waiting(new WaitingReason("ContainerStatusUnknown", "the runtime does not know its state"));
         };
     }
 

@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Optional;
 import org.nakhoda.client.meta.ConditionAccessor;
 import org.nakhoda.client.meta.Timestamps;
-import org.nakhoda.node.runtime.Round;
+import org.nakhoda.node.runtime.PodRestartRound;
 import org.nakhoda.node.spec.PodSpecs;
 import org.nakhoda.node.spec.RestartRules;
 
@@ -25,12 +25,12 @@ final class PodConditions {
                     .build());
     private static final String COMPLETED = "PodCompleted";
 
-    private final PodFacts facts;
+    private final PodStatusInputs facts;
     private final String phase;
     private final List<ContainerStatus> init;
     private final List<ContainerStatus> main;
 
-    PodConditions(PodFacts facts, String phase, List<ContainerStatus> init, List<ContainerStatus> main) {
+    PodConditions(PodStatusInputs facts, String phase, List<ContainerStatus> init, List<ContainerStatus> main) {
         this.facts = facts;
         this.phase = phase;
         this.init = init;
@@ -46,17 +46,17 @@ final class PodConditions {
         List<PodCondition> result = present;
         boolean sandbox =
                 facts.runtime().readySandbox().isPresent() && !facts.addresses().isEmpty();
-        result = KIND.with(result, condition(OwnConditions.SANDBOX_READY, sandbox, null, null));
+        result = KIND.with(result, condition(NodeOwnedConditions.SANDBOX_READY, sandbox, null, null));
         result = KIND.with(result, initialized(present));
         result = KIND.with(result, ready(containersReady, present));
         result = KIND.with(result, containersReady);
-        if (KIND.find(result, OwnConditions.SCHEDULED).isEmpty()) {
-            result = KIND.with(result, condition(OwnConditions.SCHEDULED, true, null, null));
+        if (KIND.find(result, NodeOwnedConditions.SCHEDULED).isEmpty()) {
+            result = KIND.with(result, condition(NodeOwnedConditions.SCHEDULED, true, null, null));
         }
         if (RestartRules.mayRestartAll(pod)) {
             result = KIND.with(result, restarting());
         }
-        Optional<PodFacts.Failure> eviction = facts.ended().filter(PodFacts.Failure::isDisruption);
+        Optional<PodStatusInputs.Failure> eviction = facts.ended().filter(PodStatusInputs.Failure::isDisruption);
         return eviction.isEmpty()
                 ? result
                 : KIND.with(
@@ -71,17 +71,20 @@ final class PodConditions {
     private PodCondition restarting() {
         if (phase.equals(PodPhase.SUCCEEDED) || phase.equals(PodPhase.FAILED)) {
             return condition(
-                    OwnConditions.RESTARTING, false, phase.equals(PodPhase.FAILED) ? "PodFailed" : COMPLETED, null);
+                    NodeOwnedConditions.RESTARTING,
+                    false,
+                    phase.equals(PodPhase.FAILED) ? "PodFailed" : COMPLETED,
+                    null);
         }
-        return new Round(facts.pod(), facts.runtime())
+        return new PodRestartRound(facts.pod(), facts.runtime())
                 .cause()
                 .filter(cause -> !facts.isEnding())
                 .map(cause -> condition(
-                        OwnConditions.RESTARTING,
+                        NodeOwnedConditions.RESTARTING,
                         true,
                         "RestartAllContainersStarted",
                         "container " + cause.name() + " has exited with " + cause.exitCode()))
-                .orElseGet(() -> condition(OwnConditions.RESTARTING, false, null, null));
+                .orElseGet(() -> condition(NodeOwnedConditions.RESTARTING, false, null, null));
     }
 
     private PodCondition initialized(List<PodCondition> present) {
@@ -98,17 +101,17 @@ final class PodConditions {
             }
         }
         if (phase.equals(PodPhase.SUCCEEDED)) {
-            return condition(OwnConditions.INITIALIZED, true, COMPLETED, null);
+            return condition(NodeOwnedConditions.INITIALIZED, true, COMPLETED, null);
         }
         boolean mainHasRun = main.stream()
                 .anyMatch(s -> s.getState().getRunning() != null || s.getState().getTerminated() != null);
         boolean inAFormerRound = RestartRules.mayRestartAll(facts.pod())
-                && KIND.is(present, OwnConditions.INITIALIZED, ConditionAccessor.TRUE);
+                && KIND.is(present, NodeOwnedConditions.INITIALIZED, ConditionAccessor.TRUE);
         if (incomplete.isEmpty() || inAFormerRound || (mainHasRun && !facts.terminal())) {
-            return condition(OwnConditions.INITIALIZED, true, null, null);
+            return condition(NodeOwnedConditions.INITIALIZED, true, null, null);
         }
         return condition(
-                OwnConditions.INITIALIZED,
+                NodeOwnedConditions.INITIALIZED,
                 false,
                 "ContainersNotInitialized",
                 "containers with incomplete status: [" + String.join(" ", incomplete) + "]");
@@ -116,10 +119,10 @@ final class PodConditions {
 
     private PodCondition containersReady() {
         if (phase.equals(PodPhase.SUCCEEDED)) {
-            return condition(OwnConditions.CONTAINERS_READY, false, COMPLETED, null);
+            return condition(NodeOwnedConditions.CONTAINERS_READY, false, COMPLETED, null);
         }
         if (phase.equals(PodPhase.FAILED)) {
-            return condition(OwnConditions.CONTAINERS_READY, false, "PodFailed", null);
+            return condition(NodeOwnedConditions.CONTAINERS_READY, false, "PodFailed", null);
         }
         List<String> unready = new ArrayList<>();
         for (Container container : PodSpecs.sidecars(facts.pod())) {
@@ -129,9 +132,9 @@ final class PodConditions {
         }
         main.stream().filter(s -> !Boolean.TRUE.equals(s.getReady())).forEach(s -> unready.add(s.getName()));
         return unready.isEmpty()
-                ? condition(OwnConditions.CONTAINERS_READY, true, null, null)
+                ? condition(NodeOwnedConditions.CONTAINERS_READY, true, null, null)
                 : condition(
-                        OwnConditions.CONTAINERS_READY,
+                        NodeOwnedConditions.CONTAINERS_READY,
                         false,
                         "ContainersNotReady",
                         "containers with unready status: [" + String.join(" ", unready) + "]");
@@ -140,7 +143,7 @@ final class PodConditions {
     private PodCondition ready(PodCondition containersReady, List<PodCondition> present) {
         if (!"True".equals(containersReady.getStatus())) {
             return new PodConditionBuilder(containersReady)
-                    .withType(OwnConditions.READY)
+                    .withType(NodeOwnedConditions.READY)
                     .build();
         }
         List<String> missing = new ArrayList<>();
@@ -152,9 +155,9 @@ final class PodConditions {
             });
         }
         return missing.isEmpty()
-                ? condition(OwnConditions.READY, true, null, null)
+                ? condition(NodeOwnedConditions.READY, true, null, null)
                 : condition(
-                        OwnConditions.READY,
+                        NodeOwnedConditions.READY,
                         false,
                         "ReadinessGatesNotReady",
                         "the status of pod readiness gates is not \"True\", but: " + String.join(", ", missing));

@@ -14,7 +14,7 @@ import org.nakhoda.client.pod.PodResourceRequirements;
 public final class PodStatuses {
     private PodStatuses() {}
 
-    public static PodStatus of(PodFacts facts) {
+    public static PodStatus of(PodStatusInputs facts) {
         PodStatus before =
                 facts.pod().getStatus() == null ? new PodStatus() : facts.pod().getStatus();
         ContainerStatuses containers = new ContainerStatuses(facts);
@@ -46,8 +46,8 @@ public final class PodStatuses {
     }
 
     /** The status of a pod that this node refuses to run. */
-    public static PodStatus refused(PodFacts facts) {
-        PodFacts.Failure failure = facts.ended().orElseThrow();
+    public static PodStatus refused(PodStatusInputs facts) {
+        PodStatusInputs.Failure failure = facts.ended().orElseThrow();
         PodStatus before =
                 facts.pod().getStatus() == null ? new PodStatus() : facts.pod().getStatus();
         return new PodStatusBuilder()

@@ -41,9 +41,9 @@ final class AtomicWriter {
     }
 
     /** @return whether anything changed */
-    boolean write(Payload payload) throws IOException {
+    boolean write(VolumePayload payload) throws IOException {
         Files.createDirectories(volume);
-        Map<String, Payload.Content> wanted = withGroup(payload.files());
+        Map<String, VolumePayload.Content> wanted = withGroup(payload.files());
         Path data = volume.resolve(DATA);
         Path current = Files.isSymbolicLink(data) ? volume.resolve(Files.readSymbolicLink(data)) : null;
         if (current != null && holds(current, wanted)) {
@@ -52,14 +52,14 @@ final class AtomicWriter {
         }
         Path next = Files.createTempDirectory(volume, "..");
         try {
-            Modes.set(next, 0755);
+            FileModes.set(next, 0755);
             own(next, null);
-            for (Map.Entry<String, Payload.Content> file : wanted.entrySet()) {
+            for (Map.Entry<String, VolumePayload.Content> file : wanted.entrySet()) {
                 write(next, file.getKey(), file.getValue());
             }
         } catch (IOException e) {
             // A pod whose paths conflict is retried forever, and each attempt would leave a copy in the node's memory.
-            Trees.delete(next);
+            DirectoryTrees.delete(next);
             throw e;
         }
         Path link = volume.resolve(NEXT);
@@ -68,22 +68,22 @@ final class AtomicWriter {
         Files.move(link, data, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
         link(wanted.keySet());
         if (current != null) {
-            Trees.delete(current);
+            DirectoryTrees.delete(current);
         }
         return true;
     }
 
-    private Map<String, Payload.Content> withGroup(Map<String, Payload.Content> files) {
+    private Map<String, VolumePayload.Content> withGroup(Map<String, VolumePayload.Content> files) {
         if (group == null) {
             return files;
         }
-        Map<String, Payload.Content> result = new TreeMap<>();
-        files.forEach((path, file) ->
-                result.put(path, new Payload.Content(file.bytes(), file.mode() | READABLE_BY_GROUP, file.owner())));
+        Map<String, VolumePayload.Content> result = new TreeMap<>();
+        files.forEach((path, file) -> result.put(
+                path, new VolumePayload.Content(file.bytes(), file.mode() | READABLE_BY_GROUP, file.owner())));
         return result;
     }
 
-    private void write(Path folder, String path, Payload.Content content) throws IOException {
+    private void write(Path folder, String path, VolumePayload.Content content) throws IOException {
         Path file = folder.resolve(path);
         Deque<Path> missing = new ArrayDeque<>();
         for (Path parent = file.getParent(); !Files.exists(parent); parent = parent.getParent()) {
@@ -91,11 +91,11 @@ final class AtomicWriter {
         }
         for (Path directory : missing) {
             Files.createDirectory(directory);
-            Modes.set(directory, 0755);
+            FileModes.set(directory, 0755);
             own(directory, null);
         }
         Files.write(file, content.bytes());
-        Modes.set(file, content.mode());
+        FileModes.set(file, content.mode());
         own(file, content.owner());
     }
 
@@ -108,7 +108,7 @@ final class AtomicWriter {
         }
     }
 
-    private static boolean holds(Path folder, Map<String, Payload.Content> wanted) throws IOException {
+    private static boolean holds(Path folder, Map<String, VolumePayload.Content> wanted) throws IOException {
         Set<String> present = new HashSet<>();
         try (Stream<Path> tree = Files.walk(folder)) {
             for (Path file : (Iterable<Path>) tree::iterator) {
@@ -122,9 +122,9 @@ final class AtomicWriter {
         if (!present.equals(wanted.keySet())) {
             return false;
         }
-        for (Map.Entry<String, Payload.Content> file : wanted.entrySet()) {
+        for (Map.Entry<String, VolumePayload.Content> file : wanted.entrySet()) {
             Path path = folder.resolve(file.getKey());
-            if (Modes.get(path) != file.getValue().mode()
+            if (FileModes.get(path) != file.getValue().mode()
                     || Files.size(path) != file.getValue().bytes().length
                     || !Arrays.equals(Files.readAllBytes(path), file.getValue().bytes())) {
                 return false;

@@ -11,7 +11,7 @@ import java.util.function.Supplier;
 import org.nakhoda.client.meta.OwnerReferences;
 import org.nakhoda.client.volume.PodVolumeClaims;
 import org.nakhoda.client.volume.VolumeMatcher;
-import org.nakhoda.node.objects.ClusterObjects;
+import org.nakhoda.node.objects.ReferencedObjects;
 
 /** The claim that a pod's volume names, with the PersistentVolume behind it. */
 public record BoundClaim(PersistentVolumeClaim claim, PersistentVolume volume) {
@@ -26,7 +26,7 @@ public record BoundClaim(PersistentVolumeClaim claim, PersistentVolume volume) {
      * @param node this one; empty while it is not known
      * @throws VolumeException unless the pod may use it on this node
      */
-    public static BoundClaim of(Pod pod, Volume volume, ClusterObjects objects, Supplier<Optional<Node>> node)
+    public static BoundClaim of(Pod pod, Volume volume, ReferencedObjects objects, Supplier<Optional<Node>> node)
             throws VolumeException {
         String name = nameIn(pod, volume).orElseThrow();
         PersistentVolumeClaim claim = objects.claim(pod.getMetadata().getNamespace(), name)

@@ -13,7 +13,7 @@ import java.util.function.Supplier;
 import org.nakhoda.client.volume.DirectoryVolume;
 import org.nakhoda.client.volume.VolumeAnnotations;
 import org.nakhoda.node.event.PodEvents;
-import org.nakhoda.node.objects.ClusterObjects;
+import org.nakhoda.node.objects.ReferencedObjects;
 
 /**
  * Volumes that a pod has by a claim: directories of this agent, and paths of the node that an administrator chose. Where each one is
@@ -21,12 +21,12 @@ import org.nakhoda.node.objects.ClusterObjects;
  */
 final class ClaimedVolumes {
     private final PodFiles files;
-    private final ClusterObjects objects;
+    private final ReferencedObjects objects;
     private final Supplier<Optional<Node>> node;
     private final PodEvents events;
 
     /** @param node this one; empty while it is not known */
-    ClaimedVolumes(PodFiles files, ClusterObjects objects, Supplier<Optional<Node>> node, PodEvents events) {
+    ClaimedVolumes(PodFiles files, ReferencedObjects objects, Supplier<Optional<Node>> node, PodEvents events) {
         this.events = events;
         this.files = files;
         this.objects = objects;
@@ -36,7 +36,7 @@ final class ClaimedVolumes {
     Path prepare(Pod pod, Volume volume, Optional<Long> group) throws IOException, VolumeException {
         // Once for each pod, as in Kubernetes. Otherwise a pod could have its volume walked at every sync by changing
         // the root's group.
-        boolean setsGroup = !Volumes.isReadOnly(pod, volume.getName())
+        boolean setsGroup = !VolumeManager.isReadOnly(pod, volume.getName())
                 && remembered(pod, volume.getName()).isEmpty();
         PersistentVolume persistent = BoundClaim.of(pod, volume, objects, node).volume();
         Path path = path(persistent);
@@ -57,11 +57,11 @@ final class ClaimedVolumes {
     }
 
     private void applyGroup(Pod pod, Path path, long group) throws IOException {
-        boolean skipped = GroupOwnership.isSkippedByPolicy(pod, path, group)
-                || (GroupOwnership.isGiven(path, group) && files.isClaimedByAPod(path));
+        boolean skipped = FsGroupOwnership.isSkippedByPolicy(pod, path, group)
+                || (FsGroupOwnership.isGiven(path, group) && files.isClaimedByAPod(path));
         if (!skipped) {
-            GroupOwnership.give(path, group)
-                    .ifPresent(warning -> events.warning(pod, "", GroupOwnership.EVENT_REASON, warning));
+            FsGroupOwnership.give(path, group)
+                    .ifPresent(warning -> events.warning(pod, "", FsGroupOwnership.EVENT_REASON, warning));
         }
     }
 
@@ -102,7 +102,7 @@ final class ClaimedVolumes {
                         + " files. To start again with an empty volume, run on the node: mkdir -p -m 777 " + directory);
             }
             Files.createDirectories(directory);
-            Modes.set(directory, 0777);
+            FileModes.set(directory, 0777);
         }
         if (!Files.exists(marker)) {
             Files.createDirectories(marker.getParent());

@@ -9,8 +9,8 @@ import java.util.List;
 import java.util.Optional;
 import org.nakhoda.client.host.Mount;
 import org.nakhoda.client.pod.ResourceQuantities;
-import org.nakhoda.node.cgroup.PodLimits;
-import org.nakhoda.node.machine.Machine;
+import org.nakhoda.node.cgroup.PodCgroupLimits;
+import org.nakhoda.node.machine.MachineInfo;
 import org.nakhoda.node.spec.HugePages;
 
 /** A pod's scratch space: on the node's disk, in memory, or in huge pages. */
@@ -40,14 +40,14 @@ public final class EmptyDirs {
                         folder,
                         size(
                                 medium(source),
-                                HugePages.of(pod, Machine.hugePages().keySet())));
+                                HugePages.of(pod, MachineInfo.hugePages().keySet())));
             }
             made = true;
         }
         if (made) {
-            Modes.set(folder, 0777);
+            FileModes.set(folder, 0777);
             if (group.isPresent()) {
-                GroupOwnership.giveDirectory(folder, group.get());
+                FsGroupOwnership.giveDirectory(folder, group.get());
             }
         }
         return folder;
@@ -74,7 +74,7 @@ public final class EmptyDirs {
         long own = source.getSizeLimit() == null
                 ? 0
                 : ResourceQuantities.of(source.getSizeLimit()).value();
-        long ofPod = PodLimits.of(pod).memoryBytes();
+        long ofPod = PodCgroupLimits.of(pod).memoryBytes();
         return own == 0 || ofPod == 0 ? Math.max(own, ofPod) : Math.min(own, ofPod);
     }
 }

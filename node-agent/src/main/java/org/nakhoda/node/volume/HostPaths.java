@@ -27,7 +27,7 @@ final class HostPaths {
                 case "DirectoryOrCreate" -> {
                     if (!Files.exists(target)) {
                         Files.createDirectories(target);
-                        Modes.set(target, 0755);
+                        FileModes.set(target, 0755);
                     }
                     require(Files.isDirectory(target), path, "a directory");
                 }
@@ -35,7 +35,7 @@ final class HostPaths {
                 case "FileOrCreate" -> {
                     if (!Files.exists(target)) {
                         Files.createFile(target);
-                        Modes.set(target, 0644);
+                        FileModes.set(target, 0644);
                     }
                     require(Files.isRegularFile(target), path, "a file");
                 }

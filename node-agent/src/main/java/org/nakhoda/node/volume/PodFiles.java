@@ -80,7 +80,7 @@ public record PodFiles(Path node, Path memory, Path logs, Path persistent, Path 
         return node.resolve("created-volumes").resolve(segment(claimUid));
     }
 
-    /** See {@link VolumeGroups}. */
+    /** See {@link VolumeSupplementalGroups}. */
     Path volumeGroups(String uid) {
         return pod(uid).resolve("volume-groups");
     }

@@ -36,7 +36,7 @@ public final class SubPaths {
                 Path next = existing.resolve(part);
                 if (!Files.exists(next)) {
                     // each step is checked before the next is made inside it
-                    try (HeldFolder held = HeldFolder.of(root)) {
+                    try (OpenDirectory held = OpenDirectory.of(root)) {
                         make(held, root.relativize(next));
                     }
                 }
@@ -73,7 +73,7 @@ public final class SubPaths {
             HostCommand.run("mount", "--rbind", "--make-rslave", part.toString(), pin.toString());
             Object mounted =
                     Files.readAttributes(pin, BasicFileAttributes.class).fileKey();
-            try (HeldFolder held = HeldFolder.of(root)) {
+            try (OpenDirectory held = OpenDirectory.of(root)) {
                 if (!mounted.equals(identity(held, root.relativize(part)))) {
                     throw new IOException("it has been exchanged");
                 }
@@ -85,11 +85,11 @@ public final class SubPaths {
     }
 
     /** Of the entry itself, reached without following a link. */
-    private static Object identity(HeldFolder folder, Path below) throws IOException {
+    private static Object identity(OpenDirectory folder, Path below) throws IOException {
         if (below.getNameCount() == 1) {
             return folder.attributes(below).fileKey();
         }
-        try (HeldFolder inner = folder.folder(below.getName(0))) {
+        try (OpenDirectory inner = folder.folder(below.getName(0))) {
             return identity(inner, below.subpath(1, below.getNameCount()));
         }
     }
@@ -98,19 +98,19 @@ public final class SubPaths {
     public static void release(Path pins) throws IOException {
         if (Files.exists(pins)) {
             Mounts.removeAll(pins);
-            Trees.delete(pins);
+            DirectoryTrees.delete(pins);
         }
     }
 
     /** @param below a path without links, of which only the last part is missing */
-    private static void make(HeldFolder folder, Path below) throws IOException {
+    private static void make(OpenDirectory folder, Path below) throws IOException {
         boolean last = below.getNameCount() == 1;
         if (last) {
             Files.createDirectory(folder.path().resolve(below));
         }
-        try (HeldFolder inner = folder.folder(below.getName(0))) {
+        try (OpenDirectory inner = folder.folder(below.getName(0))) {
             if (last) {
-                Modes.set(inner.path(), 0750 | Modes.get(folder.path()));
+                FileModes.set(inner.path(), 0750 | FileModes.get(folder.path()));
             } else {
                 make(inner, below.subpath(1, below.getNameCount()));
             }

@@ -26,13 +26,13 @@ public final class VolumeFile {
      * @throws VolumeException whose message continues a sentence about the file
      */
     public static Optional<byte[]> read(Path volume, String path, int mostBytes) throws VolumeException {
-        Deque<HeldFolder> entered = new ArrayDeque<>();
+        Deque<OpenDirectory> entered = new ArrayDeque<>();
         try {
             try {
-                entered.push(HeldFolder.withoutDevices(volume));
+                entered.push(OpenDirectory.withoutDevices(volume));
                 return Optional.of(content(find(entered, Path.of(path)), mostBytes));
             } finally {
-                for (HeldFolder folder : entered) {
+                for (OpenDirectory folder : entered) {
                     folder.close();
                 }
             }
@@ -44,14 +44,14 @@ public final class VolumeFile {
     }
 
     /** @return an entry of the folder that was entered last */
-    private static Path find(Deque<HeldFolder> entered, Path path) throws IOException, VolumeException {
+    private static Path find(Deque<OpenDirectory> entered, Path path) throws IOException, VolumeException {
         Deque<Path> ahead = new ArrayDeque<>();
         path.forEach(ahead::add);
         for (int steps = 0; !ahead.isEmpty(); steps++) {
             if (steps == MOST_STEPS) {
                 throw new VolumeException("lies behind too many links or folders");
             }
-            HeldFolder folder = entered.element();
+            OpenDirectory folder = entered.element();
             Path name = ahead.pop();
             if (name.toString().equals("..")) {
                 if (entered.size() == 1) {

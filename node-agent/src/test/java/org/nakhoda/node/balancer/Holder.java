@@ -10,7 +10,7 @@ final class Holder {
 
     /** @param arguments the node's own address and the one to hold */
     public static void main(String[] arguments) throws IOException, InterruptedException {
-        LinkAddresses link = new LinkAddresses(IpAddress.parse(arguments[0]));
+        AnnouncedAddresses link = new AnnouncedAddresses(IpAddress.parse(arguments[0]));
         while (link.hold(Set.of(IpAddress.parse(arguments[1])))) {
             Thread.sleep(1100);
         }

@@ -39,12 +39,12 @@ class EnvFileTest {
         Files.writeString(folder.resolve("env"), "A='of the machine'");
     }
 
-    private Optional<String> from(String path, boolean optional) throws StartException {
-        return Environment.fileValue(POD, Map.of("v", volume), new FileKeySelector("A", optional, path, "v"))
+    private Optional<String> from(String path, boolean optional) throws ContainerStartException {
+        return ContainerEnvironment.fileValue(POD, Map.of("v", volume), new FileKeySelector("A", optional, path, "v"))
                 .map(ByteString::toStringUtf8);
     }
 
-    private Optional<String> in(String content) throws IOException, StartException {
+    private Optional<String> in(String content) throws IOException, ContainerStartException {
         Files.writeString(volume.resolve("env"), content.replace("~", "\n"));
         return from("env", true).map(value -> value.replace("\n", "~"));
     }

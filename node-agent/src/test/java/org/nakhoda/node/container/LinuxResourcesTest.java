@@ -18,7 +18,7 @@ import org.nakhoda.node.cri.v1.LinuxContainerResources;
 class LinuxResourcesTest {
     private static final long MEMORY = 1000L << 20;
 
-    private final LinuxResources resources = new LinuxResources(MEMORY, true, new Swap(true, false, () -> MEMORY));
+    private final LinuxResources resources = new LinuxResources(MEMORY, true, new SwapLimit(true, false, () -> MEMORY));
 
     private static int score(Pod pod, Container container) {
         return OomScore.of(pod, container, MEMORY);
@@ -34,7 +34,7 @@ class LinuxResourcesTest {
 
     @Test
     void limitedSwapIsTheShareOfTheMemoryForThoseThatCanBurst() {
-        Swap swap = new Swap(true, true, () -> 2 * MEMORY);
+        SwapLimit swap = new SwapLimit(true, true, () -> 2 * MEMORY);
         LinuxResources limited = new LinuxResources(MEMORY, true, swap);
         Container burstable = using("a", "memory=250Mi", "memory=400Mi");
         Container fixed = using("b", "memory=100Mi", "memory=100Mi");

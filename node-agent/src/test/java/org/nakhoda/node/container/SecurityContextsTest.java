@@ -35,8 +35,8 @@ class SecurityContextsTest {
     void the_nodes_default_of_seccomp_is_for_those_that_name_no_profile(
             boolean byDefault, String named, boolean privileged, String given, @TempDir Path folder)
             throws IOException {
-        SecurityContexts contexts =
-                new SecurityContexts(List.of(folder), byDefault, new UserRanges(folder.resolve("users"), folder));
+        SecurityContexts contexts = new SecurityContexts(
+                List.of(folder), byDefault, new UserNamespaceAllocator(folder.resolve("users"), folder));
 
         assertThat(contexts.seccomp(named == null ? null : new SeccompProfile("own.json", named), privileged)
                         .getProfileType())
@@ -45,8 +45,8 @@ class SecurityContextsTest {
 
     @Test
     void a_local_seccomp_profile_is_a_file_below_the_nodes_directory(@TempDir Path folder) throws Exception {
-        SecurityContexts contexts =
-                new SecurityContexts(List.of(folder), false, new UserRanges(folder.resolve("users"), folder));
+        SecurityContexts contexts = new SecurityContexts(
+                List.of(folder), false, new UserNamespaceAllocator(folder.resolve("users"), folder));
 
         RandomText.forAll(IllegalArgumentException.class, text -> {
             SecurityProfile profile = contexts.seccomp(new SeccompProfile(text.next(), "Localhost"), false);
@@ -64,7 +64,9 @@ class SecurityContextsTest {
         Path second = Files.createDirectory(folder.resolve("second"));
         Path profile = Files.createFile(second.resolve("audit.json"));
         SecurityContexts contexts = new SecurityContexts(
-                List.of(folder.resolve("first"), second), false, new UserRanges(folder.resolve("users"), folder));
+                List.of(folder.resolve("first"), second),
+                false,
+                new UserNamespaceAllocator(folder.resolve("users"), folder));
 
         assertThat(contexts.seccomp(new SeccompProfile("audit.json", "Localhost"), false)
                         .getLocalhostRef())
@@ -73,8 +75,8 @@ class SecurityContextsTest {
 
     @Test
     void a_container_runs_as_its_images_user_and_never_as_root_by_default(@TempDir Path folder) throws Exception {
-        SecurityContexts contexts =
-                new SecurityContexts(List.of(folder), false, new UserRanges(folder.resolve("users"), folder));
+        SecurityContexts contexts = new SecurityContexts(
+                List.of(folder), false, new UserNamespaceAllocator(folder.resolve("users"), folder));
         Container container = PodFixtures.container("a");
         Image image = Image.newBuilder()
                 .setUid(Int64Value.newBuilder().setValue(1000))
@@ -109,8 +111,8 @@ class SecurityContextsTest {
     @CsvSource({"0", "-1", "2147483648", "4294967296"})
     void run_as_non_root_rejects_an_image_whose_user_may_become_root(long uid, @TempDir Path folder)
             throws IOException {
-        SecurityContexts contexts =
-                new SecurityContexts(List.of(folder), false, new UserRanges(folder.resolve("users"), folder));
+        SecurityContexts contexts = new SecurityContexts(
+                List.of(folder), false, new UserNamespaceAllocator(folder.resolve("users"), folder));
         Container container = PodFixtures.container("a");
         Pod pod = PodFixtures.pod(container);
         pod.getSpec()

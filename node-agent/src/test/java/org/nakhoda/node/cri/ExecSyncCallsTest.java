@@ -51,7 +51,7 @@ class ExecSyncCallsTest {
         Path socket = directory.resolve("cri.sock");
         UnixServer server = new UnixServer(socket, executor, new Runtime());
         try (server;
-                Cri cri = new Cri(socket, executor)) {
+                CriClient cri = new CriClient(socket, executor)) {
             for (long i = hanging.getCount(); i > 0; i--) {
                 var unused = executor.submit(() -> cri.execSync("hanging", List.of(), Duration.ZERO));
             }

@@ -34,15 +34,15 @@ class CsiCleanupTest {
 
     private PodFiles files;
     private Path kubelet;
-    private Publication publication;
+    private VolumePublication publication;
 
     @BeforeEach
     void aPublishedVolume() throws IOException {
         files = PodFiles.under(data);
         kubelet = data.resolve("kubelet");
-        Path target = Files.createDirectories(new KubeletFolder(kubelet, files.csi()).target("u", "pv", false));
-        publication = new Publications(files.csi())
-                .put(Publication.wanted(new Publication.Subject(
+        Path target = Files.createDirectories(new CsiMountPaths(kubelet, files.csi()).target("u", "pv", false));
+        publication = new VolumePublicationStore(files.csi())
+                .put(VolumePublication.wanted(new VolumePublication.Subject(
                                 "u", "v", new CsiVolumeId("d", "h"), "pv", false, false, target.toString()))
                         .begun("", data.resolve("csi.sock"))
                         .published(true));
@@ -83,7 +83,8 @@ class CsiCleanupTest {
         assertThat(Mount.isAt(mountPoint)).isFalse();
         assertThat(publication.usable()).isFalse();
         assertThat(file).hasContent("precious");
-        assertThat(new Publications(files.csi()).all()).containsExactly(publication.in(Publication.Phase.UNCERTAIN));
+        assertThat(new VolumePublicationStore(files.csi()).all())
+                .containsExactly(publication.in(VolumePublication.Phase.UNCERTAIN));
     }
 
     @Test

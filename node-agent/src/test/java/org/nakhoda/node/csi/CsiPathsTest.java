@@ -10,7 +10,7 @@ import org.nakhoda.client.volume.CsiVolumeId;
 import org.nakhoda.node.spec.RandomText;
 
 class CsiPathsTest {
-    private final KubeletFolder folder = new KubeletFolder(Path.of("/k"), Path.of("/s"));
+    private final CsiMountPaths folder = new CsiMountPaths(Path.of("/k"), Path.of("/s"));
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
@@ -45,12 +45,13 @@ class CsiPathsTest {
         Path directory = Path.of("/node/csi");
 
         RandomText.forAll(IllegalArgumentException.class, text -> assertThat(
-                        Publications.file(directory, subject(text, false)).getParent())
+                        VolumePublicationStore.file(directory, subject(text, false))
+                                .getParent())
                 .isEqualTo(directory));
     }
 
-    private static Publication.Subject subject(RandomText text, boolean block) {
-        return new Publication.Subject(
+    private static VolumePublication.Subject subject(RandomText text, boolean block) {
+        return new VolumePublication.Subject(
                 text.next(), text.next(), new CsiVolumeId(text.next(), text.next()), text.next(), block, false, "");
     }
 }

@@ -20,22 +20,22 @@ import org.nakhoda.api.settings.NodeSettings;
 import org.nakhoda.api.settings.NodeSettings.Signal;
 import org.nakhoda.api.settings.Settings;
 import org.nakhoda.client.connect.ClientSerialization;
-import org.nakhoda.node.registration.PressureKind;
+import org.nakhoda.node.registration.PressureCondition;
 import org.nakhoda.node.spec.PodFixtures;
-import org.nakhoda.node.stats.Level;
-import org.nakhoda.node.stats.PodUse;
+import org.nakhoda.node.stats.PodUsage;
+import org.nakhoda.node.stats.ResourceAvailability;
 
 class EvictionTest {
     private static final long MIB = 1 << 20;
-    private static final Shortage MEMORY = new Shortage(Signal.MEMORY, 100 * MIB, 90 * MIB, false);
+    private static final ThresholdBreach MEMORY = new ThresholdBreach(Signal.MEMORY, 100 * MIB, 90 * MIB, false);
 
     private Instant now = Instant.EPOCH;
 
     @TempDir
     Path folder;
 
-    private Pressure pressure(NodeSettings settings) {
-        return new Pressure(folder.resolve("pressure.json"), settings, () -> now);
+    private NodePressureConditions pressure(NodeSettings settings) {
+        return new NodePressureConditions(folder.resolve("pressure.json"), settings, () -> now);
     }
 
     private static Pod pod(String name, String resources, String more) {
@@ -44,15 +44,15 @@ class EvictionTest {
         return ClientSerialization.lean().unmarshal(Yaml.parse(yaml).toString(), Pod.class);
     }
 
-    private static PodUse using(long mebibytes, String name, String request, int priority) {
+    private static PodUsage using(long mebibytes, String name, String request, int priority) {
         Pod pod = pod(name, "requests: {memory: " + request + "}", "priority: " + priority);
-        return new PodUse(
-                pod, mebibytes * MIB, Map.of("c", mebibytes * MIB), Map.of(), Map.of(), 0, 0, PodUse.Layers.NONE, 0);
+        return new PodUsage(
+                pod, mebibytes * MIB, Map.of("c", mebibytes * MIB), Map.of(), Map.of(), 0, 0, PodUsage.Layers.NONE, 0);
     }
 
     @Test
     void those_above_their_request_go_first_by_priority_and_excess_and_critical_ones_never() {
-        List<PodUse> left = new ArrayList<>(List.of(
+        List<PodUsage> left = new ArrayList<>(List.of(
                 using(9000, "critical", "0", 2_000_000_000),
                 using(900, "modest", "1Gi", -5),
                 using(5000, "important", "1Gi", 10),
@@ -60,7 +60,9 @@ class EvictionTest {
                 using(300, "greedy", "100Mi", 0)));
         List<String> order = new ArrayList<>();
 
-        for (Optional<PodUse> next = MEMORY.victim(left, false); next.isPresent(); next = MEMORY.victim(left, false)) {
+        for (Optional<PodUsage> next = MEMORY.victim(left, false);
+                next.isPresent();
+                next = MEMORY.victim(left, false)) {
             order.add(next.get().pod().getMetadata().getName());
             left.remove(next.get());
         }
@@ -78,16 +80,16 @@ class EvictionTest {
     @Test
     void by_default_memory_comes_before_a_disk_that_is_fuller_than_85_percent_and_processes_are_not_looked_at() {
         NodeSettings defaults = PodFixtures.DEFAULTS;
-        Map<Signal, Level> levels = Map.of(
-                Signal.PROCESSES, new Level(0, 1000),
-                Signal.IMAGE_BYTES, new Level(149, 1000),
-                Signal.NODE_BYTES, new Level(100, 1000),
-                Signal.MEMORY, new Level(99 * MIB, 1000 * MIB));
+        Map<Signal, ResourceAvailability> levels = Map.of(
+                Signal.PROCESSES, new ResourceAvailability(0, 1000),
+                Signal.IMAGE_BYTES, new ResourceAvailability(149, 1000),
+                Signal.NODE_BYTES, new ResourceAvailability(100, 1000),
+                Signal.MEMORY, new ResourceAvailability(99 * MIB, 1000 * MIB));
 
-        assertThat(new Shortages(defaults).among(levels, now).all())
+        assertThat(new EvictionThresholds(defaults).among(levels, now).all())
                 .containsExactly(
-                        new Shortage(Signal.MEMORY, 100 * MIB, 99 * MIB, false),
-                        new Shortage(Signal.IMAGE_BYTES, 150, 149, false));
+                        new ThresholdBreach(Signal.MEMORY, 100 * MIB, 99 * MIB, false),
+                        new ThresholdBreach(Signal.IMAGE_BYTES, 150, 149, false));
     }
 
     @ParameterizedTest
@@ -101,7 +103,7 @@ class EvictionTest {
         Pod pod = pod("p", "limits: {ephemeral-storage: 20Mi}", """
                 volumes: [{name: v, emptyDir: {sizeLimit: 10Mi}}],
                 initContainers: [{name: side, restartPolicy: Always, resources: {limits: {ephemeral-storage: 30Mi}}}]""");
-        PodUse use = new PodUse(
+        PodUsage use = new PodUsage(
                 pod,
                 0,
                 Map.of(),
@@ -109,30 +111,32 @@ class EvictionTest {
                 Map.of("v", volume * MIB),
                 0,
                 0,
-                PodUse.Layers.NONE,
+                PodUsage.Layers.NONE,
                 0);
 
-        assertThat(DiskLimits.breach(use).map(found -> found.message().strip())).isEqualTo(Optional.ofNullable(breach));
+        assertThat(EphemeralStorageLimits.breach(use)
+                        .map(found -> found.message().strip()))
+                .isEqualTo(Optional.ofNullable(breach));
     }
 
     @Test
     void pressure_keeps_new_pods_away_for_five_minutes_and_that_of_memory_only_those_without_requests() {
-        Pressure pressure = pressure(PodFixtures.DEFAULTS);
+        NodePressureConditions pressure = pressure(PodFixtures.DEFAULTS);
         Pod careless = pod("careless", "", "");
         Pod careful = pod("careful", "requests: {cpu: 1}", "");
 
-        pressure.seen(PressureKind.MEMORY);
+        pressure.seen(PressureCondition.MEMORY);
         assertThat(pressure.refusal(careless)).contains("The node had condition: [MemoryPressure]. ");
         assertThat(pressure.refusal(careful)).isEmpty();
         assertThat(pressure.refusal(pod("tolerant", "", "tolerations: [{operator: Exists}]")))
                 .isEmpty();
 
         now = now.plusSeconds(299);
-        pressure.seen(PressureKind.DISK);
+        pressure.seen(PressureCondition.DISK);
         assertThat(pressure.refusal(careful)).contains("The node had condition: [DiskPressure MemoryPressure]. ");
 
         now = now.plusSeconds(2);
-        assertThat(pressure.conditions()).containsExactly(PressureKind.DISK);
+        assertThat(pressure.conditions()).containsExactly(PressureCondition.DISK);
     }
 
     private static NodeSettings soft() {
@@ -145,28 +149,29 @@ class EvictionTest {
                 .node();
     }
 
-    private Shortages.Found after(int seconds, Shortages shortages, long mebibytes, long ofDisk) {
+    private EvictionThresholds.Found after(int seconds, EvictionThresholds shortages, long mebibytes, long ofDisk) {
         now = now.plusSeconds(seconds);
         return shortages.among(
                 Map.of(
                         Signal.MEMORY,
-                        new Level(mebibytes * MIB, 1000 * MIB),
+                        new ResourceAvailability(mebibytes * MIB, 1000 * MIB),
                         Signal.NODE_BYTES,
-                        new Level(ofDisk, 100)),
+                        new ResourceAvailability(ofDisk, 100)),
                 now);
     }
 
     @Test
     void a_soft_threshold_is_pressure_at_once_and_costs_a_pod_when_it_has_lasted_without_a_break() {
-        Shortages shortages = new Shortages(soft());
-        Shortage lasting = new Shortage(Signal.MEMORY, 500 * MIB, 400 * MIB, true);
+        EvictionThresholds shortages = new EvictionThresholds(soft());
+        ThresholdBreach lasting = new ThresholdBreach(Signal.MEMORY, 500 * MIB, 400 * MIB, true);
 
-        assertThat(after(0, shortages, 400, 100)).isEqualTo(new Shortages.Found(List.of(lasting), Optional.empty()));
+        assertThat(after(0, shortages, 400, 100))
+                .isEqualTo(new EvictionThresholds.Found(List.of(lasting), Optional.empty()));
         assertThat(after(80, shortages, 600, 100).all()).isEmpty();
         assertThat(after(10, shortages, 400, 100).due()).isEmpty();
         assertThat(after(89, shortages, 400, 100).due()).isEmpty();
         assertThat(after(1, shortages, 400, 100).due()).contains(lasting);
-        assertThat(after(1, shortages, 400, 9).due()).contains(new Shortage(Signal.NODE_BYTES, 10, 9, false));
+        assertThat(after(1, shortages, 400, 9).due()).contains(new ThresholdBreach(Signal.NODE_BYTES, 10, 9, false));
     }
 
     @ParameterizedTest
@@ -179,8 +184,8 @@ class EvictionTest {
         "IMAGE_INODES, false, both, true"
     })
     void of_two_disks_only_the_full_one_counts(Signal signal, boolean apart, String victim, boolean imagesGo) {
-        Shortage shortage = new Shortage(signal, 10, 9, false);
-        List<PodUse> pods = List.of(storing("volume", 30, 1), storing("layer", 1, 30), storing("both", 20, 20));
+        ThresholdBreach shortage = new ThresholdBreach(signal, 10, 9, false);
+        List<PodUsage> pods = List.of(storing("volume", 30, 1), storing("layer", 1, 30), storing("both", 20, 20));
 
         assertThat(shortage.victim(pods, apart)
                         .map(use -> use.pod().getMetadata().getName()))
@@ -188,8 +193,8 @@ class EvictionTest {
         assertThat(shortage.isEasedByRemovingImages(apart)).isEqualTo(imagesGo);
     }
 
-    private static PodUse storing(String name, long volume, long layer) {
-        return new PodUse(
+    private static PodUsage storing(String name, long volume, long layer) {
+        return new PodUsage(
                 pod(name, "", ""),
                 0,
                 Map.of(),
@@ -197,16 +202,16 @@ class EvictionTest {
                 Map.of("v", volume),
                 0,
                 volume + layer,
-                new PodUse.Layers(layer, layer),
+                new PodUsage.Layers(layer, layer),
                 0);
     }
 
     @Test
     void pressure_outlasts_the_agent_for_the_rest_of_its_time_unless_the_thresholds_are_others() throws IOException {
-        pressure(PodFixtures.DEFAULTS).seen(PressureKind.DISK);
+        pressure(PodFixtures.DEFAULTS).seen(PressureCondition.DISK);
         now = now.plusSeconds(299);
 
-        assertThat(pressure(PodFixtures.DEFAULTS).conditions()).containsExactly(PressureKind.DISK);
+        assertThat(pressure(PodFixtures.DEFAULTS).conditions()).containsExactly(PressureCondition.DISK);
         assertThat(pressure(soft()).conditions()).isEmpty();
         now = now.plusSeconds(2);
         assertThat(pressure(PodFixtures.DEFAULTS).conditions()).isEmpty();

@@ -49,8 +49,8 @@ class CredentialProvidersTest {
         return new CredentialProviders(settings.node().images(), null, () -> now);
     }
 
-    private List<Login> ask(CredentialProviders providers, String image) throws InterruptedException {
-        Keyring keyring = new Keyring();
+    private List<RegistryCredential> ask(CredentialProviders providers, String image) throws InterruptedException {
+        DockerKeyring keyring = new DockerKeyring();
         providers.addTo(keyring, null, image, Optional.empty(), faults::add);
         return keyring.lookUp(image);
     }

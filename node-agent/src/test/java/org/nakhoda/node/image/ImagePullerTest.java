@@ -16,7 +16,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.nakhoda.api.settings.ImageSettings;
-import org.nakhoda.node.cri.Cri;
+import org.nakhoda.node.cri.CriClient;
 import org.nakhoda.node.cri.v1.Image;
 import org.nakhoda.node.cri.v1.ImageServiceGrpc;
 import org.nakhoda.node.cri.v1.ImageStatusRequest;
@@ -32,7 +32,7 @@ import org.nakhoda.node.spec.PodFixtures;
 
 /** The runtime is the test's own, for a real one cannot be held up between two calls. */
 class ImagePullerTest {
-    private static final ImageWish WISH = new ImageWish("web", "", "registry.test/web:1", "IfNotPresent");
+    private static final ImagePullRequest WISH = new ImagePullRequest("web", "", "registry.test/web:1", "IfNotPresent");
     private static final Image IMAGE =
             Image.newBuilder().setId("sha256:1").addRepoTags(WISH.image()).build();
 
@@ -41,7 +41,7 @@ class ImagePullerTest {
     private final CompletableFuture<StreamObserver<ListImagesResponse>> listing = new CompletableFuture<>();
     private final CompletableFuture<String> woken = new CompletableFuture<>();
     private UnixServer runtime;
-    private Cri cri;
+    private CriClient cri;
     private ImagePuller puller;
 
     private final class Images extends ImageServiceGrpc.ImageServiceImplBase {
@@ -74,14 +74,14 @@ class ImagePullerTest {
     @BeforeEach
     void aNode(@TempDir Path folder) throws IOException {
         runtime = new UnixServer(folder.resolve("runtime.sock"), executor, new Images());
-        cri = new Cri(folder.resolve("runtime.sock"), executor);
+        cri = new CriClient(folder.resolve("runtime.sock"), executor);
         ImageSettings settings = PodFixtures.DEFAULTS.images();
         InstantSource clock = InstantSource.system();
         puller = new ImagePuller(
                 cri,
-                new Credentials(
+                new ImagePullCredentials(
                         null, List.of(folder.resolve("config.json")), new CredentialProviders(settings, null, clock)),
-                new PullRecords(folder.resolve("pulls.json"), settings),
+                new ImagePullRecords(folder.resolve("pulls.json"), settings),
                 1,
                 executor,
                 PodEvents.NONE,

@@ -43,7 +43,7 @@ class ImageReferencesTest {
         "other.org,                   reg.example.org/a,    false",
     })
     void credentialsAreForARegistryOrAPartOfIt(String key, String repository, boolean fit) {
-        assertThat(Keyring.covers(key, repository)).isEqualTo(fit);
+        assertThat(DockerKeyring.covers(key, repository)).isEqualTo(fit);
     }
 
     @Test
@@ -51,9 +51,9 @@ class ImageReferencesTest {
     void a_pull_secret_with_many_stars_is_matched_without_backtracking() {
         String key = "*a".repeat(30) + "*b.example";
 
-        assertThat(Keyring.covers(key, "a".repeat(60) + ".example/app")).isFalse();
-        assertThat(Keyring.covers(key, "a".repeat(60) + "b.example/app")).isTrue();
-        assertThat(Keyring.covers("ab*ba.example", "aba.example/app")).isFalse();
+        assertThat(DockerKeyring.covers(key, "a".repeat(60) + ".example/app")).isFalse();
+        assertThat(DockerKeyring.covers(key, "a".repeat(60) + "b.example/app")).isTrue();
+        assertThat(DockerKeyring.covers("ab*ba.example", "aba.example/app")).isFalse();
         assertThat(ImageReferences.isName("a".repeat(2000))).isFalse();
     }
 }

@@ -25,7 +25,7 @@ class LogFolderTest {
             Files.setPosixFilePermissions(part, PosixFilePermissions.fromString("rw-r-----"));
         }
 
-        new OldLogs(folder.resolve("0.log")).tidy();
+        new RotatedContainerLogs(folder.resolve("0.log")).tidy();
 
         assertThat(folder.toFile().list())
                 .containsExactlyInAnyOrder("0.log", "0.log.2.gz", "0.log.3.gz", "0.log.4.gz", "0.log.5");
@@ -42,14 +42,14 @@ class LogFolderTest {
         for (String name : List.of("1.log", "1.log.20260101-000000", "10.log", "10.log.20260101-000000")) {
             Files.createFile(logs.resolve(name));
         }
-        LogLinks links = new LogLinks(folder.resolve("containers"));
+        ContainerLogSymlinks links = new ContainerLogSymlinks(folder.resolve("containers"));
         ObjectMeta pod =
                 new ObjectMetaBuilder().withNamespace("shop").withName("cart").build();
         links.add(pod, "web", "old", logs.resolve("1.log"));
         links.add(pod, "web", "new", logs.resolve("10.log"));
         Files.createSymbolicLink(links.folder().resolve("foreign.log"), folder.resolve("elsewhere"));
 
-        new OldLogs(logs.resolve("1.log")).deleteWithTheLog();
+        new RotatedContainerLogs(logs.resolve("1.log")).deleteWithTheLog();
         links.removeDangling(logs);
 
         assertThat(logs.toFile().list()).containsExactlyInAnyOrder("10.log", "10.log.20260101-000000");

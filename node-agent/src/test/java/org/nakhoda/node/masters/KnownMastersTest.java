@@ -153,7 +153,7 @@ class KnownMastersTest {
     }
 
     private KnownMasters logging(List<LogRecord> logged) {
-        Logger logger = Logger.getLogger(ServersFile.class.getName());
+        Logger logger = Logger.getLogger(ApiServersFile.class.getName());
         Handler handler = new Handler() {
             @Override
             public void publish(LogRecord record) {

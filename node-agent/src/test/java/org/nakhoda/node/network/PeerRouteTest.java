@@ -20,8 +20,8 @@ import org.nakhoda.node.event.ObjectWarnings;
 import org.nakhoda.node.firewall.HostileText;
 
 class PeerRouteTest {
-    private static final Uplink UPLINK =
-            new Uplink(1500, List.of(IpRange.parse("192.168.1.0/24"), IpRange.parse("fd00:1::/64")));
+    private static final UplinkInterface UPLINK =
+            new UplinkInterface(1500, List.of(IpRange.parse("192.168.1.0/24"), IpRange.parse("fd00:1::/64")));
 
     private static final IpRange IPV4 = IpRange.parse("10.244.0.0/24");
     private static final IpRange IPV6 = IpRange.parse("fd00:10:244::/64");
@@ -133,7 +133,7 @@ class PeerRouteTest {
             nodes.forEach(node -> node.getSpec().setPodCIDRs(text.some(2, text::prefix)));
             commands.addAll(NodeRoutes.changes(
                     new TreeMap<>(), PeerRoute.toAll(nodes, "me", own, cluster, UPLINK, rejected::add), own));
-            nodes.forEach(node -> assertThat(CniConfiguration.conflist(PodRanges.of(node), Path.of("/addresses"), 1500)
+            nodes.forEach(node -> assertThat(CniConfiguration.conflist(PodCidrs.of(node), Path.of("/addresses"), 1500)
                             .toString())
                     .doesNotContain(HostileText.MARKER));
         }

@@ -22,7 +22,7 @@ import org.nakhoda.api.net.IpPrefix;
 import org.nakhoda.api.settings.IpRange;
 import org.nakhoda.api.settings.IpRange.Family;
 import org.nakhoda.client.host.HostCommand;
-import org.nakhoda.node.network.Bridge.Present;
+import org.nakhoda.node.network.NodeBridge.Present;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
@@ -30,7 +30,7 @@ import tools.jackson.databind.node.ObjectNode;
 /** Nodes as network namespaces of the test's own, with pods that the real CNI plugins link to them. */
 class PodLinksTest {
     private static final Path PLUGINS = Path.of("/usr/lib/cni");
-    private static final Bridge BRIDGE = new Bridge(
+    private static final NodeBridge BRIDGE = new NodeBridge(
             List.of(IpRange.parse("10.244.0.0/16"), IpRange.parse("fd00:10:244::/56")),
             List.of(IpRange.parse("10.96.0.0/16"), IpRange.parse("fd00:10:96::/112")),
             List.of(IpAddress.parse("10.96.0.10"), IpAddress.parse("fd00:10:96::a")));
@@ -165,7 +165,7 @@ class PodLinksTest {
             String at = (plainIpv6 ? "fd00:7::" : "192.168.7.") + other;
             wanted.put(pods.toPrefix(), new PeerRoute(pods.toPrefix(), IpAddress.parse(at), sameLink));
         }
-        run(node, NodeRoutes.device(new Uplink(1500, List.of())));
+        run(node, NodeRoutes.device(new UplinkInterface(1500, List.of())));
         run(node, NodeRoutes.changes(routes(node), wanted, ranges(number)));
         assertThat(routes(node)).as("what the kernel lists").isEqualTo(wanted);
     }

@@ -23,8 +23,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.nakhoda.node.probe.FixedVerdicts;
-import org.nakhoda.node.probe.ProbeVerdicts;
-import org.nakhoda.node.runtime.PodRuntime;
+import org.nakhoda.node.probe.ProbeResults;
+import org.nakhoda.node.runtime.PodRuntimeState;
 import org.nakhoda.node.runtime.RuntimeContainer;
 import org.nakhoda.node.runtime.RuntimeFixtures;
 import org.nakhoda.node.runtime.RuntimeLabels;
@@ -34,11 +34,11 @@ import org.nakhoda.node.spec.PodSpecs;
 class PodPlanTest {
     private static final Instant NOW = T0.plusSeconds(1000);
 
-    private static PodPlan plan(Pod pod, PodRuntime runtime) {
+    private static PodPlan plan(Pod pod, PodRuntimeState runtime) {
         return plan(pod, runtime, FixedVerdicts.GOOD);
     }
 
-    private static PodPlan plan(Pod pod, PodRuntime runtime, ProbeVerdicts probes) {
+    private static PodPlan plan(Pod pod, PodRuntimeState runtime, ProbeResults probes) {
         return PodPlan.of(pod, runtime, probes, ended -> NOW, NOW);
     }
 
@@ -48,7 +48,7 @@ class PodPlanTest {
 
     @Test
     void aNewPodGetsASandboxFirst() {
-        PodPlan plan = plan(pod(container("a")), PodRuntime.NONE);
+        PodPlan plan = plan(pod(container("a")), PodRuntimeState.NONE);
 
         assertThat(plan.newSandbox()).isTrue();
         assertThat(plan.starts()).isEmpty();
@@ -56,7 +56,7 @@ class PodPlanTest {
 
     @Test
     void aSandboxWithoutAnAddressIsNotUsable() {
-        PodRuntime withoutAddress = new PodRuntime(
+        PodRuntimeState withoutAddress = new PodRuntimeState(
                 List.of(new org.nakhoda.node.runtime.RuntimeSandbox("box", 0, true, false, T0, List.of())), List.of());
 
         assertThat(plan(pod(container("a")), withoutAddress).newSandbox()).isTrue();
@@ -75,7 +75,7 @@ class PodPlanTest {
     @Test
     void whatFollowsASidecarWaitsForItsStart() {
         Pod pod = pod("Always", List.of(sidecar("proxy"), container("i")), List.of(container("a")));
-        ProbeVerdicts starting = new FixedVerdicts(Set.of("proxy-0"), Set.of(), Set.of(), Set.of());
+        ProbeResults starting = new FixedVerdicts(Set.of("proxy-0"), Set.of(), Set.of(), Set.of());
 
         assertThat(starts(plan(pod, runtime(running("proxy")), starting))).isEmpty();
         assertThat(starts(plan(pod, runtime(running("proxy"))))).containsExactly("i");
@@ -181,7 +181,7 @@ class PodPlanTest {
                 .withTerminationGracePeriodSeconds(7L)
                 .endLivenessProbe()
                 .build();
-        ProbeVerdicts dead = new FixedVerdicts(Set.of(), Set.of(), Set.of("a-0"), Set.of());
+        ProbeResults dead = new FixedVerdicts(Set.of(), Set.of(), Set.of("a-0"), Set.of());
 
         PodPlan plan = plan(pod(probed), runtime(running("a")), dead);
 
@@ -224,8 +224,8 @@ class PodPlanTest {
     @Test
     void aLostSandboxIsReplacedAndInitContainersRunAgain() {
         Pod pod = pod("Always", List.of(container("i")), List.of(container("a")));
-        PodRuntime lost = new PodRuntime(List.of(deadSandbox()), List.of(exited("i", 0), exited("a", 137)));
-        PodRuntime replaced = new PodRuntime(
+        PodRuntimeState lost = new PodRuntimeState(List.of(deadSandbox()), List.of(exited("i", 0), exited("a", 137)));
+        PodRuntimeState replaced = new PodRuntimeState(
                 List.of(
                         deadSandbox(),
                         new org.nakhoda.node.runtime.RuntimeSandbox(
@@ -239,7 +239,7 @@ class PodPlanTest {
     @Test
     void aPodThatNeverRestartsIsOverWhenItsSandboxIsLost() {
         Pod pod = pod("Never", List.of(), List.of(container("a"), container("b")));
-        PodRuntime lost = new PodRuntime(List.of(deadSandbox()), List.of(exited("a", 137)));
+        PodRuntimeState lost = new PodRuntimeState(List.of(deadSandbox()), List.of(exited("a", 137)));
 
         assertThat(plan(pod, lost).finished()).isTrue();
     }

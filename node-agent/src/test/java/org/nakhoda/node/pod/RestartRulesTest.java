@@ -26,13 +26,13 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.nakhoda.node.probe.FixedVerdicts;
-import org.nakhoda.node.runtime.PodRuntime;
-import org.nakhoda.node.runtime.Round;
+import org.nakhoda.node.runtime.PodRestartRound;
+import org.nakhoda.node.runtime.PodRuntimeState;
 import org.nakhoda.node.runtime.RuntimeContainer;
 import org.nakhoda.node.runtime.RuntimeContainer.State;
 import org.nakhoda.node.runtime.RuntimeFixtures;
 import org.nakhoda.node.runtime.RuntimeLabels;
-import org.nakhoda.node.status.PodFacts;
+import org.nakhoda.node.status.PodStatusInputs;
 import org.nakhoda.node.status.PodStatuses;
 
 /** What is done, and what is said, when a container ends that has {@code restartPolicyRules}. */
@@ -63,23 +63,23 @@ class RestartRulesTest {
     }
 
     /** The first round has ended by the exit of {@code a}. */
-    private static PodRuntime afterTheFirst(RuntimeContainer... more) {
+    private static PodRuntimeState afterTheFirst(RuntimeContainer... more) {
         return runtime(Stream.concat(
                         Stream.of(exited("i", 0), exited("s", 137), exited("a", 42), exited("b", 137)), Stream.of(more))
                 .toArray(RuntimeContainer[]::new));
     }
 
-    private static PodPlan plan(Pod pod, PodRuntime runtime) {
+    private static PodPlan plan(Pod pod, PodRuntimeState runtime) {
         return PodPlan.of(pod, runtime, FixedVerdicts.GOOD, ended -> NOW, NOW);
     }
 
-    private static List<String> starts(Pod pod, PodRuntime runtime) {
+    private static List<String> starts(Pod pod, PodRuntimeState runtime) {
         return plan(pod, runtime).starts().stream().map(Container::getName).toList();
     }
 
-    private static PodStatus status(Pod pod, PodRuntime runtime, boolean terminal) {
+    private static PodStatus status(Pod pod, PodRuntimeState runtime, boolean terminal) {
         List<String> addresses = List.of("10.0.0.1");
-        return PodStatuses.of(new PodFacts(
+        return PodStatuses.of(new PodStatusInputs(
                 pod,
                 runtime,
                 FixedVerdicts.GOOD,
@@ -146,9 +146,10 @@ class RestartRulesTest {
         assertThat(starts(pod, afterTheFirst(second("i", State.RUNNING, 0)))).isEmpty();
         assertThat(starts(pod, afterTheFirst(done))).containsExactly("s");
         assertThat(starts(pod, afterTheFirst(done, beside))).containsExactly("a", "b");
-        assertThat(new Round(pod, afterTheFirst()).number()).isEqualTo(1);
-        assertThat(new Round(pod, afterTheFirst(done, beside)).number()).isEqualTo(1);
-        assertThat(new Round(pod, afterTheFirst(done, beside, second("a", State.EXITED, 42))).number())
+        assertThat(new PodRestartRound(pod, afterTheFirst()).number()).isEqualTo(1);
+        assertThat(new PodRestartRound(pod, afterTheFirst(done, beside)).number())
+                .isEqualTo(1);
+        assertThat(new PodRestartRound(pod, afterTheFirst(done, beside, second("a", State.EXITED, 42))).number())
                 .isEqualTo(2);
     }
 
@@ -197,7 +198,7 @@ class RestartRulesTest {
     @Test
     void an_init_container_that_fails_in_a_later_round_fails_the_pod() {
         Pod again = pod("Never", List.of(container("i")), List.of(ruled(container("a"), ALL, "In", 0)));
-        PodRuntime runtime = runtime(exited("i", 0), exited("a", 0), second("i", State.EXITED, 1));
+        PodRuntimeState runtime = runtime(exited("i", 0), exited("a", 0), second("i", State.EXITED, 1));
 
         assertThat(plan(again, runtime).finished()).isTrue();
         assertThat(status(again, runtime, true).getPhase()).isEqualTo("Failed");

@@ -10,7 +10,7 @@ import java.util.TreeSet;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.nakhoda.client.host.HostCommand;
-import org.nakhoda.node.firewall.Table;
+import org.nakhoda.node.firewall.NftTable;
 
 /**
  * A node and its pods as network namespaces of the test's own, linked as the CNI plugin {@code ptp} does it. Nothing listens
@@ -94,7 +94,7 @@ final class PodNetwork implements AutoCloseable {
         HostCommand.runWithInput(script, "ip", "netns", "exec", node, "nft", "-f", "-");
     }
 
-    void apply(Table table) throws IOException {
+    void apply(NftTable table) throws IOException {
         load(table.replacement());
     }
 
@@ -104,7 +104,7 @@ final class PodNetwork implements AutoCloseable {
      * @param protocol tcp or udp
      * @return {@code from -> to:port} of all that got through
      */
-    Set<String> reached(Family family, String protocol, int... ports) throws IOException {
+    Set<String> reached(NftFamily family, String protocol, int... ports) throws IOException {
         load("flush set inet watch sent" + family.suffix + "\nflush set inet watch passed" + family.suffix + "\n");
         Set<String> all = new TreeSet<>();
         List<Process> callers = new ArrayList<>();
@@ -185,11 +185,11 @@ final class PodNetwork implements AutoCloseable {
                 .find();
     }
 
-    private String address(String pod, Family family) {
+    private String address(String pod, NftFamily family) {
         return pods.get(pod).get(family.ordinal());
     }
 
-    private Set<String> seen(String set, Family family, String protocol) throws IOException {
+    private Set<String> seen(String set, NftFamily family, String protocol) throws IOException {
         Map<String, String> names = pods.keySet().stream().collect(Collectors.toMap(p -> address(p, family), p -> p));
         String listed = inside(node, "nft list set inet watch " + set + family.suffix);
         return ELEMENT.matcher(listed)

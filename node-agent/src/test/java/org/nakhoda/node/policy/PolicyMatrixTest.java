@@ -190,8 +190,8 @@ class PolicyMatrixTest {
 
         Set<String> expected = new TreeSet<>(pairs(80, at80));
         expected.addAll(pairs(81, at81));
-        assertThat(network.reached(Family.IPV4, "tcp", 80, 81)).isEqualTo(expected);
-        assertThat(network.reached(Family.IPV6, "tcp", 80, 81)).isEqualTo(expected);
+        assertThat(network.reached(NftFamily.IPV4, "tcp", 80, 81)).isEqualTo(expected);
+        assertThat(network.reached(NftFamily.IPV6, "tcp", 80, 81)).isEqualTo(expected);
     }
 
     @Test
@@ -200,8 +200,8 @@ class PolicyMatrixTest {
         network.apply(
                 PolicyRules.of(HERE, cluster(List.of(policy), PODS.values())).table());
 
-        assertThat(network.reached(Family.IPV4, "udp", 80)).isEqualTo(pairs(80, ALL));
-        assertThat(network.reached(Family.IPV4, "tcp", 80)).isEqualTo(pairs(80, (from, to) -> !in("x", to)));
+        assertThat(network.reached(NftFamily.IPV4, "udp", 80)).isEqualTo(pairs(80, ALL));
+        assertThat(network.reached(NftFamily.IPV4, "tcp", 80)).isEqualTo(pairs(80, (from, to) -> !in("x", to)));
     }
 
     @ParameterizedTest
@@ -277,7 +277,7 @@ class PolicyMatrixTest {
                 HERE, cluster(List.of(invalid, policy("x", "{" + A + ", ingress: [{}]}")), PODS.values()));
         network.apply(plan.table());
 
-        assertThat(network.reached(Family.IPV4, "tcp", 80))
+        assertThat(network.reached(NftFamily.IPV4, "tcp", 80))
                 .isEqualTo(pairs(80, (from, to) -> !in("x", to) || to.equals("x/a")));
         assertThat(plan.warnings()).singleElement().satisfies(warning -> {
             assertThat(warning.object()).isSameAs(invalid);

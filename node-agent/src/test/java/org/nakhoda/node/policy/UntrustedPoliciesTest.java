@@ -31,9 +31,9 @@ import org.nakhoda.api.settings.IpRange;
 import org.nakhoda.node.budget.SmallHeap;
 import org.nakhoda.node.event.ObjectWarnings;
 import org.nakhoda.node.firewall.HostileText;
+import org.nakhoda.node.firewall.NftTable;
+import org.nakhoda.node.firewall.NftTableWriter;
 import org.nakhoda.node.firewall.Nftables;
-import org.nakhoda.node.firewall.Table;
-import org.nakhoda.node.firewall.TableStore;
 import org.nakhoda.node.firewall.TestNamespace;
 
 /** Whatever policies and other nodes' pods say, the kernel accepts the table, and it stays within its bounds. */
@@ -44,7 +44,7 @@ class UntrustedPoliciesTest {
     void nft_accepts_the_rules_of_any_objects_and_no_text_reaches_the_script() throws IOException {
         HostileText text = new HostileText(new Random(20261226));
         try (TestNamespace namespace = new TestNamespace()) {
-            Table before = Table.empty(PolicyRules.TABLE);
+            NftTable before = NftTable.empty(PolicyRules.TABLE);
             namespace.nft().load(before.replacement());
             for (int round = 0; round < 20; round++) {
                 List<NetworkPod> pods = IntStream.range(0, 30)
@@ -54,7 +54,7 @@ class UntrustedPoliciesTest {
                 List<NetworkPolicy> policies = IntStream.range(0, 30)
                         .mapToObj(i -> randomPolicy(i, text))
                         .toList();
-                Table table = PolicyRules.of("here", PolicyMatrixTest.cluster(policies, pods))
+                NftTable table = PolicyRules.of("here", PolicyMatrixTest.cluster(policies, pods))
                         .table();
                 String script = table.changesFrom(before);
 
@@ -114,7 +114,7 @@ class UntrustedPoliciesTest {
     @Test
     void intervals_hold_exactly_what_was_added_and_not_removed() {
         Random random = new Random(7);
-        Intervals intervals = new Intervals();
+        IntervalSet intervals = new IntervalSet();
         BitSet expected = new BitSet();
         for (int step = 0; step < 2_000; step++) {
             IpPrefix prefix = IpPrefix.parse("0.0.0." + random.nextInt(256) + "/" + (26 + random.nextInt(7)));
@@ -187,7 +187,7 @@ class UntrustedPoliciesTest {
             }
             policies.add(greedy("team9", "greedy"));
             List<NetworkPod> pods = pods(100_000);
-            TableStore store = new TableStore(Nftables.HOST);
+            NftTableWriter store = new NftTableWriter(Nftables.HOST);
             for (int gone = 0; gone < 2; gone++) {
                 PolicyRules.Plan plan =
                         PolicyRules.of("here", PolicyMatrixTest.cluster(policies, pods.subList(gone, pods.size())));

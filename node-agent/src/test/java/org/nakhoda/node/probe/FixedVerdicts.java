@@ -4,7 +4,7 @@ import java.util.Set;
 
 /** Verdicts that a test has decided on, by container id. Everything else has started, lives and is ready. */
 public record FixedVerdicts(Set<String> notStarted, Set<String> startupFailed, Set<String> dead, Set<String> notReady)
-        implements ProbeVerdicts {
+        implements ProbeResults {
     public static final FixedVerdicts GOOD = new FixedVerdicts(Set.of(), Set.of(), Set.of(), Set.of());
 
     @Override

@@ -12,9 +12,9 @@ import org.nakhoda.api.settings.Settings;
 
 /** The node that the proxy's tests are on. */
 final class Sites {
-    static final Site IPV4 = ipv4(true);
+    static final ProxyNodeConfig IPV4 = ipv4(true);
 
-    static final Site IPV6 = new Site(
+    static final ProxyNodeConfig IPV6 = new ProxyNodeConfig(
             Family.IPV6,
             "here",
             IpAddress.parse("fd00:2::10"),
@@ -41,8 +41,8 @@ final class Sites {
 
     private Sites() {}
 
-    static Site ipv4(boolean masquerades, String... nodePortNetworks) {
-        return new Site(
+    static ProxyNodeConfig ipv4(boolean masquerades, String... nodePortNetworks) {
+        return new ProxyNodeConfig(
                 Family.IPV4,
                 "here",
                 IpAddress.parse("192.0.2.10"),

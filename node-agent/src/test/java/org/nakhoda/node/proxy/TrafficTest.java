@@ -33,17 +33,17 @@ class TrafficTest {
     private static final String ADDRESS = "10.96.0.50";
     private static final String OUTSIDE = "198.51.100.7";
     private static SmallNetwork network;
-    private static Ruleset ruleset;
-    private static Ruleset ipv6;
+    private static ProxyRuleset ruleset;
+    private static ProxyRuleset ipv6;
 
     @BeforeAll
     static void build() throws IOException {
         assumeTrue("root".equals(System.getProperty("user.name")), "network namespaces need root");
         network = new SmallNetwork();
-        ruleset = new Ruleset(Family.IPV4);
+        ruleset = new ProxyRuleset(Family.IPV4);
         ruleset.change(Map.of("node", BaseRules.of(Sites.IPV4)));
         network.load(ruleset.anew());
-        ipv6 = new Ruleset(Family.IPV6);
+        ipv6 = new ProxyRuleset(Family.IPV6);
         ipv6.change(Map.of("node", BaseRules.of(Sites.IPV6)));
         network.load(ipv6.anew());
     }
@@ -184,7 +184,7 @@ class TrafficTest {
             assertThat(network.ask(SmallNetwork.ONE, "tcp", "10.96.0.10", 53)).isEqualTo("nothing");
             assertThat(network.ask(SmallNetwork.ONE, "tcp", "192.0.2.1", 53)).isEqualTo("refused");
         } finally {
-            change(Map.of("pod thief", Rules.NONE));
+            change(Map.of("pod thief", OwnerRules.NONE));
         }
     }
 
@@ -247,25 +247,25 @@ class TrafficTest {
     void what_the_kernel_remembers_of_udp_is_stale_when_its_endpoint_serves_no_more() throws IOException {
         serve(port("udp", false, Optional.empty(), ONE));
         network.ask(SmallNetwork.TWO, "udp", ADDRESS, 80);
-        List<TrackedRoute> routes = routes();
-        TrackedRoute route = new TrackedRoute(IpAddress.parse(ADDRESS), 80, ONE.address(), 8080);
+        List<ConntrackRoute> routes = routes();
+        ConntrackRoute route = new ConntrackRoute(IpAddress.parse(ADDRESS), 80, ONE.address(), 8080);
 
         assertThat(routes).contains(route);
         assertThat(routes.stream()
-                        .filter(UdpFlows.stale(List.of(new UdpFlows.Front(
+                        .filter(UdpConntrackEntries.stale(List.of(new UdpConntrackEntries.Front(
                                 Optional.of(route.address()),
                                 80,
-                                Set.of(new UdpFlows.Place(IpAddress.parse("10.244.0.2"), 8080)))))))
+                                Set.of(new UdpConntrackEntries.Place(IpAddress.parse("10.244.0.2"), 8080)))))))
                 .isEmpty();
         assertThat(routes.stream()
-                        .filter(UdpFlows.stale(List.of(new UdpFlows.Front(
+                        .filter(UdpConntrackEntries.stale(List.of(new UdpConntrackEntries.Front(
                                 Optional.of(route.address()),
                                 80,
-                                Set.of(new UdpFlows.Place(IpAddress.parse("10.244.0.3"), 8080)))))))
+                                Set.of(new UdpConntrackEntries.Place(IpAddress.parse("10.244.0.3"), 8080)))))))
                 .containsExactly(route);
         assertThat(routes.stream()
-                        .filter(UdpFlows.stale(
-                                List.of(new UdpFlows.Front(Optional.of(route.address()), 80, Set.of())))))
+                        .filter(UdpConntrackEntries.stale(
+                                List.of(new UdpConntrackEntries.Front(Optional.of(route.address()), 80, Set.of())))))
                 .isEmpty();
 
         network.in(SmallNetwork.NODE, route.deletion(Family.IPV4, Protocol.UDP).toArray(String[]::new));
@@ -321,10 +321,10 @@ class TrafficTest {
                 .doesNotContain("counter packets 0");
     }
 
-    private static List<TrackedRoute> routes() throws IOException {
+    private static List<ConntrackRoute> routes() throws IOException {
         return network.in(SmallNetwork.NODE, "conntrack", "-L", "-p", "udp")
                 .lines()
-                .flatMap(line -> TrackedRoute.of(line).stream())
+                .flatMap(line -> ConntrackRoute.of(line).stream())
                 .toList();
     }
 
@@ -332,7 +332,7 @@ class TrafficTest {
         change(Map.of("service", ServiceRules.of(List.of(ports), Sites.IPV4)));
     }
 
-    private static void change(Map<String, Rules> changes) throws IOException {
+    private static void change(Map<String, OwnerRules> changes) throws IOException {
         network.load(ruleset.change(new HashMap<>(changes)));
     }
 

@@ -35,7 +35,7 @@ import org.nakhoda.client.queue.ObjectName;
 import org.nakhoda.node.budget.SmallHeap;
 import org.nakhoda.node.firewall.HostileText;
 import org.nakhoda.node.firewall.Nftables;
-import org.nakhoda.node.firewall.SavedTable;
+import org.nakhoda.node.firewall.SavedNftTable;
 import org.nakhoda.node.firewall.TestNamespace;
 
 /** Whatever Services, EndpointSlices and pods say, the kernel accepts the table, and it stays within its bounds. */
@@ -45,14 +45,14 @@ class UntrustedServicesTest {
     void nft_accepts_the_rules_of_any_objects_and_no_text_reaches_the_script(Family family) throws IOException {
         Random random = new Random(20261226);
         HostileText text = new HostileText(random);
-        Site site = family == Family.IPV4 ? Sites.IPV4 : Sites.IPV6;
+        ProxyNodeConfig site = family == Family.IPV4 ? Sites.IPV4 : Sites.IPV6;
         ServiceTable table = new ServiceTable(family, "here", node -> false, Sites.RESERVED);
-        Ruleset ruleset = new Ruleset(family);
+        ProxyRuleset ruleset = new ProxyRuleset(family);
         ruleset.change(Map.of("node", BaseRules.of(site)));
         try (TestNamespace namespace = new TestNamespace()) {
             namespace.nft().load(ruleset.anew());
             for (int round = 0; round < 15; round++) {
-                Map<String, Rules> changes = new HashMap<>();
+                Map<String, OwnerRules> changes = new HashMap<>();
                 for (int i = 0; i < 20; i++) {
                     Service service = randomService("s" + i, text, random);
                     changes.put(
@@ -165,7 +165,7 @@ class UntrustedServicesTest {
     @ValueSource(strings = {"flush ruleset", "flush table ip nakhoda"})
     void rules_that_a_firewall_reload_removed_are_restored(String reload) throws IOException {
         try (TestNamespace namespace = new TestNamespace()) {
-            FamilyRules rules = rules(namespace.nft());
+            IpFamilyProxier rules = rules(namespace.nft());
             set(rules, service("shop", "web", 1), slices(1, 2));
             rules.apply();
             String before = namespace.nft().run("--handle", "list", "ruleset");
@@ -188,18 +188,18 @@ class UntrustedServicesTest {
             throws IOException {
         try (TestNamespace namespace = new TestNamespace()) {
             Nftables nft = namespace.nft();
-            FamilyRules rules = rules(nft);
+            IpFamilyProxier rules = rules(nft);
             for (String name : List.of("first", "second")) {
                 Service service = service("shop", name, 1);
                 service.getSpec().setExternalIPs(List.of("192.0.2.80"));
                 set(rules, service, slices(1, 2));
             }
             rules.apply();
-            rules.saveTo(new SavedTable(nft, "ip nakhoda", directory));
+            rules.saveTo(new SavedNftTable(nft, "ip nakhoda", directory));
             String[] before = nft.run("list", "ruleset").replace(",", "").split("\\s+", -1);
 
             nft.load("flush ruleset\n");
-            new SavedTable(nft, "ip nakhoda", directory).restore();
+            new SavedNftTable(nft, "ip nakhoda", directory).restore();
 
             assertThat(nft.run("list", "ruleset").replace(",", "").split("\\s+", -1))
                     .containsExactlyInAnyOrder(before);
@@ -208,7 +208,7 @@ class UntrustedServicesTest {
 
     @Test
     void a_service_beyond_its_namespaces_share_costs_only_itself() {
-        FamilyRules rules = rules(Nftables.HOST);
+        IpFamilyProxier rules = rules(Nftables.HOST);
 
         assertThat(set(rules, service("greedy", "huge", 5_000), slices(5_000, 1_000))
                         .problems())
@@ -221,7 +221,7 @@ class UntrustedServicesTest {
 
     @Test
     void the_number_of_maps_and_affinity_sets_is_bounded_because_loading_them_takes_quadratic_time() {
-        FamilyRules rules = rules(Nftables.HOST);
+        IpFamilyProxier rules = rules(Nftables.HOST);
         List<ServicePort> small =
                 set(rules, service("shop", "web", 1), slices(1, 16)).ports();
 
@@ -242,7 +242,7 @@ class UntrustedServicesTest {
         Service sticky = service("shop", "sticky", 1);
         sticky.getSpec().setSessionAffinity("ClientIP");
         try (TestNamespace namespace = new TestNamespace()) {
-            FamilyRules rules = rules(namespace.nft());
+            IpFamilyProxier rules = rules(namespace.nft());
             List<ServicePort> ports = set(rules, sticky, slices(1, endpoints)).ports();
             set(rules, service("shop", "web", 1), slices(1, endpoints));
             rules.apply();
@@ -265,7 +265,7 @@ class UntrustedServicesTest {
     /** A Service of 50,000 endpoints and 5 ports, 3,000 small ones, and tenants who take all that is left. */
     static final class Large {
         public static void main(String[] arguments) throws IOException {
-            FamilyRules rules = rules(Nftables.HOST);
+            IpFamilyProxier rules = rules(Nftables.HOST);
             assertThat(set(rules, service("large", "web", 5), slices(5, 50_000)).problems())
                     .isEmpty();
             for (int i = 0; i < 3_000; i++) {
@@ -282,13 +282,13 @@ class UntrustedServicesTest {
         }
     }
 
-    private static FamilyRules rules(Nftables nft) {
-        FamilyRules rules = new FamilyRules(Family.IPV4, node -> false, FamilyRules.BUDGET_BYTES, nft);
+    private static IpFamilyProxier rules(Nftables nft) {
+        IpFamilyProxier rules = new IpFamilyProxier(Family.IPV4, node -> false, IpFamilyProxier.BUDGET_BYTES, nft);
         rules.at(Sites.IPV4);
         return rules;
     }
 
-    private static ServiceTable.Parsed set(FamilyRules rules, Service service, List<EndpointSlice> slices) {
+    private static ServiceTable.Parsed set(IpFamilyProxier rules, Service service, List<EndpointSlice> slices) {
         return rules.set(ObjectName.of(service), Optional.of(service), slices, Sites.RESERVED);
     }
 

@@ -25,7 +25,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.nakhoda.api.json.Json;
 import org.nakhoda.api.settings.Settings;
 import org.nakhoda.client.event.EventRecorder;
-import org.nakhoda.node.cri.Cri;
+import org.nakhoda.node.cri.CriClient;
 import org.nakhoda.node.spec.PodFixtures;
 
 /** A node that somebody has deleted while its agent runs, and one that is there. */
@@ -40,7 +40,7 @@ class NodeRegistrationTest {
     private volatile String status = "null";
     private HttpServer api;
     private KubernetesClient client;
-    private Cri cri;
+    private CriClient cri;
 
     @BeforeEach
     void aClusterWithoutTheNode() throws IOException {
@@ -68,7 +68,7 @@ class NodeRegistrationTest {
                         .withMasterUrl("http://127.0.0.1:" + api.getAddress().getPort())
                         .build())
                 .build();
-        cri = new Cri(folder.resolve("runtime.sock"), executor);
+        cri = new CriClient(folder.resolve("runtime.sock"), executor);
     }
 
     @AfterEach
@@ -86,7 +86,7 @@ class NodeRegistrationTest {
                 cri,
                 new NodeRegistration.Address("w1", List.of("10.0.0.7", "fd00::7"), 10250, lasting),
                 "containerd://1",
-                new NodeRegistration.Room(folder, PodFixtures.DEFAULTS, () -> Health.WELL, status -> {}),
+                new NodeRegistration.Room(folder, PodFixtures.DEFAULTS, () -> MachineHealth.WELL, status -> {}),
                 new EventRecorder(client, "kubelet", "w1", executor, clock),
                 clock);
     }
@@ -126,7 +126,8 @@ class NodeRegistrationTest {
                 "node-taints",
                 "gpu=yes:NoSchedule,new:NoExecute"));
 
-        Node node = new NodeObjects("w1", List.of("10.0.0.7"), 10250, "containerd://1", settings.node()).node(null);
+        Node node =
+                new NodeObjectBuilder("w1", List.of("10.0.0.7"), 10250, "containerd://1", settings.node()).node(null);
 
         assertThat(node.getMetadata().getLabels())
                 .containsEntry("disk", "ssd")

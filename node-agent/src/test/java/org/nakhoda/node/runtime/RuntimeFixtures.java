@@ -54,7 +54,7 @@ public final class RuntimeFixtures {
                 annotations);
     }
 
-    public static PodRuntime runtime(RuntimeContainer... containers) {
-        return new PodRuntime(List.of(sandbox()), List.of(containers));
+    public static PodRuntimeState runtime(RuntimeContainer... containers) {
+        return new PodRuntimeState(List.of(sandbox()), List.of(containers));
     }
 }

@@ -56,16 +56,16 @@ import org.junit.jupiter.api.io.TempDir;
 import org.nakhoda.api.revocation.IssuedCertificate;
 import org.nakhoda.api.revocation.Revocation;
 import org.nakhoda.api.x509.Pem;
-import org.nakhoda.node.activity.Activity;
+import org.nakhoda.node.activity.OperationMetrics;
 import org.nakhoda.node.budget.AnonymousConnections;
-import org.nakhoda.node.cgroup.GroupReader;
+import org.nakhoda.node.cgroup.CgroupStatsReader;
 import org.nakhoda.node.cgroup.PodCgroups;
-import org.nakhoda.node.cri.Cri;
-import org.nakhoda.node.probe.ProbeTally;
+import org.nakhoda.node.cri.CriClient;
+import org.nakhoda.node.probe.ProbeCounters;
 import org.nakhoda.node.runtime.RuntimeReader;
 import org.nakhoda.node.stats.AgentMetrics;
-import org.nakhoda.node.stats.NodeFigures;
-import org.nakhoda.node.volume.DriverVolumes;
+import org.nakhoda.node.stats.StatsEndpoints;
+import org.nakhoda.node.volume.CsiMountedVolumes;
 import org.nakhoda.node.volume.PodFiles;
 
 /** Asks the agent's real server, which has no pods and no runtime, as a client without a certificate. */
@@ -84,7 +84,7 @@ class AgentServerTest {
     };
 
     /** Only one token is anybody's, and its owner may read all figures. */
-    private static final TokenAccess.Reviews REVIEWS = new TokenAccess.Reviews() {
+    private static final TokenAuthorizer.Reviews REVIEWS = new TokenAuthorizer.Reviews() {
         @Override
         public Optional<UserInfo> owner(String token) {
             return token.equals("good")
@@ -119,26 +119,26 @@ class AgentServerTest {
 
     private KeyPair caKeys;
     private SelfSignedCertificate certificate;
-    private Cri cri;
-    private NodeFigures figures;
+    private CriClient cri;
+    private StatsEndpoints figures;
     private AgentServer server;
     private int port;
 
     @BeforeEach
     void start() throws Exception {
         certificate = new SelfSignedCertificate("localhost");
-        cri = new Cri(folder.resolve("runtime.sock"), executor);
+        cri = new CriClient(folder.resolve("runtime.sock"), executor);
         InstantSource clock = InstantSource.system();
-        figures = new NodeFigures(
-                new NodeFigures.Sources(
+        figures = new StatsEndpoints(
+                new StatsEndpoints.Sources(
                         cri,
-                        GroupReader.at(folder),
+                        CgroupStatsReader.at(folder),
                         new PodCgroups(folder, "", false),
                         PodFiles.under(folder),
                         List::of,
-                        new ProbeTally(),
-                        DriverVolumes.NONE,
-                        new AgentMetrics(new Activity(), Map::of)),
+                        new ProbeCounters(),
+                        CsiMountedVolumes.NONE,
+                        new AgentMetrics(new OperationMetrics(), Map::of)),
                 "worker-1",
                 clock);
         RuntimeReader reader = new RuntimeReader(cri);
@@ -149,17 +149,17 @@ class AgentServerTest {
                 Pem.encode(Pem.CERTIFICATE, signed(CLIENT_CA, caKeys, true).getEncoded()));
         server = new AgentServer(
                 new AgentServer.Identity(file, certificate.privateKey().toPath(), ca),
-                new TokenAccess(REVIEWS, clock),
+                new TokenAuthorizer(REVIEWS, clock),
                 certificates,
-                new Pages(
+                new ReadOnlyEndpoints(
                         NO_PODS,
-                        new ContainerLogs(NO_PODS, null, reader, cri, clock),
+                        new ContainerLogsEndpoint(NO_PODS, null, reader, cri, clock),
                         figures,
-                        new SystemLogs(false, file, file),
-                        new Checkpoints(NO_PODS, reader, cri, file, clock),
+                        new SystemLogsEndpoint(false, file, file),
+                        new CheckpointEndpoint(NO_PODS, reader, cri, file, clock),
                         "{}",
                         new KubernetesSerialization()),
-                new Streams(NO_PODS, reader, cri),
+                new StreamingEndpoints(NO_PODS, reader, cri),
                 executor);
         certificates.update();
         port = server.start(0);

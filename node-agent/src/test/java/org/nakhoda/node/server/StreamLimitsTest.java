@@ -6,7 +6,7 @@ import org.junit.jupiter.api.Test;
 
 class StreamLimitsTest {
     @Test
-    void aNamespaceAtItsLimitLeavesRoomForOthers() throws HttpProblem {
+    void aNamespaceAtItsLimitLeavesRoomForOthers() throws HttpErrorException {
         StreamLimits limits = new StreamLimits();
         Runnable first = limits.acquire("shop");
         for (int i = 1; i < StreamLimits.MAX_PER_NAMESPACE; i++) {

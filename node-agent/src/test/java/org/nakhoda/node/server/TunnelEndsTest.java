@@ -90,7 +90,7 @@ class TunnelEndsTest {
     private final class Opening extends SimpleChannelInboundHandler<FullHttpRequest> {
         @Override
         protected void channelRead0(ChannelHandlerContext context, FullHttpRequest request) {
-            Tunnel.open(
+            StreamTunnel.open(
                     context.channel(),
                     request,
                     URI.create("http://127.0.0.1:" + streamingServer.getLocalPort() + "/once"));

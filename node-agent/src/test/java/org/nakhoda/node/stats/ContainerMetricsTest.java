@@ -30,7 +30,7 @@ class ContainerMetricsTest {
     }
 
     private static List<String> lines(NodeUsage usage) {
-        MetricText text = new MetricText();
+        PrometheusText text = new PrometheusText();
         ContainerMetrics.write(text, usage, Map.of("254:0", "/dev/vda"));
         return text.toString().lines().toList();
     }

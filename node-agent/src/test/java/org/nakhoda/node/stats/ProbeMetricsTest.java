@@ -6,9 +6,9 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
-import org.nakhoda.node.activity.Times;
-import org.nakhoda.node.probe.ProbeTally;
-import org.nakhoda.node.probe.ProbeTally.Subject;
+import org.nakhoda.node.activity.DurationHistogram;
+import org.nakhoda.node.probe.ProbeCounters;
+import org.nakhoda.node.probe.ProbeCounters.Subject;
 import org.nakhoda.node.runtime.PodIdentity;
 
 class ProbeMetricsTest {
@@ -16,10 +16,11 @@ class ProbeMetricsTest {
 
     @Test
     void resultsAreToldByPodAndTimesAsAHistogram() {
-        Times times = Times.USUAL.and(Duration.ofMillis(20)).and(Duration.ofMillis(2480));
+        DurationHistogram times =
+                DurationHistogram.USUAL.and(Duration.ofMillis(20)).and(Duration.ofMillis(2480));
         Subject subject = new Subject(new PodIdentity("shop", "cart", "u1"), "web", "Liveness");
 
-        String text = ProbeMetrics.of(Map.of(subject, new ProbeTally.Count(2, 1, times)), Instant.ofEpochSecond(77));
+        String text = ProbeMetrics.of(Map.of(subject, new ProbeCounters.Count(2, 1, times)), Instant.ofEpochSecond(77));
 
         assertThat(text.lines())
                 .contains(

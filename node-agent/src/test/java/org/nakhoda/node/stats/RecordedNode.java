@@ -5,7 +5,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
-import org.nakhoda.node.cgroup.GroupReader;
+import org.nakhoda.node.cgroup.CgroupStatsReader;
 import org.nakhoda.node.cgroup.PodCgroups;
 import org.nakhoda.node.runtime.PodIdentity;
 import org.nakhoda.node.runtime.RunningPod;
@@ -16,7 +16,8 @@ final class RecordedNode {
     static final Instant BOOT = NOON.minusSeconds(86_400);
     static final String POD = "/kubepods/burstable/pod7";
 
-    private static final NodeMeter.Host HOST = new NodeMeter.Host(BOOT, NOON.minusSeconds(3600), 1_000_000, 5000, 1000);
+    private static final NodeStatsCollector.Host HOST =
+            new NodeStatsCollector.Host(BOOT, NOON.minusSeconds(3600), 1_000_000, 5000, 1000);
 
     private final Path groups;
     private final Path proc;
@@ -50,8 +51,9 @@ final class RecordedNode {
                         "main", "server", "docker.io/library/nginx:1.27", NOON.minusSeconds(60))));
     }
 
-    NodeMeter meter() {
-        return new NodeMeter(GroupReader.at(groups), new PodCgroups(groups, "", false), new ProcessFiles(proc));
+    NodeStatsCollector meter() {
+        return new NodeStatsCollector(
+                CgroupStatsReader.at(groups), new PodCgroups(groups, "", false), new ProcFs(proc));
     }
 
     NodeUsage measure(RunningPod... pods) {

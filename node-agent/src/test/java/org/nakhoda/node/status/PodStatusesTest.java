@@ -25,25 +25,25 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.nakhoda.node.probe.FixedVerdicts;
-import org.nakhoda.node.probe.ProbeVerdicts;
-import org.nakhoda.node.runtime.PodRuntime;
+import org.nakhoda.node.probe.ProbeResults;
+import org.nakhoda.node.runtime.PodRuntimeState;
 import org.nakhoda.node.runtime.RuntimeContainer;
-import org.nakhoda.node.status.PodFacts.Failure;
+import org.nakhoda.node.status.PodStatusInputs.Failure;
 
 class PodStatusesTest {
-    private static PodFacts facts(Pod pod, PodRuntime runtime, boolean terminal) {
+    private static PodStatusInputs facts(Pod pod, PodRuntimeState runtime, boolean terminal) {
         return facts(pod, runtime, FixedVerdicts.GOOD, Map.of(), Optional.empty(), terminal);
     }
 
-    private static PodFacts facts(
+    private static PodStatusInputs facts(
             Pod pod,
-            PodRuntime runtime,
-            ProbeVerdicts probes,
-            Map<String, Waiting> waiting,
+            PodRuntimeState runtime,
+            ProbeResults probes,
+            Map<String, WaitingReason> waiting,
             Optional<Failure> failure,
             boolean terminal) {
         List<String> addresses = runtime.readySandbox().map(s -> s.addresses()).orElse(List.of());
-        return new PodFacts(
+        return new PodStatusInputs(
                 pod,
                 runtime,
                 probes,
@@ -133,7 +133,7 @@ class PodStatusesTest {
     @Test
     void aContainerThatDoesNotServeIsNamed() {
         Pod pod = pod("Always", List.of(sidecar("s")), List.of(container("a"), container("b")));
-        ProbeVerdicts probes = new FixedVerdicts(Set.of(), Set.of(), Set.of(), Set.of("b-0", "s-0"));
+        ProbeResults probes = new FixedVerdicts(Set.of(), Set.of(), Set.of(), Set.of("b-0", "s-0"));
 
         PodStatus status = PodStatuses.of(facts(
                 pod, runtime(running("s"), running("a"), running("b")), probes, Map.of(), Optional.empty(), false));
@@ -160,7 +160,7 @@ class PodStatusesTest {
     @Test
     void aContainerInBackOffWaitsAndShowsItsLastEnd() {
         Pod pod = pod(container("a"));
-        Waiting waiting = new Waiting("CrashLoopBackOff", "back-off 10s");
+        WaitingReason waiting = new WaitingReason("CrashLoopBackOff", "back-off 10s");
 
         PodStatus status = PodStatuses.of(
                 facts(pod, runtime(exited("a", 3)), FixedVerdicts.GOOD, Map.of("a", waiting), Optional.empty(), false));
@@ -185,8 +185,8 @@ class PodStatusesTest {
 
     @Test
     void thePrimaryAddressesOfNodeAndPodStandBesideAllOfThem() {
-        PodFacts one = facts(pod(container("a")), runtime(running("a")), false);
-        PodStatus status = PodStatuses.of(new PodFacts(
+        PodStatusInputs one = facts(pod(container("a")), runtime(running("a")), false);
+        PodStatus status = PodStatuses.of(new PodStatusInputs(
                 one.pod(),
                 one.runtime(),
                 one.probes(),
@@ -210,8 +210,8 @@ class PodStatusesTest {
         Pod pod = pod(container("a"));
         PodStatus first = PodStatuses.of(facts(pod, runtime(running("a")), false));
         Pod later = new PodBuilder(pod).withStatus(first).build();
-        PodFacts then = facts(later, runtime(running("a")), false);
-        PodFacts muchLater = new PodFacts(
+        PodStatusInputs then = facts(later, runtime(running("a")), false);
+        PodStatusInputs muchLater = new PodStatusInputs(
                 then.pod(),
                 then.runtime(),
                 then.probes(),

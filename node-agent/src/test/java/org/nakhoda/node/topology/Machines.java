@@ -9,8 +9,8 @@ import java.util.stream.IntStream;
 import org.nakhoda.api.json.Yaml;
 import org.nakhoda.client.connect.ClientSerialization;
 import org.nakhoda.node.cri.v1.ContainerConfig;
-import org.nakhoda.node.equipment.Equipment;
-import org.nakhoda.node.equipment.EquipmentException;
+import org.nakhoda.node.resourcemanager.NodeResourceManager;
+import org.nakhoda.node.resourcemanager.ResourceAllocationException;
 import org.nakhoda.node.spec.PodSpecs;
 
 /** Made-up machines, and pods for them. */
@@ -24,9 +24,9 @@ public final class Machines {
      * node 0: (0,8) (1,9) | (2,10) (3,11)      node 1: (4,12) (5,13) | (6,14) (7,15)
      * </pre>
      */
-    public static final Hardware TWO_SOCKETS = new Hardware(
+    public static final NumaTopology TWO_SOCKETS = new NumaTopology(
             IntStream.range(0, 16)
-                    .mapToObj(id -> new Hardware.Cpu(id, id % 8, id % 8 / 2 * 2, id % 8 / 4, id % 8 / 4 * 4))
+                    .mapToObj(id -> new NumaTopology.Cpu(id, id % 8, id % 8 / 2 * 2, id % 8 / 4, id % 8 / 4 * 4))
                     .toList(),
             new TreeMap<>(Map.of(0, 4 * GIB, 1, 4 * GIB)));
 
@@ -50,8 +50,8 @@ public final class Machines {
         return pod("{metadata: {uid: %s}, spec: {initContainers: %s, containers: %s}}".formatted(uid, first, main));
     }
 
-    public static ContainerConfig.Builder equipped(Equipment equipment, Pod pod, String container)
-            throws EquipmentException {
+    public static ContainerConfig.Builder equipped(NodeResourceManager equipment, Pod pod, String container)
+            throws ResourceAllocationException {
         ContainerConfig.Builder config = ContainerConfig.newBuilder();
         config.getLinuxBuilder().getResourcesBuilder().setCpuQuota(1000);
         equipment.equip(pod, PodSpecs.container(pod, container).orElseThrow(), config);

@@ -17,16 +17,16 @@ class AtomicWriterTest {
     @TempDir
     private Path volume;
 
-    private static Payload payload(String... pathsAndTexts) throws VolumeException {
-        Payload payload = new Payload(new HeapBudget(Integer.MAX_VALUE).lease());
+    private static VolumePayload payload(String... pathsAndTexts) throws VolumeException {
+        VolumePayload payload = new VolumePayload(new HeapBudget(Integer.MAX_VALUE).lease());
         for (int i = 0; i < pathsAndTexts.length; i += 2) {
             byte[] bytes = pathsAndTexts[i + 1].getBytes(StandardCharsets.UTF_8);
-            payload.add(pathsAndTexts[i], new Payload.Content(bytes, 0640, null));
+            payload.add(pathsAndTexts[i], new VolumePayload.Content(bytes, 0640, null));
         }
         return payload;
     }
 
-    private boolean write(Payload payload) throws Exception {
+    private boolean write(VolumePayload payload) throws Exception {
         return new AtomicWriter(volume, null).write(payload);
     }
 
@@ -39,7 +39,7 @@ class AtomicWriterTest {
 
         assertThat(changed).isTrue();
         assertThat(volume.resolve("deep/er/b")).hasContent("3");
-        assertThat(Modes.get(volume.resolve("a"))).isEqualTo(0640);
+        assertThat(FileModes.get(volume.resolve("a"))).isEqualTo(0640);
         assertThat(Files.readSymbolicLink(volume.resolve("a"))).isEqualTo(Path.of("..data/a"));
         assertThat(Files.readSymbolicLink(volume.resolve("..data"))).isNotEqualTo(first);
         assertThat(volume.resolve(first)).doesNotExist();
@@ -98,8 +98,8 @@ class AtomicWriterTest {
 
     @Test
     void oneObjectCannotBeProjectedWithoutLimit() {
-        Payload payload = new Payload(new HeapBudget(Integer.MAX_VALUE).lease());
-        Payload.Content mebibyte = new Payload.Content(new byte[1 << 20], 0644, null);
+        VolumePayload payload = new VolumePayload(new HeapBudget(Integer.MAX_VALUE).lease());
+        VolumePayload.Content mebibyte = new VolumePayload.Content(new byte[1 << 20], 0644, null);
 
         assertThatThrownBy(() -> {
                     for (int i = 0; i < 1000; i++) {

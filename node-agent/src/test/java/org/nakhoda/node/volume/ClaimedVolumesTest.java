@@ -37,7 +37,7 @@ import org.nakhoda.client.host.Mount;
 import org.nakhoda.client.volume.DirectoryVolume;
 import org.nakhoda.client.volume.VolumeAnnotations;
 import org.nakhoda.node.event.PodEvents;
-import org.nakhoda.node.objects.ClusterObjects;
+import org.nakhoda.node.objects.ReferencedObjects;
 import org.nakhoda.node.runtime.PodIdentity;
 
 class ClaimedVolumesTest {
@@ -118,22 +118,22 @@ class ClaimedVolumesTest {
         Files.writeString(made.resolve("file"), "kept");
 
         assertThat(made).isEqualTo(data.resolve("volumes/c1"));
-        assertThat(Modes.get(made)).isEqualTo(0777);
+        assertThat(FileModes.get(made)).isEqualTo(0777);
         assertThat(prepare("n1", local(DirectoryVolume.path("c1"))).resolve("file"))
                 .hasContent("kept");
-        assertThat(Volumes.isReadOnly(pod, "data")).isTrue();
+        assertThat(VolumeManager.isReadOnly(pod, "data")).isTrue();
     }
 
     @Test
     void aDirectoryThatHasExistedIsNeverCreatedAgain() throws Exception {
         Path directory = prepare("n1", local(DirectoryVolume.path("c1")));
         unmount();
-        Trees.delete(data.resolve("volumes"));
+        DirectoryTrees.delete(data.resolve("volumes"));
 
         assertThatThrownBy(() -> prepare("n1", local(DirectoryVolume.path("c1"))))
                 .hasMessageContaining(directory + " of persistentvolume \"v\" is missing");
 
-        Trees.delete(data.resolve("node"));
+        DirectoryTrees.delete(data.resolve("node"));
         PersistentVolume restored = local(DirectoryVolume.path("c1"));
         restored.getMetadata().setAnnotations(Map.of(DirectoryVolume.USED, "yes"));
         assertThatThrownBy(() -> prepare("n1", restored)).hasMessageContaining("is missing");
@@ -158,10 +158,10 @@ class ClaimedVolumesTest {
                         .build());
 
         volumes.prepare(pod, volume, Optional.of(2000L));
-        assertThat(GroupOwnership.isGiven(disk, 2000)).isTrue();
+        assertThat(FsGroupOwnership.isGiven(disk, 2000)).isTrue();
 
         Path file = Files.setAttribute(Files.createFile(disk.resolve("file")), "unix:gid", 0);
-        Trees.delete(files.pod("p1"));
+        DirectoryTrees.delete(files.pod("p1"));
         volumes.prepare(pod, volume, Optional.of(2000L));
         assertThat(Files.getAttribute(file, "unix:gid")).isEqualTo(groupOfALaterFile);
     }
@@ -173,15 +173,15 @@ class ClaimedVolumesTest {
         volume.getMetadata().setAnnotations(Map.of("pv.beta.kubernetes.io/gid", annotation));
         PodFiles files = PodFiles.under(data);
 
-        new Volumes(
+        new VolumeManager(
                         files,
                         new OneClaim(volume),
                         () -> Optional.of(node("n1", Map.of())),
-                        DriverVolumes.NONE,
+                        CsiMountedVolumes.NONE,
                         PodEvents.NONE)
                 .prepare(pod, null);
 
-        assertThat(VolumeGroups.of(pod, files)).hasToString(groups);
+        assertThat(VolumeSupplementalGroups.of(pod, files)).hasToString(groups);
     }
 
     @Test
@@ -193,11 +193,11 @@ class ClaimedVolumesTest {
                         .withNewEmptyDir()
                         .endEmptyDir()
                         .build());
-        Volumes volumes = new Volumes(
+        VolumeManager volumes = new VolumeManager(
                 PodFiles.under(data),
                 new OneClaim(local(DirectoryVolume.path("c1"))),
                 () -> Optional.of(node("n1", Map.of())),
-                DriverVolumes.NONE,
+                CsiMountedVolumes.NONE,
                 PodEvents.NONE);
         Path shown = data.resolve("node/kubelet/pods/p1/volumes");
         Path ofDriver = Files.createDirectories(shown.resolve("kubernetes.io~csi/disk/mount"));
@@ -251,11 +251,11 @@ class ClaimedVolumesTest {
                         "example.com/c3",
                         DirectoryVolume.REMOVE));
 
-        assertThat(DirectoryRemovals.wanted(asked)).containsExactly("c1");
+        assertThat(VolumeDirectoryRemover.wanted(asked)).containsExactly("c1");
     }
 
     /** A cluster with one bound claim and its volume. */
-    private record OneClaim(PersistentVolume persistent) implements ClusterObjects {
+    private record OneClaim(PersistentVolume persistent) implements ReferencedObjects {
         @Override
         public Optional<PersistentVolumeClaim> claim(String namespace, String name) {
             return Optional.of(new PersistentVolumeClaimBuilder()
@@ -309,12 +309,12 @@ class ClaimedVolumesTest {
     void aDirectoryIsNotRemovedWhileAPodStillHasIt() throws Exception {
         Path directory = prepare("n1", local(DirectoryVolume.path("c1")));
         PodFiles files = PodFiles.under(data);
-        DirectoryRemovals removals = new DirectoryRemovals(files, null);
+        VolumeDirectoryRemover removals = new VolumeDirectoryRemover(files, null);
 
         assertThat(removals.remove("c1")).isFalse();
         assertThat(directory).exists();
 
-        Trees.delete(files.pod("p1"));
+        DirectoryTrees.delete(files.pod("p1"));
         assertThat(removals.remove("c1")).isTrue();
         assertThat(directory).doesNotExist();
     }
@@ -338,7 +338,8 @@ class ClaimedVolumesTest {
                         .withName("git")
                         .withNewGitRepo(".", "/var/lib/other", "")
                         .build()));
-        Volumes volumes = new Volumes(PodFiles.under(data), null, Optional::empty, DriverVolumes.NONE, PodEvents.NONE);
+        VolumeManager volumes =
+                new VolumeManager(PodFiles.under(data), null, Optional::empty, CsiMountedVolumes.NONE, PodEvents.NONE);
 
         assertThatThrownBy(() -> volumes.prepare(pod, null))
                 .hasMessageContaining("this node supports volumes of the types");
@@ -355,12 +356,12 @@ class ClaimedVolumesTest {
         Volume volume = pod.getSpec().getVolumes().get(0);
 
         Path directory = volumes.prepare(pod, volume, Optional.of(2000L));
-        assertThat(GroupOwnership.isGiven(directory, 2000)).isFalse();
+        assertThat(FsGroupOwnership.isGiven(directory, 2000)).isFalse();
 
         pod.getMetadata().setUid("p2");
         volume.getPersistentVolumeClaim().setReadOnly(false);
         volumes.prepare(pod, volume, Optional.of(2000L));
-        assertThat(GroupOwnership.isGiven(directory, 2000)).isTrue();
+        assertThat(FsGroupOwnership.isGiven(directory, 2000)).isTrue();
 
         Files.setAttribute(directory, "unix:gid", 3000);
         volumes.prepare(pod, volume, Optional.of(2000L));

@@ -34,15 +34,15 @@ class PodFilesTest {
                 Files.createDirectories(files.memory()).toString());
         try {
             Path secret = Files.createDirectories(files.memoryVolume("uid-1", "secret"));
-            Modes.set(secret, 0777);
+            FileModes.set(secret, 0777);
 
             files.restrict();
 
-            assertThat(Modes.get(files.memory()) & 0777).isEqualTo(0700);
-            assertThat(Modes.get(files.pods())).isEqualTo(0700);
-            assertThat(Modes.get(kubeletDir) & 0027).isZero();
-            assertThat(Modes.get(files.logs()) & 0027).isZero();
-            assertThat(Modes.get(secret)).isEqualTo(0777);
+            assertThat(FileModes.get(files.memory()) & 0777).isEqualTo(0700);
+            assertThat(FileModes.get(files.pods())).isEqualTo(0700);
+            assertThat(FileModes.get(kubeletDir) & 0027).isZero();
+            assertThat(FileModes.get(files.logs()) & 0027).isZero();
+            assertThat(FileModes.get(secret)).isEqualTo(0777);
         } finally {
             Mounts.removeAll(files.memory());
         }
@@ -75,8 +75,8 @@ class PodFilesTest {
         RandomText.forAll(VolumeException.class, text -> {
             String path = text.next().replace("\u00e9", "e");
 
-            Payload payload = new Payload(new HeapBudget(Integer.MAX_VALUE).lease());
-            payload.add(path, new Payload.Content(new byte[0], 0644, null));
+            VolumePayload payload = new VolumePayload(new HeapBudget(Integer.MAX_VALUE).lease());
+            payload.add(path, new VolumePayload.Content(new byte[0], 0644, null));
 
             String written = payload.files().keySet().iterator().next();
             assertThat(data.resolve(written).normalize().toString()).isEqualTo(data + "/" + written);

@@ -1,0 +1,103 @@
+package org.nakhoda.node;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import org.nakhoda.api.settings.IsolationSettings;
+import org.nakhoda.api.settings.NodeSettings;
+import org.nakhoda.api.settings.Settings;
+import org.nakhoda.node.cgroup.PodCgroups;
+import org.nakhoda.node.container.ContainerConfigs;
+import org.nakhoda.node.container.ContainerIsolation;
+import org.nakhoda.node.container.ContainerStarter;
+import org.nakhoda.node.container.LinuxResources;
+import org.nakhoda.node.container.SecurityContexts;
+import org.nakhoda.node.container.SwapLimit;
+import org.nakhoda.node.container.Sysctls;
+import org.nakhoda.node.container.UserNamespaceAllocator;
+import org.nakhoda.node.image.ApiServiceAccounts;
+import org.nakhoda.node.image.CredentialProviders;
+import org.nakhoda.node.image.ImagePullCredentials;
+import org.nakhoda.node.image.ImagePullRecords;
+import org.nakhoda.node.image.ImagePuller;
+import org.nakhoda.node.log.ContainerLogSymlinks;
+import org.nakhoda.node.machine.MachineInfo;
+import org.nakhoda.node.resourcemanager.NodeResourceManager;
+import org.nakhoda.node.runtime.RuntimeHandlers;
+import org.nakhoda.node.sandbox.PodDnsConfigurer;
+import org.nakhoda.node.sandbox.PodHostNames;
+import org.nakhoda.node.sandbox.SandboxManager;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Wires up the components that create sandboxes and containers. */
+final class ContainerModule {
+    private static final Logger LOG = LoggerFactory.getLogger(ContainerModule.class);
+
+    final PodHostNames hostNames;
+    final SandboxManager sandboxes;
+    final ImagePuller images;
+    final LinuxResources resources;
+    final ContainerStarter starter;
+    final ContainerIsolation confinement;
+    private final List<NodeResourceManager> own;
+
+    /** @param equipment of all kinds */
+    ContainerModule(AgentContext around, PodCgroups cgroups, NodeResourceManager equipment) throws IOException {
+        Settings settings = around.settings();
+        IsolationSettings isolation = settings.node().isolation();
+        RuntimeHandlers handlers = new RuntimeHandlers(around.cri(), around.objects()::handler);
+        UserNamespaceAllocator users =
+                new UserNamespaceAllocator(around.files().node().resolve("users"), Path.of("/"));
+        SwapLimit swap = new SwapLimit(
+                SwapLimit.isAccounted(PodWorkersModule.CGROUPS),
+                isolation.swap() == IsolationSettings.Swap.LIMITED,
+                MachineInfo::swapBytes);
+        if (swap.limited() && !(swap.accounted() && cgroups.unified())) {
+            LOG.warn("swap-behavior: LimitedSwap needs control groups v2 that count swap; it has no effect here");
+        }
+        own = List.of(handlers, users, swap);
+        confinement = ContainerIsolation.ofThisMachine(new Sysctls(isolation.unsafeSysctls()), handlers::abilities);
+        SecurityContexts security = new SecurityContexts(
+                List.of(
+                        settings.node().kubeletDir().resolve("seccomp"),
+                        around.files().node().resolve("seccomp")),
+                isolation.seccompDefault(),
+                users);
+        hostNames = new PodHostNames(settings.nodeName(), settings.clusterDomain());
+        PodDnsConfigurer resolution = new PodDnsConfigurer(
+                settings.dnsServiceAddress(), settings.clusterDomain(), Path.of("/etc/resolv.conf"));
+        sandboxes = new SandboxManager(around.cri(), around.files(), hostNames, resolution, security, handlers);
+        images = puller(around);
+        resources = new LinuxResources(MachineInfo.memoryBytes(), cgroups.unified(), swap);
+        ContainerConfigs configs =
+                new ContainerConfigs(around.files(), around.objects(), security, resources, handlers, equipment);
+        starter = new ContainerStarter(
+                around.cri(),
+                images,
+                configs,
+                new ContainerLogSymlinks(around.files().logLinks()),
+                around.events(),
+                around.executor());
+    }
+
+    List<NodeResourceManager> equipment() {
+        return own;
+    }
+
+    private static ImagePuller puller(AgentContext around) throws IOException {
+        NodeSettings node = around.settings().node();
+        CredentialProviders providers = new CredentialProviders(
+                node.images(), new ApiServiceAccounts(around.client(), around.objects()), around.clock());
+        return new ImagePuller(
+                around.cri(),
+                new ImagePullCredentials(
+                        around.objects(), ImagePullCredentials.nodeFiles(node.kubeletDir()), providers),
+                new ImagePullRecords(around.files().node().resolve("pulls.json"), node.images()),
+                node.images().parallelPulls(),
+                around.executor(),
+                around.events(),
+                around.clock(),
+                around.wake());
+    }
+}

@@ -1,0 +1,39 @@
+package org.nakhoda.node;
+
+import java.io.IOException;
+import java.util.List;
+import java.util.function.BiConsumer;
+import org.nakhoda.node.csi.CsiVolumes;
+import org.nakhoda.node.resourcemanager.NodeResourceManager;
+import org.nakhoda.node.volume.VolumeManager;
+
+/** Wires up the components that provide pods' volumes. */
+final class VolumesModule {
+    final CsiVolumes drivers;
+    final VolumeManager volumes;
+
+    VolumesModule(AgentContext around, BiConsumer<String, NodeResourceManager.Refusal> fail) throws IOException {
+        drivers = new CsiVolumes(new CsiVolumes.Means(
+                around.settings().nodeName(),
+                around.settings().node().kubeletDir(),
+                around.files(),
+                around.client(),
+                around.objects(),
+                around.cri(),
+                around.node(),
+                around.events(),
+                around.wake(),
+                fail,
+                around.executor(),
+                around.timer(),
+                around.clock()));
+        around.opened().accept(drivers);
+        drivers.shareKubeletDirectory();
+        around.plugins().handle(CsiVolumes.PLUGIN_TYPE, drivers.registrar());
+        volumes = new VolumeManager(around.files(), around.objects(), around.node(), drivers, around.events());
+    }
+
+    List<NodeResourceManager> equipment() {
+        return List.of(drivers);
+    }
+}

@@ -1,0 +1,67 @@
+package org.nakhoda.node.cdi;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.nakhoda.api.json.Json;
+import org.nakhoda.api.json.Yaml;
+import org.nakhoda.api.json.YamlException;
+import org.nakhoda.node.resourcemanager.ResourceAllocationException;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.JsonNode;
+
+/** A snapshot of the CDI specifications that drivers have written. */
+final class CdiSpecs {
+    /** What a device changes in a container: first what all devices of its file do, then its own. */
+    record Edits(JsonNode common, JsonNode own) {}
+
+    private final List<Path> folders;
+    private final Map<String, Edits> byName = new HashMap<>();
+    private final List<String> unreadable = new ArrayList<>();
+
+    /** @param folders a later one's devices take the place of an earlier one's */
+    CdiSpecs(List<Path> folders) {
+        this.folders = folders;
+        for (Path folder : folders) {
+            try (Stream<Path> files = Files.list(folder)) {
+                files.filter(file -> file.toString().matches(".*\\.(json|yaml)"))
+                        .sorted()
+                        .forEach(this::read);
+            } catch (NoSuchFileException e) {
+                // no driver has written there
+            } catch (IOException e) {
+                unreadable.add(folder.toString());
+            }
+        }
+    }
+
+    private void read(Path file) {
+        try {
+            String text = Files.readString(file);
+            JsonNode spec = file.toString().endsWith(".json") ? Json.parse(text) : Yaml.parse(text);
+            for (JsonNode device : spec.path("devices")) {
+                byName.put(
+                        spec.path("kind").asString("") + "="
+                                + device.path("name").asString(""),
+                        new Edits(spec.path("containerEdits"), device.path("containerEdits")));
+            }
+        } catch (IOException | JacksonException | YamlException e) {
+            unreadable.add(file.toString());
+        }
+    }
+
+    /** @param name such as {@code example.com/gpu=0} */
+    Edits of(String name) throws ResourceAllocationException {
+        if (!byName.containsKey(name)) {
+            throw new ResourceAllocationException("CDI device " + name + " is described by no file in " + folders
+                    + (unreadable.isEmpty() ? "" : "; these cannot be read: " + unreadable));
+        }
+        return byName.get(name);
+    }
+}

@@ -1,0 +1,160 @@
+package org.nakhoda.node.certificate;
+
+import java.io.IOException;
+import java.security.GeneralSecurityException;
+import java.security.cert.X509Certificate;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import org.nakhoda.client.certificate.CertificateDeniedException;
+import org.nakhoda.client.certificate.CertificateFiles;
+import org.nakhoda.client.certificate.CertificateRequestWithKey;
+import org.nakhoda.client.certificate.NodeCertificate;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Rotates the node's certificates. It requests a new one, with a new key, for one that is missing, is not for the node's current address, is
+ * from the wrong CA or will soon expire. While that does not succeed the old one stays in use.
+ */
+public final class NodeCertificateManager implements AutoCloseable {
+    private static final Logger LOG = LoggerFactory.getLogger(NodeCertificateManager.class);
+    /** Also for clocks that jump, and for files that somebody else renews. */
+    private static final Duration LOOK = Duration.ofMinutes(10);
+
+    private static final Duration FIRST_RETRY = Duration.ofSeconds(2);
+    private static final Duration LAST_RETRY = Duration.ofMinutes(5);
+    private static final Duration PATIENCE = Duration.ofMinutes(1);
+
+    private final String node;
+    private final List<Kept> all;
+    private final CertificateRequestWithKey.Requests requests;
+    private final InstantSource clock;
+    private final Map<NodeCertificate, X509Certificate> inUse = new ConcurrentHashMap<>();
+    private final Thread loop = new Thread(this::run, "certificates");
+    private volatile boolean closed;
+
+    /** Who uses a certificate and has to be told that there is another. */
+    public interface User {
+        void renewed() throws IOException;
+    }
+
+    /** Finds the CA that should have signed a certificate. */
+    public interface Issuer {
+        /** Accepts whichever CA has signed. */
+        Issuer ANY = Optional::empty;
+
+        /** @return empty if any will do */
+        Optional<X509Certificate> expected() throws IOException, GeneralSecurityException;
+    }
+
+    /** @param names under which the node is reached; none for a client's certificate */
+    public record Kept(NodeCertificate kind, CertificateFiles files, List<String> names, Issuer issuer, User user) {}
+
+    public NodeCertificateManager(
+            String node, List<Kept> all, CertificateRequestWithKey.Requests requests, InstantSource clock) {
+        this.node = node;
+        this.all = List.copyOf(all);
+        this.requests = requests;
+        this.clock = clock;
+        loop.setDaemon(true);
+    }
+
+    /** The node has to be registered: its serving certificate is for the addresses that the cluster knows of it. */
+    public void start() {
+        loop.start();
+    }
+
+    /** Of those that are in use. */
+    public Map<NodeCertificate, Instant> ends() {
+        Map<NodeCertificate, Instant> ends = new EnumMap<>(NodeCertificate.class);
+        inUse.forEach(
+                (kind, certificate) -> ends.put(kind, certificate.getNotAfter().toInstant()));
+        return ends;
+    }
+
+    private void run() {
+        Duration retry = FIRST_RETRY;
+        try {
+            while (!closed) {
+                boolean well = true;
+                for (Kept kept : all) {
+                    well &= attend(kept);
+                }
+                Thread.sleep((well ? LOOK : retry).toMillis());
+                Duration doubled = retry.multipliedBy(2);
+                retry = well ? FIRST_RETRY : doubled.compareTo(LAST_RETRY) < 0 ? doubled : LAST_RETRY;
+            }
+        } catch (InterruptedException e) {
+            LOG.debug("certificates are not looked after any more");
+        }
+    }
+
+    /** @return false if it has to be tried again soon */
+    boolean attend(Kept kept) throws InterruptedException {
+        try {
+            Optional<X509Certificate> present = kept.files().current();
+            present.ifPresent(atStart -> inUse.putIfAbsent(kept.kind(), atStart));
+            if (present.isPresent() && serves(present.get(), kept)) {
+                take(kept, present.get());
+                if (isSignedBy(kept.issuer().expected(), present.get())) {
+                    return true;
+                }
+            }
+            kept.files()
+                    .replace(CertificateRequestWithKey.of(kept.kind(), node, kept.names())
+                            .place(requests, PATIENCE));
+            kept.user().renewed();
+            inUse.put(kept.kind(), kept.files().current().orElseThrow());
+            LOG.info("The certificate {} is new", kept.files().certificate());
+            return true;
+        } catch (IOException | GeneralSecurityException | CertificateDeniedException e) {
+            if (!closed) {
+                LOG.warn(
+                        "The certificate {} is not renewed, trying on: {}",
+                        kept.files().certificate(),
+                        e.getMessage());
+            }
+            return false;
+        }
+    }
+
+    /** On a master's machine the launcher renews it, too, where it finds that it has to. */
+    private void take(Kept kept, X509Certificate present) throws IOException {
+        X509Certificate before = inUse.put(kept.kind(), present);
+        if (before != null && !before.equals(present)) {
+            kept.user().renewed();
+            LOG.info(
+                    "The certificate {} was renewed by somebody else",
+                    kept.files().certificate());
+        }
+    }
+
+    private boolean serves(X509Certificate certificate, Kept kept) {
+        Instant now = clock.instant();
+        return now.isBefore(RotationDeadline.of(certificate, node))
+                && RotationDeadline.names(certificate, kept.names());
+    }
+
+    private static boolean isSignedBy(Optional<X509Certificate> issuer, X509Certificate certificate) {
+        try {
+            if (issuer.isPresent()) {
+                certificate.verify(issuer.get().getPublicKey());
+            }
+            return true;
+        } catch (GeneralSecurityException e) {
+            return false;
+        }
+    }
+
+    @Override
+    public void close() {
+        closed = true;
+        loop.interrupt();
+    }
+}

@@ -1,0 +1,301 @@
+package org.nakhoda.node.csi;
+
+import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.client.KubernetesClientException;
+import java.io.IOException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Stream;
+import org.nakhoda.client.queue.Backoff;
+import org.nakhoda.client.queue.WorkQueue;
+import org.nakhoda.client.reconcile.ControllerRunner;
+import org.nakhoda.client.reconcile.Result;
+import org.nakhoda.client.volume.CsiVolumeId;
+import org.nakhoda.node.cri.CriException;
+import org.nakhoda.node.cri.v1.ContainerState;
+import org.nakhoda.node.csi.VolumePublication.Phase;
+import org.nakhoda.node.resourcemanager.NodeResourceManager.Refusal;
+import org.nakhoda.node.runtime.RuntimeLabels;
+import org.nakhoda.node.volume.VolumeException;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Reconciles each CSI volume in a loop of its own. Pod workers declare the state that they need, and are woken when it is reached. A driver
+ * never gets two calls about one volume at a time, and a slow volume holds up no other.
+ */
+final class CsiVolumeReconciler implements AutoCloseable {
+    private static final Logger LOG = LoggerFactory.getLogger(CsiVolumeReconciler.class);
+    private static final Backoff BACKOFF = new Backoff(Duration.ofMillis(500), Duration.ofMinutes(2));
+    private static final Duration LOOK_AGAIN = Duration.ofMillis(300);
+    private static final Duration BETWEEN_VISITS = Duration.ofSeconds(5);
+    private static final Duration LONG_WAIT = Duration.ofMinutes(2);
+    private static final int WORKERS = 32;
+
+    private final Map<VolumePublication.Key, Wish> wishes = new ConcurrentHashMap<>();
+    private final CsiVolumes.Means means;
+    private final VolumePublicationStore publications;
+    private final NodeAttachmentTracker attachments;
+    private final CsiDriverRegistry drivers;
+    private final VolumePublisher publisher;
+    private final VolumeUnpublisher unpublisher;
+    private final ControllerRunner<CsiVolumeId> runner;
+
+    private enum Goal {
+        KEEP,
+        /** Its pod's containers have ended. */
+        RELEASE,
+        /** Its pod was deleted while the agent was away, and may still run. */
+        ABANDON
+    }
+
+    /** What is wanted for a publication. One that was read from the disk has none until its pod is heard of. */
+    private static final class Wish {
+        private final CompletableFuture<Void> gone = new CompletableFuture<>();
+        private volatile Goal goal = Goal.KEEP;
+        private volatile Optional<Pod> pod = Optional.empty();
+        private volatile boolean visitDue;
+        /** Whether the back-off is void, because the goal has changed or the driver has come. */
+        private volatile boolean news;
+
+        // touched by the volume's loop only
+        private int failures;
+        private Instant notBefore = Instant.MIN;
+        private Instant visitedAt = Instant.EPOCH;
+        private Optional<Instant> waitingSince = Optional.empty();
+    }
+
+    CsiVolumeReconciler(
+            CsiVolumes.Means means,
+            VolumePublicationStore publications,
+            NodeAttachmentTracker attachments,
+            CsiDriverRegistry drivers,
+            VolumePublisher publisher) {
+        this.means = means;
+        this.publications = publications;
+        this.attachments = attachments;
+        this.drivers = drivers;
+        this.publisher = publisher;
+        this.unpublisher = new VolumeUnpublisher(publications);
+        this.runner = ControllerRunner.<CsiVolumeId>named("csi-volumes", this::turn, means.executor())
+                .workers(WORKERS)
+                .queue(() -> new WorkQueue<>(BACKOFF))
+                .build();
+        runner.start();
+    }
+
+    /** Has it published, or looked after if it is. */
+    void keep(Pod pod, VolumePublication publication) {
+        Wish wish = wish(publication, Goal.KEEP);
+        wish.pod = Optional.of(pod);
+        wish.visitDue = true;
+        runner.add(publication.id());
+    }
+
+    /** @return completes when nothing of it is left; at once for what was abandoned, for which no pod's object waits */
+    CompletableFuture<Void> release(VolumePublication publication) {
+        Wish known = wishes.get(publication.key());
+        if (known != null && known.goal == Goal.ABANDON) {
+            return CompletableFuture.completedFuture(null);
+        }
+        Wish wish = wish(publication, Goal.RELEASE);
+        if (publications.get(publication.key()).isEmpty()) {
+            // the loop has finished meanwhile
+            wishes.remove(publication.key());
+            return CompletableFuture.completedFuture(null);
+        }
+        runner.add(publication.id());
+        return wish.gone;
+    }
+
+    void abandon(VolumePublication publication) {
+        wish(publication, Goal.ABANDON);
+        runner.add(publication.id());
+    }
+
+    void driverArrived(String name) {
+        for (VolumePublication publication : publications.all()) {
+            Wish wish = wishes.get(publication.key());
+            if (wish != null && publication.id().driver().equals(name)) {
+                wish.news = true;
+                runner.add(publication.id());
+            }
+        }
+    }
+
+    private Wish wish(VolumePublication publication, Goal goal) {
+        Wish wish = wishes.computeIfAbsent(publication.key(), key -> new Wish());
+        if (wish.goal != goal) {
+            wish.goal = goal;
+            wish.news = true;
+        }
+        return wish;
+    }
+
+    private Result turn(CsiVolumeId volume) {
+        Result result = Result.done();
+        int before = publications.ofVolume(volume).size();
+        for (VolumePublication publication : publications.ofVolume(volume)) {
+            Wish wish = wishes.get(publication.key());
+            if (wish != null) {
+                result = result.orSooner(attempt(publication, wish));
+            }
+        }
+        List<VolumePublication> left = publications.ofVolume(volume);
+        if (left.stream().noneMatch(VolumePublication::attached)) {
+            attachments.report();
+        }
+        if (left.size() < before) {
+            // who waits for a volume that is for one pod may have it now
+            left.stream()
+                    .flatMap(other -> Stream.ofNullable(wishes.get(other.key())))
+                    .forEach(wish -> wish.news = true);
+            return left.isEmpty() ? result : Result.after(LOOK_AGAIN);
+        }
+        return result;
+    }
+
+    private Result attempt(VolumePublication publication, Wish wish) {
+        Instant now = means.clock().instant();
+        if (wish.news) {
+            wish.news = false;
+            wish.failures = 0;
+        } else if (wish.failures > 0 && now.isBefore(wish.notBefore)) {
+            return Result.after(Duration.between(now, wish.notBefore));
+        }
+        boolean keep = wish.goal == Goal.KEEP;
+        try {
+            return keep ? provide(publication, wish, now) : remove(publication, wish);
+        } catch (IOException | VolumeException | KubernetesClientException | CriException e) {
+            String message = (keep ? "MountVolume.SetUp" : "UnmountVolume.TearDown") + " failed for volume \""
+                    + publication.subject().name() + "\" : " + e.getMessage();
+            wish.pod.ifPresent(pod -> means.events().warning(pod, "", keep ? "FailedMount" : "FailedUnmount", message));
+            if (wish.failures == 0) {
+                LOG.warn("pod {}, trying on: {}", publication.subject().podUid(), message);
+            }
+            return backOff(wish);
+        }
+    }
+
+    private Result backOff(Wish wish) {
+        Duration delay = BACKOFF.delay(Math.min(10, wish.failures++));
+        wish.notBefore = means.clock().instant().plus(delay);
+        return Result.after(delay);
+    }
+
+    private Result provide(VolumePublication publication, Wish wish, Instant now) throws IOException, VolumeException {
+        if (wish.pod.isEmpty()) {
+            return Result.done();
+        }
+        Pod pod = wish.pod.get();
+        if (publication.usable()) {
+            // a driver that is away, as all are when the agent starts, takes nothing from the pod; its arrival brings a
+            // turn
+            return wish.visitDue && drivers.has(publication.id().driver())
+                    ? visit(pod, publication, wish, now)
+                    : Result.done();
+        }
+        // between the pod's turns only the cache is watched
+        boolean watching = wish.waitingSince.isPresent() && !wish.visitDue;
+        wish.visitDue = false;
+        if ((watching && publisher.awaitsAttachment(publication))
+                || !publisher.publish(
+                        pod, publication, drivers.named(publication.id().driver()))) {
+            return awaitAttachment(pod, publication, wish, now);
+        }
+        wish.failures = 0;
+        wish.waitingSince = Optional.empty();
+        wish.visitedAt = means.clock().instant();
+        means.wake().accept(publication.subject().podUid());
+        return Result.done();
+    }
+
+    private Result awaitAttachment(Pod pod, VolumePublication publication, Wish wish, Instant now) {
+        Instant since = wish.waitingSince.orElse(now);
+        if (!now.isBefore(since.plus(LONG_WAIT))) {
+            if (givesUp(publication)) {
+                return Result.done();
+            }
+            means.events()
+                    .warning(
+                            pod,
+                            "",
+                            "FailedMount",
+                            "Unable to attach or mount volumes: volume \""
+                                    + publication.subject().name()
+                                    + "\" is not attached to this node; see VolumeAttachment "
+                                    + publication.id().attachmentName(means.nodeName()));
+            since = now;
+        }
+        wish.waitingSince = Optional.of(since);
+        return Result.after(LOOK_AGAIN);
+    }
+
+    /**
+     * A pod for whose volume the node has no slot fails, so that its controller makes another. Only where the driver corrects its limit:
+     * else the scheduler would send that one here, too.
+     */
+    private boolean givesUp(VolumePublication publication) {
+        String driver = publication.id().driver();
+        Optional<String> lack = drivers.limitPeriod(driver).flatMap(any -> attachments.lackOfSlots(publication.id()));
+        lack.ifPresent(words -> {
+            drivers.refreshLimit(driver);
+            means.fail()
+                    .accept(
+                            publication.subject().podUid(),
+                            new Refusal(
+                                    "VolumeAttachmentLimitExceeded",
+                                    "Pod was rejected: Node has reached its volume attachment limit, and volume \""
+                                            + publication.subject().name() + "\" is not attached: " + words));
+        });
+        return lack.isPresent();
+    }
+
+    /** As often as the pod has a turn, which is once a minute at least. */
+    private Result visit(Pod pod, VolumePublication publication, Wish wish, Instant now)
+            throws IOException, VolumeException {
+        Instant due = wish.visitedAt.plus(BETWEEN_VISITS);
+        if (now.isBefore(due)) {
+            return Result.after(Duration.between(now, due));
+        }
+        wish.visitedAt = now;
+        if (!publisher.tend(pod, publication, drivers.named(publication.id().driver()))) {
+            return backOff(wish);
+        }
+        wish.visitDue = false;
+        wish.failures = 0;
+        return Result.done();
+    }
+
+    private Result remove(VolumePublication publication, Wish wish) throws IOException, VolumeException {
+        String uid = publication.subject().podUid();
+        if (wish.goal == Goal.ABANDON && runs(uid)) {
+            // a container keeps its own mount, and would write to a disk that is being detached
+            return Result.after(Duration.ofSeconds(1));
+        }
+        if (publication.phase() == Phase.WANTED) {
+            unpublisher.forget(publication);
+        } else {
+            unpublisher.undo(publication, drivers.named(publication.id().driver()));
+        }
+        wishes.remove(publication.key());
+        wish.gone.complete(null);
+        means.wake().accept(uid);
+        return Result.done();
+    }
+
+    private boolean runs(String podUid) {
+        return means.cri().listContainers(Map.of(RuntimeLabels.POD_UID, podUid)).stream()
+                .anyMatch(container -> container.getState() == ContainerState.CONTAINER_RUNNING);
+    }
+
+    @Override
+    public void close() {
+        runner.stop();
+    }
+}

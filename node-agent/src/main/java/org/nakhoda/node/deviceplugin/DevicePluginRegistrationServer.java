@@ -1,0 +1,79 @@
+package org.nakhoda.node.deviceplugin;
+
+import io.grpc.Status;
+import io.grpc.stub.StreamObserver;
+import java.io.IOException;
+import java.nio.file.DirectoryStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.concurrent.ExecutorService;
+import org.nakhoda.node.deviceplugin.v1beta1.Empty;
+import org.nakhoda.node.deviceplugin.v1beta1.RegisterRequest;
+import org.nakhoda.node.deviceplugin.v1beta1.RegistrationGrpc;
+import org.nakhoda.node.grpc.UnixServer;
+import org.nakhoda.node.plugin.PluginRegistrationException;
+import org.nakhoda.node.plugin.RegisteredPlugin;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** {@code device-plugins/kubelet.sock}, where device plugins register. */
+public final class DevicePluginRegistrationServer extends RegistrationGrpc.RegistrationImplBase {
+    private static final Logger LOG = LoggerFactory.getLogger(DevicePluginRegistrationServer.class);
+
+    private final Path folder;
+    private final DeviceInventory inventory;
+
+    private DevicePluginRegistrationServer(Path folder, DeviceInventory inventory) {
+        this.folder = folder;
+        this.inventory = inventory;
+    }
+
+    public static Path socket(Path kubeletDir) {
+        return kubeletDir.resolve("device-plugins/kubelet.sock");
+    }
+
+    /** Removes the folder's sockets first: by the loss of theirs, or by the new {@code kubelet.sock}, plugins know to register again. */
+    public static UnixServer open(Path kubeletDir, DeviceInventory inventory, ExecutorService executor)
+            throws IOException {
+        Path socket = socket(kubeletDir);
+        Path folder = Files.createDirectories(socket.getParent());
+        UnixServer.requireUnused(socket);
+        try (DirectoryStream<Path> files = Files.newDirectoryStream(folder)) {
+            for (Path file : files) {
+                if (isSocket(file)) {
+                    Files.deleteIfExists(file);
+                }
+            }
+        }
+        return new UnixServer(socket, executor, new DevicePluginRegistrationServer(folder, inventory));
+    }
+
+    private static boolean isSocket(Path file) {
+        return !Files.isRegularFile(file) && !Files.isDirectory(file) && !Files.isSymbolicLink(file);
+    }
+
+    @Override
+    public void register(RegisterRequest request, StreamObserver<Empty> answer) {
+        try {
+            inventory.register(new RegisteredPlugin(
+                    request.getResourceName(), endpoint(request.getEndpoint()), List.of(request.getVersion())));
+            LOG.info("The device plugin of {} has registered", request.getResourceName());
+            answer.onNext(Empty.getDefaultInstance());
+            answer.onCompleted();
+        } catch (PluginRegistrationException e) {
+            LOG.warn("The device plugin of {} is refused: {}", request.getResourceName(), e.getMessage());
+            answer.onError(
+                    Status.INVALID_ARGUMENT.withDescription(e.getMessage()).asRuntimeException());
+        }
+    }
+
+    private Path endpoint(String name) throws PluginRegistrationException {
+        Path socket = Path.of(folder.toString(), name.replace('\0', '?')).normalize();
+        if (!socket.startsWith(folder.normalize()) || Files.isDirectory(socket)) {
+            throw new PluginRegistrationException(
+                    "endpoint: \"" + name + "\" must be the name of a socket in " + folder);
+        }
+        return socket;
+    }
+}

@@ -1,0 +1,45 @@
+package org.nakhoda.node.pod;
+
+import java.time.InstantSource;
+import org.nakhoda.node.activity.OperationMetrics;
+import org.nakhoda.node.cgroup.PodCgroups;
+import org.nakhoda.node.container.ContainerIsolation;
+import org.nakhoda.node.container.ContainerStarter;
+import org.nakhoda.node.container.ContainerStopper;
+import org.nakhoda.node.container.RestartBackoff;
+import org.nakhoda.node.cri.CriClient;
+import org.nakhoda.node.event.PodEvents;
+import org.nakhoda.node.image.ImagePuller;
+import org.nakhoda.node.probe.ProbeManager;
+import org.nakhoda.node.resize.PodResizer;
+import org.nakhoda.node.resourcemanager.NodeResourceManager;
+import org.nakhoda.node.runtime.RuntimeReader;
+import org.nakhoda.node.sandbox.PodHostNames;
+import org.nakhoda.node.sandbox.SandboxManager;
+import org.nakhoda.node.volume.PodFiles;
+import org.nakhoda.node.volume.VolumeManager;
+
+/** The dependencies that all pod workers share. */
+public record PodWorkerContext(
+        NodeIdentity node,
+        CriClient cri,
+        RuntimeReader reader,
+        SandboxManager sandboxes,
+        PodHostNames hostNames,
+        NetworkPolicyGate policies,
+        PodCgroups cgroups,
+        PodFiles files,
+        VolumeManager volumes,
+        ImagePuller images,
+        ContainerStarter starter,
+        ContainerStopper stops,
+        RestartBackoff backoff,
+        ProbeManager probes,
+        PodEvents events,
+        OperationMetrics activity,
+        PodAdmissionCheck admission,
+        ContainerIsolation confinement,
+        NodeResourceManager equipment,
+        PodResizer.Means resizes,
+        PodStatusSink statuses,
+        InstantSource clock) {}

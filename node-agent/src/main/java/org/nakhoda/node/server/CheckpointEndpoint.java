@@ -1,0 +1,78 @@
+package org.nakhoda.node.server;
+
+import io.fabric8.kubernetes.api.model.Pod;
+import io.netty.handler.codec.http.HttpResponseStatus;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.List;
+import org.nakhoda.api.json.Json;
+import org.nakhoda.client.meta.Timestamps;
+import org.nakhoda.node.cri.CriClient;
+import org.nakhoda.node.cri.CriException;
+import org.nakhoda.node.runtime.RuntimeContainer;
+import org.nakhoda.node.runtime.RuntimeReader;
+import org.nakhoda.node.volume.PodFiles;
+import tools.jackson.databind.node.ObjectNode;
+
+/** {@code POST /checkpoint/NAMESPACE/POD/CONTAINER}: the runtime writes a container's processes and memory into an archive, and lets it run on. */
+public final class CheckpointEndpoint {
+    private static final Duration USUAL_LIMIT = Duration.ofMinutes(2);
+
+    private final PodLookup pods;
+    private final RuntimeReader reader;
+    private final CriClient cri;
+    private final Path folder;
+    private final InstantSource clock;
+
+    public CheckpointEndpoint(PodLookup pods, RuntimeReader reader, CriClient cri, Path folder, InstantSource clock) {
+        this.pods = pods;
+        this.reader = reader;
+        this.cri = cri;
+        this.folder = folder;
+        this.clock = clock;
+    }
+
+    /** @return JSON that names the archive */
+    String make(AgentRoute route) throws HttpErrorException {
+        List<String> parts = route.segments();
+        if (parts.size() != 3) {
+            throw HttpErrorException.notFound("the path is /checkpoint/NAMESPACE/POD/CONTAINER");
+        }
+        Duration limit = route.query()
+                .number("timeout")
+                .filter(seconds -> seconds > 0)
+                .map(Duration::ofSeconds)
+                .orElse(USUAL_LIMIT);
+        Pod pod = pods.find(parts.get(0), parts.get(1))
+                .orElseThrow(() -> HttpErrorException.notFound("pod does not exist"));
+        RuntimeContainer container = reader.read(pod.getMetadata().getUid())
+                .latest(parts.get(2))
+                .orElseThrow(() -> HttpErrorException.notFound("container " + parts.get(2) + " does not exist"));
+        Path archive = archive(folder, parts.get(0), parts.get(1), container.name(), clock.instant());
+        try {
+            // memory has secrets
+            Files.createDirectories(
+                    folder, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
+            cri.checkpointContainer(container.id(), archive, limit);
+        } catch (IOException | CriException e) {
+            throw new HttpErrorException(
+                    HttpResponseStatus.INTERNAL_SERVER_ERROR,
+                    "checkpointing of " + String.join("/", parts) + " failed (" + e.getMessage()
+                            + "); it needs containerd 2 or CRI-O, and criu on the node");
+        }
+        ObjectNode answer = Json.object();
+        answer.putArray("items").add(archive.toString());
+        return answer.toString();
+    }
+
+    /** Named as the kubelet names it. */
+    static Path archive(Path folder, String namespace, String pod, String container, Instant time) {
+        return folder.resolve(PodFiles.segment(
+                "checkpoint-" + pod + "_" + namespace + "-" + container + "-" + Timestamps.time(time) + ".tar"));
+    }
+}

@@ -1,0 +1,138 @@
+package org.nakhoda.node.server;
+
+import io.fabric8.kubernetes.api.model.Container;
+import io.fabric8.kubernetes.api.model.Pod;
+import io.netty.channel.Channel;
+import io.netty.handler.codec.http.FullHttpRequest;
+import io.netty.handler.codec.http.HttpHeaderNames;
+import java.net.URI;
+import java.util.List;
+import org.nakhoda.node.cri.CriClient;
+import org.nakhoda.node.cri.v1.AttachRequest;
+import org.nakhoda.node.cri.v1.ExecRequest;
+import org.nakhoda.node.cri.v1.PortForwardRequest;
+import org.nakhoda.node.runtime.PodRuntimeState;
+import org.nakhoda.node.runtime.RuntimeContainer;
+import org.nakhoda.node.runtime.RuntimeReader;
+import org.nakhoda.node.runtime.RuntimeSandbox;
+import org.nakhoda.node.spec.PodSpecs;
+
+/**
+ * {@code /exec}, {@code /attach} and {@code /portForward}: asks the runtime for a one-time address of its streaming server
+ * and connects the client through to it. What the two then say to each other is theirs.
+ */
+public final class StreamingEndpoints {
+    private final PodLookup pods;
+    private final RuntimeReader reader;
+    private final CriClient cri;
+
+    public StreamingEndpoints(PodLookup pods, RuntimeReader reader, CriClient cri) {
+        this.pods = pods;
+        this.reader = reader;
+        this.cri = cri;
+    }
+
+    void open(Channel channel, FullHttpRequest request, AgentRoute route) throws HttpErrorException {
+        List<String> path = route.segments();
+        boolean forward = route.endpoint() == AgentRoute.Endpoint.PORT_FORWARD;
+        int withoutUid = forward ? 2 : 3;
+        if (path.size() != withoutUid && path.size() != withoutUid + 1) {
+            throw HttpErrorException.badRequest(
+                    "the path must end with /NAMESPACE/POD[/UID]" + (forward ? "" : "/CONTAINER"));
+        }
+        if (!request.headers().contains(HttpHeaderNames.UPGRADE)) {
+            throw HttpErrorException.badRequest("this needs a connection that is upgraded to SPDY/3.1 or websocket");
+        }
+        Pod pod = pods.find(path.get(0), path.get(1))
+                .filter(found -> path.size() == withoutUid
+                        || path.get(2).equals(found.getMetadata().getUid()))
+                .orElseThrow(() -> HttpErrorException.notFound("pod does not exist"));
+        PodRuntimeState runtime = reader.read(pod.getMetadata().getUid());
+        String container = path.get(path.size() - 1);
+        String target =
+                switch (route.endpoint()) {
+                    case EXEC -> exec(running(pod, runtime, container), route.query());
+                    case ATTACH -> attach(pod, running(pod, runtime, container), route.query());
+                    default -> portForward(pod, runtime, route.query());
+                };
+        StreamTunnel.open(channel, request, URI.create(target));
+    }
+
+    private static RuntimeContainer running(Pod pod, PodRuntimeState runtime, String name) throws HttpErrorException {
+        if (PodSpecs.container(pod, name).isEmpty()) {
+            throw HttpErrorException.notFound("container " + name + " not found in pod "
+                    + pod.getMetadata().getName());
+        }
+        RuntimeContainer container = runtime.latest(name)
+                .orElseThrow(() -> HttpErrorException.notFound("container not found (\"" + name + "\")"));
+        if (!container.running()) {
+            throw HttpErrorException.badRequest(
+                    "container \"" + name + "\" in pod \"" + pod.getMetadata().getName() + "\" is not running");
+        }
+        return container;
+    }
+
+    private String exec(RuntimeContainer container, QueryParameters query) throws HttpErrorException {
+        List<String> command = query.all("command");
+        if (command.isEmpty()) {
+            throw HttpErrorException.badRequest("you must specify at least one command");
+        }
+        Wish wish = Wish.of(query);
+        return cri.exec(ExecRequest.newBuilder()
+                .setContainerId(container.id())
+                .addAllCmd(command)
+                .setTty(wish.tty)
+                .setStdin(wish.stdin)
+                .setStdout(wish.stdout)
+                .setStderr(wish.stderr)
+                .build());
+    }
+
+    private String attach(Pod pod, RuntimeContainer container, QueryParameters query) throws HttpErrorException {
+        Wish wish = Wish.of(query);
+        boolean tty = PodSpecs.container(pod, container.name())
+                .map(Container::getTty)
+                .filter(Boolean.TRUE::equals)
+                .isPresent();
+        return cri.attach(AttachRequest.newBuilder()
+                .setContainerId(container.id())
+                .setTty(tty)
+                .setStdin(wish.stdin)
+                .setStdout(wish.stdout)
+                .setStderr(wish.stderr && !tty)
+                .build());
+    }
+
+    private String portForward(Pod pod, PodRuntimeState runtime, QueryParameters query) throws HttpErrorException {
+        RuntimeSandbox sandbox = runtime.readySandbox()
+                .orElseThrow(() -> HttpErrorException.badRequest(
+                        "pod \"" + pod.getMetadata().getName() + "\" is not running"));
+        PortForwardRequest.Builder forward = PortForwardRequest.newBuilder().setPodSandboxId(sandbox.id());
+        for (String ports : query.all("port").isEmpty() ? query.all("ports") : query.all("port")) {
+            for (String port : ports.split(",")) {
+                try {
+                    forward.addPort(Integer.parseInt(port.strip()));
+                } catch (NumberFormatException e) {
+                    throw HttpErrorException.badRequest("port is no number: " + port);
+                }
+            }
+        }
+        return cri.portForward(forward.build());
+    }
+
+    /** The streams that a client wants. A terminal has no error stream of its own. */
+    private record Wish(boolean stdin, boolean stdout, boolean stderr, boolean tty) {
+        static Wish of(QueryParameters query) throws HttpErrorException {
+            boolean tty = query.flag("tty");
+            Wish wish = new Wish(
+                    query.flag("input", "stdin"),
+                    query.flag("output", "stdout"),
+                    query.flag("error", "stderr") && !tty,
+                    tty);
+            if (!wish.stdin && !wish.stdout && !wish.stderr) {
+                throw HttpErrorException.badRequest("you must specify at least 1 of stdin, stdout, stderr");
+            }
+            return wish;
+        }
+    }
+}

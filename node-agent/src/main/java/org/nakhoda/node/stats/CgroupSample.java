@@ -1,0 +1,39 @@
+package org.nakhoda.node.stats;
+
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import org.nakhoda.node.cgroup.CgroupStats;
+
+/**
+ * A cgroup and its usage.
+ *
+ * @param since when it began
+ * @param open what the group's processes have open; only of containers and sandboxes
+ * @param network of the node for the root group, and of a pod for its sandbox; else empty
+ */
+record CgroupSample(
+        Owner owner, Instant since, CgroupStats usage, Optional<ProcFs.Open> open, List<InterfaceUsage> network) {
+    /**
+     * Whose the group is; what does not apply is empty.
+     *
+     * @param id the group's path from the root group
+     * @param name the id that the runtime knows it by
+     * @param container empty for a sandbox
+     */
+    record Owner(String id, String name, String image, String container, String pod, String namespace) {
+        static Owner nobody(String id) {
+            return new Owner(id, "", "", "", "", "");
+        }
+
+        MetricLabels labels() {
+            return MetricLabels.NONE
+                    .with("container", container)
+                    .with("id", id)
+                    .with("image", image)
+                    .with("name", name)
+                    .with("namespace", namespace)
+                    .with("pod", pod);
+        }
+    }
+}

@@ -130,7 +130,7 @@
         <artifactId>maven-dependency-plugin</artifactId>
         <executions>
           <execution>
-            <!-- apart from the other libraries: see OwnJersey -->
+            <!-- apart from the other libraries: see IsolatedJersey -->
             <id>jersey</id>
             <phase>prepare-package</phase>
             <goals>

@@ -14,11 +14,11 @@
     <param-value>none</param-value>
   </context-param>
   <listener>
-    <listener-class>org.nakhoda.apiserver.servlet.MasterListener</listener-class>
+    <listener-class>org.nakhoda.apiserver.transport.servlet.MasterListener</listener-class>
   </listener>
   <servlet>
     <servlet-name>api</servlet-name>
-    <servlet-class>org.nakhoda.apiserver.servlet.ApiServlet</servlet-class>
+    <servlet-class>org.nakhoda.apiserver.transport.servlet.ApiServlet</servlet-class>
     <!-- for the application server's own port, where that is open; the API's port is opened by the master itself -->
     <async-supported>true</async-supported>
   </servlet>

@@ -1,6 +1,6 @@
 package org.nakhoda.apiserver.admission;
 
-import org.nakhoda.apiserver.admission.AdmissionStep.Operation;
+import org.nakhoda.apiserver.admission.AdmissionPlugin.Operation;
 
 /** Is told of each question to a webhook and each judgement by a policy, after the event. */
 public interface AdmissionObserver {

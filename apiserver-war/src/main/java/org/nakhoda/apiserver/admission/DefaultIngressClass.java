@@ -7,10 +7,10 @@ import org.nakhoda.db.store.ClusterStore;
 import tools.jackson.databind.node.ObjectNode;
 
 /** Gives an ingress that names no class the default one. */
-public final class DefaultIngressClass implements AdmissionStep {
+public final class DefaultIngressClass implements AdmissionPlugin {
     private static final GroupResource INGRESSES = new GroupResource("networking.k8s.io", "ingresses");
     private static final String CLASS = "ingressClassName";
-    private static final DefaultClass DEFAULT = new DefaultClass(
+    private static final DefaultClassLookup DEFAULT = new DefaultClassLookup(
             new GroupResource("networking.k8s.io", "ingressclasses"),
             List.of("ingressclass.kubernetes.io/is-default-class"));
 

@@ -7,10 +7,10 @@ import org.nakhoda.db.store.ClusterStore;
 import tools.jackson.databind.node.ObjectNode;
 
 /** Gives a claim that names no storage class the default one. A claim that names the empty class wants none. */
-public final class DefaultStorageClass implements AdmissionStep {
+public final class DefaultStorageClass implements AdmissionPlugin {
     private static final GroupResource CLAIMS = GroupResource.core("persistentvolumeclaims");
     private static final String CLASS = "storageClassName";
-    private static final DefaultClass DEFAULT = new DefaultClass(
+    private static final DefaultClassLookup DEFAULT = new DefaultClassLookup(
             new GroupResource("storage.k8s.io", "storageclasses"),
             List.of("storageclass.kubernetes.io/is-default-class", "storageclass.beta.kubernetes.io/is-default-class"));
 

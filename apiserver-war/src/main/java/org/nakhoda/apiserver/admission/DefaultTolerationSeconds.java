@@ -7,7 +7,7 @@ import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /** Lets a pod stay for five minutes on a node that is not ready or cannot be reached, unless it says otherwise. */
-public final class DefaultTolerationSeconds implements AdmissionStep {
+public final class DefaultTolerationSeconds implements AdmissionPlugin {
     private static final GroupResource PODS = GroupResource.core("pods");
     private static final List<String> TAINTS =
             List.of("node.kubernetes.io/not-ready", "node.kubernetes.io/unreachable");

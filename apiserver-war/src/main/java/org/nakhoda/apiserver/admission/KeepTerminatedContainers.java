@@ -11,7 +11,7 @@ import tools.jackson.databind.node.ArrayNode;
  * <p>This happens when init containers run again in a new sandbox, as after a reboot. The kubelet withholds such a status; our agents
  * send it. Rejecting it would leave the pod's readiness stale and could block its deletion. All other callers are rejected by validation.
  */
-public final class KeepTerminatedContainers implements AdmissionStep {
+public final class KeepTerminatedContainers implements AdmissionPlugin {
     private static final GroupResource PODS = GroupResource.core("pods");
 
     @Override

@@ -6,8 +6,8 @@ import org.nakhoda.api.catalogue.ResourceType;
 import org.nakhoda.api.catalogue.Strategy;
 import org.nakhoda.api.json.Json;
 import org.nakhoda.api.schema.SchemaConformance;
-import org.nakhoda.apiserver.admission.AdmissionStep.AdmissionRequest;
-import org.nakhoda.apiserver.admission.AdmissionStep.Operation;
+import org.nakhoda.apiserver.admission.AdmissionPlugin.AdmissionRequest;
+import org.nakhoda.apiserver.admission.AdmissionPlugin.Operation;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -46,7 +46,7 @@ public final class MutatedObject {
         ObjectNode before = object.deepCopy();
         ObjectNode result = changed;
         if (request.wholeObject()) {
-            result = RequestFacts.converted(changed, seen, request.type());
+            result = AdmissionAttributes.converted(changed, seen, request.type());
             SchemaConformance conformance =
                     SchemaConformance.check(request.type().schema(), result);
             if (!conformance.readable()) {

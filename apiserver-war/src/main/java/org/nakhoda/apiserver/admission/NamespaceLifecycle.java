@@ -10,7 +10,7 @@ import org.nakhoda.db.store.ClusterStore;
 import org.nakhoda.db.store.StoredObject;
 
 /** Nothing is made in a namespace that does not exist or is going away, and the cluster's own namespaces stay. */
-public final class NamespaceLifecycle implements AdmissionStep {
+public final class NamespaceLifecycle implements AdmissionPlugin {
     private static final GroupResource NAMESPACES = GroupResource.core("namespaces");
     private static final Set<String> IMMORTAL = Set.of("default", "kube-system", "kube-public");
 

@@ -13,7 +13,7 @@ import org.nakhoda.db.store.StoredObject;
 import tools.jackson.databind.JsonNode;
 
 /** Rejects a resize that needs a feature which the pod's node does not list in {@code status.declaredFeatures}. */
-public final class NodeDeclaredFeatureValidator implements AdmissionStep {
+public final class NodeDeclaredFeatureValidator implements AdmissionPlugin {
     private static final GroupResource PODS = GroupResource.core("pods");
     private static final GroupResource NODES = GroupResource.core("nodes");
 

@@ -17,7 +17,7 @@ import tools.jackson.databind.node.ObjectNode;
  * else's; and keeps it from saying of itself what would bring it other pods. What the node authorizer cannot see because it
  * depends on what is written.
  */
-public final class NodeRestriction implements AdmissionStep {
+public final class NodeRestriction implements AdmissionPlugin {
     private static final GroupResource NODES = GroupResource.core("nodes");
     private static final GroupResource PODS = GroupResource.core("pods");
     private static final GroupResource CLAIMS = GroupResource.core("persistentvolumeclaims");
@@ -32,10 +32,10 @@ public final class NodeRestriction implements AdmissionStep {
             Set.of("kubernetes.io/kubelet-serving", "kubernetes.io/kube-apiserver-client-kubelet");
     private static final String NODE_LEASES = "kube-node-lease";
 
-    private final NodePods pods;
+    private final NodePodRestriction pods;
 
     public NodeRestriction(ClusterStore store) {
-        this.pods = new NodePods(store);
+        this.pods = new NodePodRestriction(store);
     }
 
     @Override
@@ -113,7 +113,7 @@ public final class NodeRestriction implements AdmissionStep {
         if (differs(request.object(), old, "/spec/podCIDRs")) {
             return quoted + "is not allowed to set spec.podCIDRs: the controller manager assigns them";
         }
-        Set<String> labels = NodeLabels.forbidden(
+        Set<String> labels = NodeLabelRestriction.forbidden(
                 request.object().path("metadata").path("labels"),
                 old.path("metadata").path("labels"));
         if (labels.isEmpty()) {
@@ -125,7 +125,7 @@ public final class NodeRestriction implements AdmissionStep {
     }
 
     private static boolean differs(JsonNode object, JsonNode old, String pointer) {
-        return !NodePods.same(object.at(pointer), old.at(pointer));
+        return !NodePodRestriction.same(object.at(pointer), old.at(pointer));
     }
 
     private static String ofLease(AdmissionRequest request, String node) {

@@ -11,7 +11,7 @@ import org.nakhoda.db.store.ClusterStore;
 import tools.jackson.databind.JsonNode;
 
 /** A claim may grow only if the storage class that made its volume says that it can. */
-public final class PersistentVolumeClaimResize implements AdmissionStep {
+public final class PersistentVolumeClaimResize implements AdmissionPlugin {
     private static final GroupResource CLAIMS = GroupResource.core("persistentvolumeclaims");
     private static final GroupResource CLASSES = new GroupResource("storage.k8s.io", "storageclasses");
 

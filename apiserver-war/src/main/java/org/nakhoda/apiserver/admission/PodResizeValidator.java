@@ -16,7 +16,7 @@ import org.nakhoda.db.store.StoredObject;
 import tools.jackson.databind.JsonNode;
 
 /** Refuses at once a resize that the pod's node could never grant. */
-public final class PodResizeValidator implements AdmissionStep {
+public final class PodResizeValidator implements AdmissionPlugin {
     private static final GroupResource PODS = GroupResource.core("pods");
     private static final GroupResource NODES = GroupResource.core("nodes");
     private static final String SYSTEM = "kubernetes.io/os";

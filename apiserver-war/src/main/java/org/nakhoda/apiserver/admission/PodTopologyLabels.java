@@ -10,7 +10,7 @@ import org.nakhoda.db.store.StoredObject;
 import tools.jackson.databind.JsonNode;
 
 /** Labels a pod with its node's zone and region as soon as it has a node, so that it can learn where it runs. */
-public final class PodTopologyLabels implements AdmissionStep {
+public final class PodTopologyLabels implements AdmissionPlugin {
     private static final GroupResource PODS = GroupResource.core("pods");
     private static final GroupResource BINDINGS = GroupResource.core("bindings");
     private static final GroupResource NODES = GroupResource.core("nodes");

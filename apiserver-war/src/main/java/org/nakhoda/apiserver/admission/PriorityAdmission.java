@@ -6,26 +6,26 @@ import org.nakhoda.api.json.Json;
 import org.nakhoda.api.meta.GroupResource;
 import org.nakhoda.api.meta.ResourceKey;
 import org.nakhoda.api.status.ApiException;
-import org.nakhoda.apiserver.admission.AdmissionStep.AdmissionRequest;
-import org.nakhoda.apiserver.admission.AdmissionStep.Operation;
+import org.nakhoda.apiserver.admission.AdmissionPlugin.AdmissionRequest;
+import org.nakhoda.apiserver.admission.AdmissionPlugin.Operation;
 import org.nakhoda.db.store.ClusterStore;
 import org.nakhoda.db.store.StoredObject;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /** Turns a pod's {@code priorityClassName} into its priority; pods without one get the global default class, or 0. There is at most one default. */
-public final class PriorityAdmission implements AdmissionStep {
+public final class PriorityAdmission implements AdmissionPlugin {
     private static final GroupResource PODS = GroupResource.core("pods");
     private static final GroupResource PRIORITY_CLASSES = new GroupResource("scheduling.k8s.io", "priorityclasses");
 
     private static final List<String> SYSTEM_CLASSES = List.of("system-cluster-critical", "system-node-critical");
 
     private final ClusterStore store;
-    private final StoredView<Optional<JsonNode>> globalDefault;
+    private final CachedStoreView<Optional<JsonNode>> globalDefault;
 
     public PriorityAdmission(ClusterStore store) {
         this.store = store;
-        this.globalDefault = new StoredView<>(store, List.of(PRIORITY_CLASSES), all -> lowestDefault(all.get(0)));
+        this.globalDefault = new CachedStoreView<>(store, List.of(PRIORITY_CLASSES), all -> lowestDefault(all.get(0)));
     }
 
     @Override

@@ -19,7 +19,7 @@ import tools.jackson.databind.JsonNode;
  * {@code resourceclaims/binding} cluster-wide. A device's status needs {@code resourceclaims/driver} for the name of its driver, on
  * any node or on the node that the caller's pod runs on.
  */
-public final class ResourceClaimStatusAuthorization implements AdmissionStep {
+public final class ResourceClaimStatusAuthorization implements AdmissionPlugin {
     private static final GroupResource CLAIMS = new GroupResource("resource.k8s.io", "resourceclaims");
     private static final FieldPath STATUS = FieldPath.of("status");
     private static final String NODE_NAME = "authentication.kubernetes.io/node-name";

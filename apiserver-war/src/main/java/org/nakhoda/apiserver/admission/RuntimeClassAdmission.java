@@ -13,7 +13,7 @@ import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /** Takes over into a pod what its runtime class says of the nodes that have the runtime, and of what the runtime itself needs. */
-public final class RuntimeClassAdmission implements AdmissionStep {
+public final class RuntimeClassAdmission implements AdmissionPlugin {
     private static final GroupResource PODS = GroupResource.core("pods");
     private static final GroupResource CLASSES = new GroupResource("node.k8s.io", "runtimeclasses");
     private static final String OVERHEAD = "overhead";

@@ -18,7 +18,7 @@ import tools.jackson.databind.node.ObjectNode;
  * Gives a pod its service account, and its containers the account's token, the cluster's CA and the namespace's name, by a
  * projected volume at the path where every Kubernetes client library looks for them.
  */
-public final class ServiceAccountAdmission implements AdmissionStep {
+public final class ServiceAccountAdmission implements AdmissionPlugin {
     private static final GroupResource PODS = GroupResource.core("pods");
     private static final GroupResource SERVICE_ACCOUNTS = GroupResource.core("serviceaccounts");
     private static final String MOUNT_PATH = "/var/run/secrets/kubernetes.io/serviceaccount";

@@ -7,7 +7,7 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ArrayNode;
 
 /** Keeps claims, volumes and attribute classes from going while they are used; controllers let go of those that are not. */
-public final class StorageObjectInUseProtection implements AdmissionStep {
+public final class StorageObjectInUseProtection implements AdmissionPlugin {
     private static final Map<GroupResource, String> FINALIZERS = Map.of(
             GroupResource.core("persistentvolumeclaims"),
             "kubernetes.io/pvc-protection",

@@ -6,7 +6,7 @@ import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /** Taints a new node as not ready, so that nothing is scheduled to it before the node controller has seen it well. */
-public final class TaintNodesByCondition implements AdmissionStep {
+public final class TaintNodesByCondition implements AdmissionPlugin {
     private static final GroupResource NODES = GroupResource.core("nodes");
     private static final String NOT_READY = "node.kubernetes.io/not-ready";
 

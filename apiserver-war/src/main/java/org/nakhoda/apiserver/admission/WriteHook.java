@@ -1,6 +1,6 @@
 package org.nakhoda.apiserver.admission;
 
-import org.nakhoda.apiserver.admission.AdmissionStep.AdmissionRequest;
+import org.nakhoda.apiserver.admission.AdmissionPlugin.AdmissionRequest;
 
 /**
  * Takes part in a write that hands out something unique. The write path asks after validation and admission, right before

@@ -7,29 +7,29 @@ import org.nakhoda.api.meta.ResourceKey;
 import org.nakhoda.api.settings.Settings.PortRange;
 import org.nakhoda.api.status.ApiException;
 import org.nakhoda.api.validation.FieldErrors;
-import org.nakhoda.apiserver.admission.AdmissionStep.AdmissionRequest;
-import org.nakhoda.apiserver.admission.AdmissionStep.Operation;
+import org.nakhoda.apiserver.admission.AdmissionPlugin.AdmissionRequest;
+import org.nakhoda.apiserver.admission.AdmissionPlugin.Operation;
 import org.nakhoda.apiserver.admission.WriteHook;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
  * Gives services their cluster addresses and node ports, and refuses what is taken or outside the cluster's ranges. Which
- * families a service has was decided by {@link ServiceFamilies}.
+ * families a service has was decided by {@link ServiceIpFamilies}.
  */
 final class ServiceAllocation implements WriteHook {
     private static final List<String> OF_ADDRESSES = List.of("clusterIP", "clusterIPs", "ipFamilies", "ipFamilyPolicy");
 
     private final PortRange ports;
-    private final Ledger ledger;
+    private final ServiceAllocationTable ledger;
 
-    ServiceAllocation(Ledger ledger, PortRange ports) {
+    ServiceAllocation(ServiceAllocationTable ledger, PortRange ports) {
         this.ledger = ledger;
         this.ports = ports;
     }
 
     @Override
     public boolean handles(AdmissionRequest request) {
-        return request.type().resource().equals(Ledger.SERVICES)
+        return request.type().resource().equals(ServiceAllocationTable.SERVICES)
                 && request.subresource().isEmpty()
                 && (request.operation() == Operation.CREATE || request.operation() == Operation.UPDATE);
     }
@@ -55,13 +55,13 @@ final class ServiceAllocation implements WriteHook {
     private final class Attempt implements Reservation {
         private final ObjectNode service;
         private final String namespace;
-        private final Claims before;
+        private final AllocatedValues before;
         private final Set<Object> reserved = new HashSet<>();
 
         Attempt(AdmissionRequest request) {
             this.service = request.object();
             this.namespace = request.namespace();
-            this.before = request.old() == null ? Claims.NONE : Claims.of(request.old());
+            this.before = request.old() == null ? AllocatedValues.NONE : AllocatedValues.of(request.old());
         }
 
         private String name() {
@@ -76,12 +76,12 @@ final class ServiceAllocation implements WriteHook {
             if (type.equals("ExternalName")) {
                 spec.remove(OF_ADDRESSES);
             } else {
-                new ClusterAddresses(ledger, reserved, errors).fill(spec, before.addresses(), who);
+                new ClusterIpAllocator(ledger, reserved, errors).fill(spec, before.addresses(), who);
             }
             if (type.equals("NodePort") || type.equals("LoadBalancer")) {
-                new NodePorts(ports, ledger, reserved, errors, who).fill(spec, type, before.ports());
+                new NodePortAllocator(ports, ledger, reserved, errors, who).fill(spec, type, before.ports());
             } else {
-                NodePorts.drop(spec);
+                NodePortAllocator.drop(spec);
             }
             if (!errors.isEmpty()) {
                 throw ApiException.invalid("", "Service", name(), errors.causes());
@@ -90,7 +90,10 @@ final class ServiceAllocation implements WriteHook {
 
         @Override
         public void committed() {
-            ledger.settle(new ResourceKey(Ledger.SERVICES, namespace, name()), Claims.of(service), reserved);
+            ledger.settle(
+                    new ResourceKey(ServiceAllocationTable.SERVICES, namespace, name()),
+                    AllocatedValues.of(service),
+                    reserved);
         }
 
         @Override

@@ -13,15 +13,15 @@ import org.nakhoda.api.settings.Setting;
 import org.nakhoda.apiserver.request.ApiRequest;
 import org.nakhoda.apiserver.request.Audit;
 import org.nakhoda.apiserver.request.AuditTrail;
-import org.nakhoda.apiserver.request.RequestTarget;
+import org.nakhoda.apiserver.request.RequestInfo;
 
 /** A master's audit, put together from its settings. It holds no thread and no open file before its first event. */
 public final class AuditLog implements Audit, AutoCloseable {
     private final AuditPolicy policy;
-    private final Backends backends;
+    private final AuditDispatcher backends;
     private final Clock clock;
 
-    private AuditLog(AuditPolicy policy, Backends backends, Clock clock) {
+    private AuditLog(AuditPolicy policy, AuditDispatcher backends, Clock clock) {
         this.policy = policy;
         this.backends = backends;
         this.clock = clock;
@@ -34,22 +34,22 @@ public final class AuditLog implements Audit, AutoCloseable {
     public static AuditLog of(AuditSettings settings, Executor executor, Clock clock) {
         List<String> faults = new ArrayList<>();
         AuditPolicy policy = settings.policyFile()
-                .map(file -> PolicyFile.read(file, about(Setting.AUDIT_POLICY_FILE, file, faults)))
+                .map(file -> AuditPolicyFile.read(file, about(Setting.AUDIT_POLICY_FILE, file, faults)))
                 .orElse(AuditPolicy.NONE);
-        Optional<Sink> log = settings.log().path().map(file -> {
-            LogFile sink = new LogFile(file, settings.log(), executor, clock);
+        Optional<AuditSink> log = settings.log().path().map(file -> {
+            AuditLogFile sink = new AuditLogFile(file, settings.log(), executor, clock);
             sink.prepare(about(Setting.AUDIT_LOG_PATH, file, faults));
             return sink;
         });
-        Optional<Sink> webhook = settings.webhook()
+        Optional<AuditSink> webhook = settings.webhook()
                 .configFile()
                 .flatMap(file ->
-                        WebhookFile.read(file, executor, about(Setting.AUDIT_WEBHOOK_CONFIG_FILE, file, faults)))
-                .map(server -> new Webhook(server, settings.webhook().initialBackoff()));
+                        AuditWebhookConfig.read(file, executor, about(Setting.AUDIT_WEBHOOK_CONFIG_FILE, file, faults)))
+                .map(server -> new AuditWebhook(server, settings.webhook().initialBackoff()));
         if (!faults.isEmpty()) {
             throw new IllegalArgumentException(String.join("; ", faults));
         }
-        return new AuditLog(policy, new Backends(settings, log, webhook, executor), clock);
+        return new AuditLog(policy, new AuditDispatcher(settings, log, webhook, executor), clock);
     }
 
     private static Consumer<String> about(Setting setting, Path file, List<String> faults) {
@@ -62,12 +62,14 @@ public final class AuditLog implements Audit, AutoCloseable {
     }
 
     @Override
-    public AuditTrail begin(ApiRequest request, RequestTarget target) {
-        return policy.rules().isEmpty() ? AuditTrail.NONE : new RequestTrail(policy, backends, clock, request, target);
+    public AuditTrail begin(ApiRequest request, RequestInfo target) {
+        return policy.rules().isEmpty()
+                ? AuditTrail.NONE
+                : new AuditEventBuilder(policy, backends, clock, request, target);
     }
 
     @Override
-    public boolean mayBlock(ApiRequest request, RequestTarget target) {
+    public boolean mayBlock(ApiRequest request, RequestInfo target) {
         return backends.blocking() && policy.mayKeep(request, target);
     }
 

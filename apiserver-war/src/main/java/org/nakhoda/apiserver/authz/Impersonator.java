@@ -45,7 +45,7 @@ public final class Impersonator {
 
     private UserInfo become(UserInfo wanted, Attributes request, ImpersonationMode mode) {
         if (mode.constrained()) {
-            Refusal.unlessAllowed(authorizer, withVerb(request, mode.verbOn(request.verb())));
+            ForbiddenMessage.unlessAllowed(authorizer, withVerb(request, mode.verbOn(request.verb())));
         }
         UserInfo caller = request.user();
         Set<String> groups = new LinkedHashSet<>(wanted.groups());
@@ -120,12 +120,14 @@ public final class Impersonator {
     }
 
     private void require(Attributes asked) {
-        Refusal.unlessAllowed(authorizer, asked);
+        ForbiddenMessage.unlessAllowed(authorizer, asked);
     }
 
     private static ApiException forbidden(Attributes asked, String why) {
         return ApiException.forbidden(
-                new GroupResource(asked.group(), asked.resource()), asked.name(), Refusal.reason(asked) + ": " + why);
+                new GroupResource(asked.group(), asked.resource()),
+                asked.name(),
+                ForbiddenMessage.reason(asked) + ": " + why);
     }
 
     private static Attributes attributes(

@@ -9,7 +9,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import org.nakhoda.api.json.Json;
 import org.nakhoda.api.meta.ResourceKey;
 import org.nakhoda.apiserver.authn.UserInfo;
-import org.nakhoda.apiserver.upkeep.Follower;
+import org.nakhoda.apiserver.background.ResourceWatcher;
 import org.nakhoda.db.store.ClusterStore;
 import org.nakhoda.db.store.StoredObject;
 import tools.jackson.databind.JsonNode;
@@ -31,13 +31,13 @@ public final class RbacAuthorizer implements Authorizer, AutoCloseable {
     private final Map<ResourceKey, JsonNode> objects = new HashMap<>();
 
     @GuardedBy("rebuilding")
-    private final List<Follower> followers;
+    private final List<ResourceWatcher> followers;
 
     private volatile RbacPolicy policy = new RbacPolicy(Map.of());
 
     public RbacAuthorizer(ClusterStore store) {
         this.followers = RbacPolicy.SOURCES.stream()
-                .map(resource -> new Follower(store, resource, new RolesAndBindings()))
+                .map(resource -> new ResourceWatcher(store, resource, new RolesAndBindings()))
                 .toList();
     }
 
@@ -68,7 +68,7 @@ public final class RbacAuthorizer implements Authorizer, AutoCloseable {
     @GuardedBy("rebuilding")
     private void refreshLocked() {
         boolean different = false;
-        for (Follower follower : followers) {
+        for (ResourceWatcher follower : followers) {
             different |= follower.follow();
             follower.onReady(changes::incrementAndGet);
         }
@@ -80,12 +80,12 @@ public final class RbacAuthorizer implements Authorizer, AutoCloseable {
     @Override
     public void close() {
         synchronized (rebuilding) {
-            followers.forEach(Follower::close);
+            followers.forEach(ResourceWatcher::close);
         }
     }
 
     @SuppressWarnings("GuardedBy") // called while refreshLocked runs
-    private final class RolesAndBindings implements Follower.Receiver {
+    private final class RolesAndBindings implements ResourceWatcher.Receiver {
         @Override
         public void present(StoredObject object) {
             objects.put(object.key(), Json.parse(object.json()));

@@ -30,9 +30,9 @@ public final class RbacPolicy {
     public static final List<GroupResource> SOURCES =
             List.of(ROLES, CLUSTER_ROLES, ROLE_BINDINGS, CLUSTER_ROLE_BINDINGS);
 
-    private final Map<ResourceKey, List<Rule>> roles = new HashMap<>();
-    private final Map<Subject, List<List<Rule>>> everywhere = new HashMap<>();
-    private final Map<String, Map<Subject, List<List<Rule>>>> byNamespace = new HashMap<>();
+    private final Map<ResourceKey, List<RbacRule>> roles = new HashMap<>();
+    private final Map<Subject, List<List<RbacRule>>> everywhere = new HashMap<>();
+    private final Map<String, Map<Subject, List<List<RbacRule>>>> byNamespace = new HashMap<>();
 
     /** A user or a group; a service account is a user. */
     private record Subject(boolean group, String name) {}
@@ -41,7 +41,7 @@ public final class RbacPolicy {
     public RbacPolicy(Map<ResourceKey, JsonNode> objects) {
         objects.forEach((key, object) -> {
             if (key.resource().equals(ROLES) || key.resource().equals(CLUSTER_ROLES)) {
-                roles.put(key, Rule.listOf(object));
+                roles.put(key, RbacRule.listOf(object));
             }
         });
         objects.forEach((key, object) -> {
@@ -60,8 +60,8 @@ public final class RbacPolicy {
         });
     }
 
-    private void bind(JsonNode binding, String namespace, Map<Subject, List<List<Rule>>> into) {
-        Optional<List<Rule>> rules = role(binding.path("roleRef"), namespace);
+    private void bind(JsonNode binding, String namespace, Map<Subject, List<List<RbacRule>>> into) {
+        Optional<List<RbacRule>> rules = role(binding.path("roleRef"), namespace);
         if (rules.isEmpty()) {
             return;
         }
@@ -86,7 +86,7 @@ public final class RbacPolicy {
      *
      * @param namespace of the binding; empty for a ClusterRoleBinding
      */
-    public Optional<List<Rule>> role(JsonNode roleRef, String namespace) {
+    public Optional<List<RbacRule>> role(JsonNode roleRef, String namespace) {
         boolean cluster = roleRef.path("kind").asString("").equals("ClusterRole");
         return Optional.ofNullable(roles.get(new ResourceKey(
                 cluster ? CLUSTER_ROLES : ROLES,
@@ -95,8 +95,8 @@ public final class RbacPolicy {
     }
 
     /** Every rule that a caller has in a namespace, those that hold everywhere included. */
-    public List<Rule> rulesOf(UserInfo user, String namespace) {
-        List<Rule> found = new ArrayList<>();
+    public List<RbacRule> rulesOf(UserInfo user, String namespace) {
+        List<RbacRule> found = new ArrayList<>();
         visit(user, namespace, rules -> found.addAll(rules));
         return found;
     }
@@ -123,7 +123,7 @@ public final class RbacPolicy {
                         && permits(byNamespace.getOrDefault(asked.namespace(), Map.of()), asked);
     }
 
-    private static boolean permits(Map<Subject, List<List<Rule>>> bindings, Authorizer.Attributes asked) {
+    private static boolean permits(Map<Subject, List<List<RbacRule>>> bindings, Authorizer.Attributes asked) {
         if (bindings.isEmpty()) {
             return false;
         }
@@ -138,10 +138,10 @@ public final class RbacPolicy {
         return false;
     }
 
-    private static boolean permits(List<List<Rule>> grants, Authorizer.Attributes asked) {
+    private static boolean permits(List<List<RbacRule>> grants, Authorizer.Attributes asked) {
         if (grants != null) {
-            for (List<Rule> rules : grants) {
-                for (Rule rule : rules) {
+            for (List<RbacRule> rules : grants) {
+                for (RbacRule rule : rules) {
                     if (rule.permits(asked)) {
                         return true;
                     }
@@ -151,7 +151,7 @@ public final class RbacPolicy {
         return false;
     }
 
-    private void visit(UserInfo user, String namespace, Consumer<Collection<Rule>> visitor) {
+    private void visit(UserInfo user, String namespace, Consumer<Collection<RbacRule>> visitor) {
         for (var bindings : List.of(everywhere, byNamespace.getOrDefault(namespace, Map.of()))) {
             bindings.getOrDefault(new Subject(false, user.name()), List.of()).forEach(visitor);
             for (String group : user.groups()) {

@@ -12,8 +12,8 @@ import tools.jackson.databind.JsonNode;
 final class RoleAggregation {
     private RoleAggregation() {}
 
-    static List<Rule> rules(ResourceKey self, JsonNode role, Map<ResourceKey, JsonNode> objects) {
-        Set<Rule> rules = new LinkedHashSet<>();
+    static List<RbacRule> rules(ResourceKey self, JsonNode role, Map<ResourceKey, JsonNode> objects) {
+        Set<RbacRule> rules = new LinkedHashSet<>();
         collect(self, role, new TreeMap<>(objects), rules, new LinkedHashSet<>());
         return List.copyOf(rules);
     }
@@ -23,7 +23,7 @@ final class RoleAggregation {
             ResourceKey self,
             JsonNode role,
             Map<ResourceKey, JsonNode> objects,
-            Set<Rule> into,
+            Set<RbacRule> into,
             Set<ResourceKey> visited) {
         if (!visited.add(self)) {
             return;
@@ -33,7 +33,7 @@ final class RoleAggregation {
                 if (candidate.path("aggregationRule").isObject()) {
                     collect(key, candidate, objects, into, visited);
                 } else {
-                    into.addAll(Rule.listOf(candidate));
+                    into.addAll(RbacRule.listOf(candidate));
                 }
             }
         });

@@ -62,7 +62,7 @@ final class ComponentRoles {
                         .allow("core", "nodes", "get")
                         .build(),
                 role("kube-system", "nakhoda:worker-settings")
-                        .allowNamed("core", "configmaps", ClusterObjects.WORKER_SETTINGS, "get")
+                        .allowNamed("core", "configmaps", DefaultObjects.WORKER_SETTINGS, "get")
                         .build(),
                 role(KubeletCa.CONFIG_MAP_NAMESPACE, "nakhoda:kubelet-ca-reader")
                         .allowNamed("core", "configmaps", KubeletCa.CONFIG_MAP, "get")

@@ -11,9 +11,9 @@ import org.nakhoda.api.apiextensions.VersionConverter;
 import org.nakhoda.api.catalogue.JsonTree;
 import org.nakhoda.api.status.ApiException;
 import org.nakhoda.api.status.Reason;
-import org.nakhoda.apiserver.extension.ClientConfig;
 import org.nakhoda.apiserver.extension.ExtensionClient;
 import org.nakhoda.apiserver.extension.ServiceEndpoints;
+import org.nakhoda.apiserver.extension.WebhookClientConfig;
 import org.nakhoda.client.connect.BoundedBody;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
@@ -66,7 +66,7 @@ public final class ConversionWebhooks implements VersionConverter.Source {
         }
 
         private byte[] ask(byte[] body) throws FailedConversionException {
-            ClientConfig server = ClientConfig.resolve(declared.path("clientConfig"), services, QUERY);
+            WebhookClientConfig server = WebhookClientConfig.resolve(declared.path("clientConfig"), services, QUERY);
             HttpRequest question = HttpRequest.newBuilder(server.uri())
                     .header("Content-Type", "application/json")
                     .header("Accept", "application/json")

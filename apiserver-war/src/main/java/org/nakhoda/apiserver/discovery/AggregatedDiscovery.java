@@ -40,7 +40,7 @@ final class AggregatedDiscovery {
 
     private static void version(ObjectNode node, ServedGroups.Version version) {
         node.put("version", version.name());
-        RemoteVersion remote = version.remote();
+        RemoteGroupVersion remote = version.remote();
         if (remote == null) {
             ArrayNode resources = node.putArray("resources");
             version.types().forEach(type -> resource(resources.addObject(), type));

@@ -39,7 +39,7 @@ public final class DiscoveryRoutes implements Route {
     private static final List<String> ALL_FORMS = List.copyOf(FORMS.keySet());
 
     private final Catalogue catalogue;
-    private final RemoteVersion.Source remotes;
+    private final RemoteGroupVersion.Source remotes;
     private final String serverAddress;
     private volatile Made made;
 
@@ -49,9 +49,9 @@ public final class DiscoveryRoutes implements Route {
      */
     private record Made(
             List<ResourceType> types,
-            List<RemoteVersion> remotes,
-            Map<String, Document> documents,
-            ConcurrentMap<String, Document> others) {}
+            List<RemoteGroupVersion> remotes,
+            Map<String, CachedDocument> documents,
+            ConcurrentMap<String, CachedDocument> others) {}
 
     /** @param aggregated the version of the document that has everything; "" for the plain ones */
     private record Form(String format, String aggregated) {}
@@ -70,7 +70,7 @@ public final class DiscoveryRoutes implements Route {
      * @param remotes what other servers serve; they themselves are asked for what is below a version
      * @param serverAddress host and port under which clients reach this server, such as {@code 10.0.0.5:6443}
      */
-    public DiscoveryRoutes(Catalogue catalogue, RemoteVersion.Source remotes, String serverAddress) {
+    public DiscoveryRoutes(Catalogue catalogue, RemoteGroupVersion.Source remotes, String serverAddress) {
         this.catalogue = catalogue;
         this.remotes = remotes;
         this.serverAddress = serverAddress;
@@ -78,7 +78,7 @@ public final class DiscoveryRoutes implements Route {
 
     private Made made() {
         List<ResourceType> types = List.copyOf(catalogue.all());
-        List<RemoteVersion> elsewhere = remotes.now();
+        List<RemoteGroupVersion> elsewhere = remotes.now();
         Made known = made;
         if (known == null || known.remotes() != elsewhere || !known.types().equals(types)) {
             known = new Made(types, elsewhere, documents(ServedGroups.of(types, elsewhere)), new ConcurrentHashMap<>());
@@ -87,26 +87,28 @@ public final class DiscoveryRoutes implements Route {
         return known;
     }
 
-    private Map<String, Document> documents(Map<String, Map<String, ServedGroups.Version>> groups) {
-        Map<String, Document> documents = new HashMap<>();
+    private Map<String, CachedDocument> documents(Map<String, Map<String, ServedGroups.Version>> groups) {
+        Map<String, CachedDocument> documents = new HashMap<>();
         documents.put(
                 "/api",
-                Document.json(DiscoveryDocuments.versions(
+                CachedDocument.json(DiscoveryDocuments.versions(
                         groups.getOrDefault("", Map.of()).keySet(), serverAddress)));
-        documents.put("/apis", Document.json(DiscoveryDocuments.groups(groups)));
+        documents.put("/apis", CachedDocument.json(DiscoveryDocuments.groups(groups)));
         for (String version : AGGREGATED_VERSIONS) {
             aggregated(documents, "/api", version, groups, String::isEmpty);
             aggregated(documents, "/apis", version, groups, group -> !group.isEmpty());
         }
         groups.forEach((group, versions) -> {
             if (!group.isEmpty()) {
-                documents.put("/apis/" + group, Document.json(DiscoveryDocuments.group(group, versions.keySet())));
+                documents.put(
+                        "/apis/" + group, CachedDocument.json(DiscoveryDocuments.group(group, versions.keySet())));
             }
             versions.forEach((version, served) -> {
                 if (served.remote() == null) {
                     documents.put(
                             (group.isEmpty() ? "/api/" : "/apis/") + GroupVersions.name(group, version),
-                            Document.json(DiscoveryDocuments.resources(group, version, served.types(), catalogue)));
+                            CachedDocument.json(
+                                    DiscoveryDocuments.resources(group, version, served.types(), catalogue)));
                 }
             });
         });
@@ -114,13 +116,14 @@ public final class DiscoveryRoutes implements Route {
     }
 
     private static void aggregated(
-            Map<String, Document> documents,
+            Map<String, CachedDocument> documents,
             String path,
             String version,
             Map<String, Map<String, ServedGroups.Version>> groups,
             Predicate<String> included) {
         byte[] bytes = Json.bytes(AggregatedDiscovery.groups(version, groups, included));
-        documents.put(path + version, new Document(AggregatedDiscovery.mediaType(ApiResponse.JSON, version), bytes));
+        documents.put(
+                path + version, new CachedDocument(AggregatedDiscovery.mediaType(ApiResponse.JSON, version), bytes));
     }
 
     /** The paths of everything that is discovered now. */
@@ -145,12 +148,12 @@ public final class DiscoveryRoutes implements Route {
     @Override
     public ApiResponse handle(ApiRequest request) {
         String path = request.pathText();
-        Form form = FORMS.get(Accept.choose(request, request.path().size() == 1 ? ALL_FORMS : FORMATS)
+        Form form = FORMS.get(DocumentNegotiation.choose(request, request.path().size() == 1 ? ALL_FORMS : FORMATS)
                 .orElseThrow(() -> ApiException.of(
                         Reason.NOT_ACCEPTABLE,
                         "only the following media types are accepted: " + String.join(", ", FORMATS))));
         Made known = made();
-        Document document = known.documents().get(path + form.aggregated());
+        CachedDocument document = known.documents().get(path + form.aggregated());
         if (document == null) {
             throw ApiException.of(Reason.NOT_FOUND, "the server could not find the requested resource");
         }
@@ -160,13 +163,13 @@ public final class DiscoveryRoutes implements Route {
         return document.answer(request, form.aggregated().isEmpty() ? Map.of() : Map.of("Cache-Control", "public"));
     }
 
-    private static Document written(Made known, String path, Form form) {
+    private static CachedDocument written(Made known, String path, Form form) {
         JsonNode tree =
                 Json.parse(known.documents().get(path + form.aggregated()).bytes());
         String mediaType = form.aggregated().isEmpty()
                 ? form.format()
                 : AggregatedDiscovery.mediaType(form.format(), form.aggregated());
-        return new Document(
+        return new CachedDocument(
                 mediaType,
                 form.format().equals(YAML)
                         ? Yaml.write(tree).getBytes(StandardCharsets.UTF_8)

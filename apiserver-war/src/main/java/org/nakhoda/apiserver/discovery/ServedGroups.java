@@ -28,17 +28,17 @@ final class ServedGroups {
      * @param types what this server serves of it; empty if another does
      * @param remote null if this server serves it
      */
-    record Version(String name, ApiPriority priority, List<ResourceType> types, RemoteVersion remote) {}
+    record Version(String name, ApiPriority priority, List<ResourceType> types, RemoteGroupVersion remote) {}
 
     /** Group to version, both in order; what is registered with another server is not looked for here. */
-    static Map<String, Map<String, Version>> of(List<ResourceType> types, List<RemoteVersion> remotes) {
+    static Map<String, Map<String, Version>> of(List<ResourceType> types, List<RemoteGroupVersion> remotes) {
         Map<String, Map<String, Version>> found = new HashMap<>();
         new GroupVersions(types)
                 .groups()
                 .forEach((group, versions) ->
                         versions.forEach((name, resources) -> found.computeIfAbsent(group, g -> new HashMap<>())
                                 .put(name, new Version(name, ApiPriority.of(group, name), resources, null))));
-        for (RemoteVersion remote : remotes) {
+        for (RemoteGroupVersion remote : remotes) {
             found.computeIfAbsent(remote.group(), g -> new HashMap<>())
                     .put(remote.version(), new Version(remote.version(), remote.priority(), List.of(), remote));
         }

@@ -120,7 +120,7 @@ public final class ExtensionClient {
         try {
             SSLContext tls = SSLContext.getInstance("TLS");
             KeyManager[] identity = peer.identity().stream().toArray(KeyManager[]::new);
-            tls.init(identity, new TrustManager[] {PeerTrust.of(peer)}, null);
+            tls.init(identity, new TrustManager[] {ExtensionTrustManager.of(peer)}, null);
             // for a literal address the JDK sends no name of its own and keeps this one
             SSLParameters parameters = tls.getDefaultSSLParameters();
             if (!peer.serverName().isEmpty()) {

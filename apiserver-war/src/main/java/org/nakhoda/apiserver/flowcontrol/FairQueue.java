@@ -15,14 +15,14 @@ import java.util.SplittableRandom;
  */
 final class FairQueue {
     /** Those that are not empty, the next one to be served first. */
-    private final Map<Integer, ArrayDeque<Waiter>> queues = new LinkedHashMap<>();
+    private final Map<Integer, ArrayDeque<QueuedRequest>> queues = new LinkedHashMap<>();
 
     /** @return whether there was room */
-    boolean offer(long flow, Waiter waiter, PriorityLevel.Limits limits) {
+    boolean offer(long flow, QueuedRequest waiter, PriorityLevel.Limits limits) {
         int shortest = -1;
         int length = Integer.MAX_VALUE;
         for (int index : hand(flow, limits.queues(), limits.handSize())) {
-            ArrayDeque<Waiter> queue = queues.get(index);
+            ArrayDeque<QueuedRequest> queue = queues.get(index);
             int size = queue == null ? 0 : queue.size();
             if (size < length) {
                 shortest = index;
@@ -37,24 +37,24 @@ final class FairQueue {
     }
 
     /** All that wait, by the queues that they wait in. */
-    Map<Integer, List<Waiter>> waiters() {
-        Map<Integer, List<Waiter>> all = new HashMap<>();
+    Map<Integer, List<QueuedRequest>> waiters() {
+        Map<Integer, List<QueuedRequest>> all = new HashMap<>();
         queues.forEach((index, queue) -> all.put(index, List.copyOf(queue)));
         return all;
     }
 
     /** The next one, or null. */
-    Waiter poll() {
-        Iterator<Map.Entry<Integer, ArrayDeque<Waiter>>> first =
+    QueuedRequest poll() {
+        Iterator<Map.Entry<Integer, ArrayDeque<QueuedRequest>>> first =
                 queues.entrySet().iterator();
         if (!first.hasNext()) {
             return null;
         }
-        Map.Entry<Integer, ArrayDeque<Waiter>> entry = first.next();
+        Map.Entry<Integer, ArrayDeque<QueuedRequest>> entry = first.next();
         int index = entry.getKey();
-        ArrayDeque<Waiter> queue = entry.getValue();
+        ArrayDeque<QueuedRequest> queue = entry.getValue();
         first.remove();
-        Waiter waiter = queue.poll();
+        QueuedRequest waiter = queue.poll();
         if (!queue.isEmpty()) {
             queues.put(index, queue);
         }
@@ -62,10 +62,10 @@ final class FairQueue {
     }
 
     /** @return whether it was still waiting */
-    boolean remove(Waiter waiter) {
-        Iterator<ArrayDeque<Waiter>> all = queues.values().iterator();
+    boolean remove(QueuedRequest waiter) {
+        Iterator<ArrayDeque<QueuedRequest>> all = queues.values().iterator();
         while (all.hasNext()) {
-            ArrayDeque<Waiter> queue = all.next();
+            ArrayDeque<QueuedRequest> queue = all.next();
             if (queue.remove(waiter)) {
                 if (queue.isEmpty()) {
                     all.remove();

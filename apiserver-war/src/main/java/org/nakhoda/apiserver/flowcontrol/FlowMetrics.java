@@ -10,7 +10,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 import java.util.function.ToIntFunction;
-import org.nakhoda.apiserver.flowcontrol.FlowCounts.Refused;
+import org.nakhoda.apiserver.flowcontrol.FlowSchemaCounters.Refused;
 
 /**
  * Flow control under Kubernetes' names, {@code apiserver_flowcontrol_*}. Read when somebody asks: a request only counts.
@@ -20,7 +20,7 @@ final class FlowMetrics {
     private static final String PREFIX = "apiserver.flowcontrol.";
 
     private final MeterRegistry registry;
-    private final Map<Flow, FlowCounts> counts = new ConcurrentHashMap<>();
+    private final Map<Flow, FlowSchemaCounters> counts = new ConcurrentHashMap<>();
     private final Map<String, PriorityLevel> levels = new ConcurrentHashMap<>();
 
     private record Flow(String schema, String level) {}
@@ -30,12 +30,12 @@ final class FlowMetrics {
     }
 
     /** The counts of a schema at a level; the same ones each time. */
-    FlowCounts of(String schema, String level) {
+    FlowSchemaCounters of(String schema, String level) {
         return counts.computeIfAbsent(new Flow(schema, level), this::register);
     }
 
     /** All counts of a level's schemas. */
-    Collection<FlowCounts> of(String level) {
+    Collection<FlowSchemaCounters> of(String level) {
         return counts.entrySet().stream()
                 .filter(entry -> entry.getKey().level().equals(level))
                 .map(Map.Entry::getValue)
@@ -52,14 +52,14 @@ final class FlowMetrics {
         });
     }
 
-    private FlowCounts register(Flow flow) {
-        FlowCounts made = new FlowCounts();
+    private FlowSchemaCounters register(Flow flow) {
+        FlowSchemaCounters made = new FlowSchemaCounters();
         String[] tags = {"priority_level", flow.level(), "flow_schema", flow.schema()};
         gauge("current.executing.requests", "Requests that are worked on now", made::executing, tags);
         gauge("current.executing.seats", "Seats that requests have now", made::executing, tags);
         gauge("current.inqueue.requests", "Requests that wait now", made::waiting, tags);
         gauge("current.inqueue.seats", "Seats that requests wait for now", made::waiting, tags);
-        FunctionCounter.builder(PREFIX + "dispatched.requests", made, FlowCounts::dispatched)
+        FunctionCounter.builder(PREFIX + "dispatched.requests", made, FlowSchemaCounters::dispatched)
                 .description("Requests that were let in")
                 .tags(tags)
                 .register(registry);
@@ -73,8 +73,8 @@ final class FlowMetrics {
         FunctionTimer.builder(
                         PREFIX + "request.wait.duration",
                         made,
-                        FlowCounts::waits,
-                        FlowCounts::waitedNanos,
+                        FlowSchemaCounters::waits,
+                        FlowSchemaCounters::waitedNanos,
                         TimeUnit.NANOSECONDS)
                 .description("How long requests waited that had to")
                 .tags(tags)

@@ -4,12 +4,12 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import org.nakhoda.apiserver.authn.UserInfo;
-import org.nakhoda.apiserver.request.RequestTarget;
+import org.nakhoda.apiserver.request.RequestInfo;
 import tools.jackson.databind.JsonNode;
 
 /** What a FlowSchema says. Of those that match a request, the first in order is taken: by precedence, then by name. */
 record FlowSchema(
-        String name, String uid, String level, long precedence, Distinguisher distinguisher, List<PolicyRule> rules)
+        String name, String uid, String level, long precedence, Distinguisher distinguisher, List<FlowSchemaRule> rules)
         implements Comparable<FlowSchema> {
 
     /** By what the flows of a schema differ. */
@@ -21,8 +21,8 @@ record FlowSchema(
 
     static FlowSchema of(JsonNode object) {
         JsonNode spec = object.path("spec");
-        List<PolicyRule> rules = new ArrayList<>();
-        spec.path("rules").forEach(rule -> rules.add(PolicyRule.of(rule)));
+        List<FlowSchemaRule> rules = new ArrayList<>();
+        spec.path("rules").forEach(rule -> rules.add(FlowSchemaRule.of(rule)));
         return new FlowSchema(
                 object.path("metadata").path("name").asString(""),
                 object.path("metadata").path("uid").asString(""),
@@ -36,12 +36,12 @@ record FlowSchema(
                 List.copyOf(rules));
     }
 
-    boolean matches(RequestTarget target, UserInfo caller, String path) {
+    boolean matches(RequestInfo target, UserInfo caller, String path) {
         return rules.stream().anyMatch(rule -> rule.matches(target, caller, path));
     }
 
     /** What a request's flow is called within this schema. */
-    String flow(RequestTarget target, UserInfo caller) {
+    String flow(RequestInfo target, UserInfo caller) {
         return switch (distinguisher) {
             case NONE -> "";
             case BY_USER -> caller.name();

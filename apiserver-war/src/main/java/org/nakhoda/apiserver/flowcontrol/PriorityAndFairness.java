@@ -12,13 +12,13 @@ import java.util.concurrent.ScheduledExecutorService;
 import org.nakhoda.api.json.Json;
 import org.nakhoda.api.meta.ResourceKey;
 import org.nakhoda.apiserver.authn.UserInfo;
-import org.nakhoda.apiserver.bootstrap.SelfClient;
+import org.nakhoda.apiserver.background.BackgroundLoop;
+import org.nakhoda.apiserver.background.ResourceWatcher;
+import org.nakhoda.apiserver.bootstrap.LoopbackClient;
 import org.nakhoda.apiserver.request.ApiRequest;
 import org.nakhoda.apiserver.request.FlowControl;
-import org.nakhoda.apiserver.request.RequestTarget;
+import org.nakhoda.apiserver.request.RequestInfo;
 import org.nakhoda.apiserver.request.Route;
-import org.nakhoda.apiserver.upkeep.Follower;
-import org.nakhoda.apiserver.upkeep.Loop;
 import org.nakhoda.db.store.ClusterStore;
 import org.nakhoda.db.store.StoredObject;
 
@@ -37,11 +37,11 @@ public final class PriorityAndFairness implements FlowControl, AutoCloseable {
     private static final Duration UPKEEP = Duration.ofMinutes(1);
 
     private final ClusterStore store;
-    private final Seats seats;
+    private final SeatAllocator seats;
     private final FlowMetrics metrics;
-    private final Loop reading;
+    private final BackgroundLoop reading;
     /** Apart from reading, so that a write that waits does not keep new rules from counting. */
-    private final Loop keeping;
+    private final BackgroundLoop keeping;
 
     private final Object configurationLock = new Object();
 
@@ -49,13 +49,13 @@ public final class PriorityAndFairness implements FlowControl, AutoCloseable {
     private final Map<String, FlowSchema> schemas = new HashMap<>();
 
     @GuardedBy("configurationLock")
-    private final Map<String, LevelSpec> levels = new HashMap<>();
+    private final Map<String, PriorityLevelSpec> levels = new HashMap<>();
 
     @GuardedBy("configurationLock")
-    private final List<Follower> followers;
+    private final List<ResourceWatcher> followers;
 
-    private volatile FlowRules rules;
-    private volatile FlowObjects objects;
+    private volatile FlowSchemaSet rules;
+    private volatile FlowControlConfigController objects;
 
     /**
      * @param limits how many requests are worked on at a time
@@ -65,13 +65,13 @@ public final class PriorityAndFairness implements FlowControl, AutoCloseable {
     public PriorityAndFairness(
             ClusterStore store, Limits limits, Executor executor, MeterRegistry registry, InstantSource clock) {
         this.store = store;
-        this.seats = new Seats(limits.seats(), limits.waiting(), limits.longestWait(), clock);
+        this.seats = new SeatAllocator(limits.seats(), limits.waiting(), limits.longestWait(), clock);
         this.metrics = new FlowMetrics(registry);
-        this.reading = new Loop("reading the objects of flow control", executor, this::read);
-        this.keeping = new Loop("writing the objects of flow control", executor, this::keep);
+        this.reading = new BackgroundLoop("reading the objects of flow control", executor, this::read);
+        this.keeping = new BackgroundLoop("writing the objects of flow control", executor, this::keep);
         this.followers = List.of(
-                new Follower(store, FlowObjects.SCHEMAS, new Schemas()),
-                new Follower(store, FlowObjects.LEVELS, new Levels()));
+                new ResourceWatcher(store, FlowControlConfigController.SCHEMAS, new Schemas()),
+                new ResourceWatcher(store, FlowControlConfigController.LEVELS, new Levels()));
         refresh();
     }
 
@@ -84,7 +84,7 @@ public final class PriorityAndFairness implements FlowControl, AutoCloseable {
     public record Limits(int seats, int waiting, Duration longestWait) {}
 
     @Override
-    public Flow flow(ApiRequest request, RequestTarget target, UserInfo caller) {
+    public Flow flow(ApiRequest request, RequestInfo target, UserInfo caller) {
         if (target.longRunning() && !target.watch()) {
             return Flow.UNLIMITED;
         }
@@ -93,12 +93,12 @@ public final class PriorityAndFairness implements FlowControl, AutoCloseable {
 
     /** What tells administrators what the levels are doing. */
     public Route dumps() {
-        return new FlowDumps(seats, metrics);
+        return new FlowControlDebugRoute(seats, metrics);
     }
 
     /** Makes the default objects and keeps them from then on. Can be called again. */
-    public void keepObjects(SelfClient api, InstantSource clock, ScheduledExecutorService timer) {
-        objects = new FlowObjects(store, api, clock);
+    public void keepObjects(LoopbackClient api, InstantSource clock, ScheduledExecutorService timer) {
+        objects = new FlowControlConfigController(store, api, clock);
         keep();
         reading.tick(timer, UPKEEP);
     }
@@ -109,7 +109,7 @@ public final class PriorityAndFairness implements FlowControl, AutoCloseable {
     }
 
     private void keep() {
-        FlowObjects kept = objects;
+        FlowControlConfigController kept = objects;
         if (kept != null && store.epoch().isPresent()) {
             kept.reconcile();
         }
@@ -118,13 +118,13 @@ public final class PriorityAndFairness implements FlowControl, AutoCloseable {
     /** Takes over what the store has by now. */
     void refresh() {
         synchronized (configurationLock) {
-            followers.forEach(Follower::follow);
+            followers.forEach(ResourceWatcher::follow);
             followers.forEach(follower -> follower.onReady(reading::wake));
-            Map<String, LevelSpec> specs = new HashMap<>(levels);
+            Map<String, PriorityLevelSpec> specs = new HashMap<>(levels);
             Map<String, FlowSchema> all = new HashMap<>(schemas);
             // without its mandatory objects a server would let everybody in, or nobody
             DefaultFlowObjects.levels().stream()
-                    .map(LevelSpec::of)
+                    .map(PriorityLevelSpec::of)
                     .filter(level -> DefaultFlowObjects.MANDATORY.contains(level.name()))
                     .forEach(level -> specs.putIfAbsent(level.name(), level));
             DefaultFlowObjects.schemas().stream()
@@ -133,7 +133,7 @@ public final class PriorityAndFairness implements FlowControl, AutoCloseable {
                     .forEach(schema -> all.putIfAbsent(schema.name(), schema));
             Map<String, PriorityLevel> divided = seats.divide(specs.values());
             metrics.levels(divided);
-            rules = new FlowRules(all.values(), specs, divided, seats, metrics);
+            rules = new FlowSchemaSet(all.values(), specs, divided, seats, metrics);
         }
     }
 
@@ -142,12 +142,12 @@ public final class PriorityAndFairness implements FlowControl, AutoCloseable {
         reading.close();
         keeping.close();
         synchronized (configurationLock) {
-            followers.forEach(Follower::close);
+            followers.forEach(ResourceWatcher::close);
         }
     }
 
     @SuppressWarnings("GuardedBy") // called while refresh runs
-    private final class Schemas implements Follower.Receiver {
+    private final class Schemas implements ResourceWatcher.Receiver {
         @Override
         public void present(StoredObject object) {
             schemas.put(object.key().name(), FlowSchema.of(Json.parse(object.json())));
@@ -160,10 +160,10 @@ public final class PriorityAndFairness implements FlowControl, AutoCloseable {
     }
 
     @SuppressWarnings("GuardedBy") // called while refresh runs
-    private final class Levels implements Follower.Receiver {
+    private final class Levels implements ResourceWatcher.Receiver {
         @Override
         public void present(StoredObject object) {
-            levels.put(object.key().name(), LevelSpec.of(Json.parse(object.json())));
+            levels.put(object.key().name(), PriorityLevelSpec.of(Json.parse(object.json())));
         }
 
         @Override

@@ -30,7 +30,7 @@ final class PriorityLevel {
             int queueLengthLimit) {
 
         /** @param nominal the level's seats */
-        static Limits of(LevelSpec spec, int nominal) {
+        static Limits of(PriorityLevelSpec spec, int nominal) {
             return new Limits(
                     spec.exempt(),
                     nominal,
@@ -70,7 +70,7 @@ final class PriorityLevel {
         return limits;
     }
 
-    /** Requests that wait; guarded by the lock of {@link Seats}. */
+    /** Requests that wait; guarded by the lock of {@link SeatAllocator}. */
     FairQueue queue() {
         return queue;
     }

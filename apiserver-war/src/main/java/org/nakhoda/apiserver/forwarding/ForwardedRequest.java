@@ -12,11 +12,11 @@ import org.nakhoda.api.status.ApiException;
 import org.nakhoda.api.status.Reason;
 import org.nakhoda.apiserver.authn.Authenticator.Credentials;
 import org.nakhoda.apiserver.authn.ForwardedCaller;
-import org.nakhoda.apiserver.proxy.PassedHeaders;
+import org.nakhoda.apiserver.proxy.EndToEndHeaders;
 import org.nakhoda.apiserver.request.ApiRequest;
 import org.nakhoda.apiserver.request.AuditTrail;
 import org.nakhoda.apiserver.request.RequestUri;
-import org.nakhoda.apiserver.request.UriText;
+import org.nakhoda.apiserver.request.UriDecoder;
 import tools.jackson.databind.node.ObjectNode;
 
 /** A request on its way between two masters, with whoever called the first. */
@@ -41,8 +41,9 @@ final class ForwardedRequest {
                 .ifPresent(id -> head.set(CERTIFICATE, id.json()));
         ObjectNode headers = head.putObject("headers");
         // not compressed between masters: whoever reads them does that
-        PassedHeaders.ofRequest(request, List.of(), true).forEach(header -> headers.put(header.name(), header.value()));
-        return new Letter(head, request.body()).bytes();
+        EndToEndHeaders.ofRequest(request, List.of(), true)
+                .forEach(header -> headers.put(header.name(), header.value()));
+        return new ForwardingEnvelope(head, request.body()).bytes();
     }
 
     /**
@@ -51,7 +52,7 @@ final class ForwardedRequest {
      * @throws org.nakhoda.api.status.ApiException if its URI is none, or its caller's certificate is revoked
      */
     static ApiRequest read(byte[] bytes, X509Certificate sender, Predicate<CertificateId> revoked) {
-        Letter letter = Letter.read(bytes);
+        ForwardingEnvelope letter = ForwardingEnvelope.read(bytes);
         ObjectNode head = letter.head();
         if (CertificateId.read(head.path(CERTIFICATE)).filter(revoked).isPresent()) {
             throw ApiException.of(Reason.UNAUTHORIZED, "Unauthorized");
@@ -64,14 +65,14 @@ final class ForwardedRequest {
                 .forEach(e -> headers.put(e.getKey(), e.getValue().asString("")));
         return new ApiRequest(
                 head.path("method").asString(""),
-                UriText.path(parts.path()),
-                UriText.query(parts.query()),
+                UriDecoder.path(parts.path()),
+                UriDecoder.query(parts.query()),
                 headers,
                 letter.body(),
                 new Credentials(sender, null, null, head.path("caller").asString("")),
                 null,
                 uri,
                 null,
-                head.path(AUDITED).asBoolean(false) ? new ForwardedTrail() : AuditTrail.NONE);
+                head.path(AUDITED).asBoolean(false) ? new ForwardedAuditTrail() : AuditTrail.NONE);
     }
 }

@@ -16,12 +16,12 @@ public final class HistoryRoute implements Route {
     private static final List<String> CHANGES = List.of("nakhoda", "history", "changes");
     private static final List<String> DIFFERENCE = List.of("nakhoda", "history", "difference");
 
-    private final Changes changes;
-    private final Differences differences;
+    private final ChangeTimeline changes;
+    private final ObjectDiff differences;
 
     public HistoryRoute(ClusterStore store, Catalogue catalogue, Authorizer authorizer) {
-        this.changes = new Changes(store, catalogue, authorizer);
-        this.differences = new Differences(store, catalogue, authorizer, InstantSource.system());
+        this.changes = new ChangeTimeline(store, catalogue, authorizer);
+        this.differences = new ObjectDiff(store, catalogue, authorizer, InstantSource.system());
     }
 
     @Override
@@ -40,11 +40,13 @@ public final class HistoryRoute implements Route {
         boolean text = asText(request);
         if (request.path().equals(DIFFERENCE)) {
             ObjectNode answer = differences.answer(request);
-            return text ? ApiResponse.text(200, TextForm.difference(answer)) : ApiResponse.json(200, answer);
+            return text ? ApiResponse.text(200, HistoryTextFormat.difference(answer)) : ApiResponse.json(200, answer);
         }
         ObjectNode answer = changes.answer(request);
         boolean everywhere = request.parameter("namespace").orElse("").isEmpty();
-        return text ? ApiResponse.text(200, TextForm.changes(answer, everywhere)) : ApiResponse.json(200, answer);
+        return text
+                ? ApiResponse.text(200, HistoryTextFormat.changes(answer, everywhere))
+                : ApiResponse.json(200, answer);
     }
 
     private static boolean asText(ApiRequest request) {

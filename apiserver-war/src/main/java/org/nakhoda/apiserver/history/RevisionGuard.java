@@ -5,7 +5,7 @@ import org.nakhoda.api.meta.ResourceKey;
 import org.nakhoda.api.meta.Revision;
 import org.nakhoda.apiserver.authz.Authorizer;
 import org.nakhoda.apiserver.request.ApiRequest;
-import org.nakhoda.apiserver.request.RequestTarget;
+import org.nakhoda.apiserver.request.RequestInfo;
 import org.nakhoda.apiserver.watch.ReadRevision;
 import org.nakhoda.apiserver.watch.WatchGuard;
 import org.nakhoda.db.store.ClusterStore;
@@ -20,24 +20,24 @@ import org.nakhoda.db.store.StoredObject;
  */
 final class RevisionGuard implements WatchGuard {
     private final ClusterStore store;
-    private final Reading reading;
+    private final HistoryReadScope reading;
     private final Authorizer authorizer;
     private final ApiRequest request;
-    private final RequestTarget target;
+    private final RequestInfo target;
     private final ResourceKey key;
     private final ResourceKey namespace;
     private String namespaceUid;
 
     /** @param authorizer decides who may see the past */
     RevisionGuard(
-            ClusterStore store, Authorizer authorizer, ApiRequest request, RequestTarget target, ResourceType type) {
+            ClusterStore store, Authorizer authorizer, ApiRequest request, RequestInfo target, ResourceType type) {
         this.store = store;
-        this.reading = new Reading(store);
+        this.reading = new HistoryReadScope(store);
         this.authorizer = authorizer;
         this.request = request;
         this.target = target;
         this.key = new ResourceKey(type.storageResource(), target.namespace(), target.name());
-        this.namespace = new ResourceKey(Sight.NAMESPACES, "", Sight.namespace(key));
+        this.namespace = new ResourceKey(HistoryAccessFilter.NAMESPACES, "", HistoryAccessFilter.namespace(key));
         this.namespaceUid = store.get(namespace).map(StoredObject::uid).orElse("");
     }
 
@@ -51,8 +51,8 @@ final class RevisionGuard implements WatchGuard {
     private boolean reachesEarlierNamespace(Revision revision) {
         return !isUnchangedSince(namespace, revision)
                 && !isAllowedIn("")
-                && reading.of(past ->
-                        new Sight(authorizer, request.caller(), past).ofEarlierNamespace(namespace.name(), revision));
+                && reading.of(past -> new HistoryAccessFilter(authorizer, request.caller(), past)
+                        .ofEarlierNamespace(namespace.name(), revision));
     }
 
     /** Of a single object, for a caller who may see only the present: a node that mounts a Secret. */

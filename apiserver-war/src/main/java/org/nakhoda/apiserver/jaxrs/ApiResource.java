@@ -10,7 +10,7 @@ import jakarta.ws.rs.POST;
 import jakarta.ws.rs.PUT;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.container.ContainerRequestContext;
-import org.nakhoda.apiserver.http.Visit;
+import org.nakhoda.apiserver.transport.http.RequestInvocation;
 
 /**
  * Every path of the API. What a path means is the pipeline's matter. One instance serves all requests. Parameters are what
@@ -56,6 +56,6 @@ public class ApiResource {
     }
 
     private void answer(ContainerRequestContext seen) {
-        ((Visit) seen.getProperty(JerseyDispatcher.VISIT)).ask();
+        ((RequestInvocation) seen.getProperty(JerseyDispatcher.VISIT)).ask();
     }
 }

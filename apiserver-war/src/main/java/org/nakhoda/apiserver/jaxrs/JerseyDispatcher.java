@@ -10,11 +10,11 @@ import org.glassfish.jersey.server.ApplicationHandler;
 import org.glassfish.jersey.server.ContainerRequest;
 import org.glassfish.jersey.server.ContainerResponse;
 import org.glassfish.jersey.server.spi.ContainerResponseWriter;
-import org.nakhoda.apiserver.http.Dispatcher;
-import org.nakhoda.apiserver.http.Visit;
+import org.nakhoda.apiserver.transport.http.JaxRsDispatcher;
+import org.nakhoda.apiserver.transport.http.RequestInvocation;
 
 /** Hands requests to Jersey without a servlet between. */
-public final class JerseyDispatcher implements Dispatcher {
+public final class JerseyDispatcher implements JaxRsDispatcher {
     static final String VISIT = "org.nakhoda.visit";
 
     /** JAX-RS gets one URI for all requests: all of them are one resource's, and taking addresses apart is the pipeline's. */
@@ -31,7 +31,7 @@ public final class JerseyDispatcher implements Dispatcher {
     }
 
     @Override
-    public void dispatch(Visit visit) {
+    public void dispatch(RequestInvocation visit) {
         ContainerRequest request = new ContainerRequest(
                 ANY, ANY, visit.method(), Unknown.CALLER, new MapPropertiesDelegate(), jersey.getConfiguration());
         request.setProperty(VISIT, visit);
@@ -44,7 +44,7 @@ public final class JerseyDispatcher implements Dispatcher {
         jersey.onShutdown(null);
     }
 
-    private record StatusWriter(Visit visit) implements ContainerResponseWriter {
+    private record StatusWriter(RequestInvocation visit) implements ContainerResponseWriter {
         @Override
         public OutputStream writeResponseStatusAndHeaders(long length, ContainerResponse response) {
             visit.ended(response.getStatus());

@@ -5,7 +5,7 @@ import io.micrometer.core.instrument.Tags;
 import io.micrometer.core.instrument.Timer;
 import java.time.Duration;
 import org.nakhoda.apiserver.admission.AdmissionObserver;
-import org.nakhoda.apiserver.admission.AdmissionStep.Operation;
+import org.nakhoda.apiserver.admission.AdmissionPlugin.Operation;
 
 /**
  * Webhooks and policies under Kubernetes' names: {@code apiserver_admission_webhook_admission_duration_seconds},

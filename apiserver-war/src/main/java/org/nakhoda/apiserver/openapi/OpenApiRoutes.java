@@ -11,10 +11,10 @@ import org.nakhoda.api.catalogue.ResourceType;
 import org.nakhoda.api.json.Json;
 import org.nakhoda.api.status.ApiException;
 import org.nakhoda.api.status.Reason;
-import org.nakhoda.apiserver.discovery.Accept;
-import org.nakhoda.apiserver.discovery.Document;
+import org.nakhoda.apiserver.discovery.CachedDocument;
+import org.nakhoda.apiserver.discovery.CatalogueDerivedCache;
+import org.nakhoda.apiserver.discovery.DocumentNegotiation;
 import org.nakhoda.apiserver.discovery.GroupVersions;
-import org.nakhoda.apiserver.discovery.PerCatalogue;
 import org.nakhoda.apiserver.discovery.VersionInfo;
 import org.nakhoda.apiserver.request.ApiRequest;
 import org.nakhoda.apiserver.request.ApiResponse;
@@ -41,18 +41,18 @@ public final class OpenApiRoutes implements Route {
     private final Catalogue catalogue;
     private final Supplier<Map<String, String>> remotes;
     private final String version;
-    private final PerCatalogue<Map<String, List<ResourceType>>> byPath;
+    private final CatalogueDerivedCache<Map<String, List<ResourceType>>> byPath;
     private final Supplier<List<JsonNode>> remoteSwaggers;
     private volatile MadeV2 v2;
     private final ConcurrentMap<String, V3> v3 = new ConcurrentHashMap<>();
 
     /** The two forms are made from one tree, which is not kept. */
-    private record V2(Document json, Document protobuf) {}
+    private record V2(CachedDocument json, CachedDocument protobuf) {}
 
     /** What the document was made of: lists that stay the same as long as nothing changes. */
     private record MadeV2(List<ResourceType> types, List<JsonNode> remotes, V2 document) {}
 
-    private record V3(List<ResourceType> types, Document document) {}
+    private record V3(List<ResourceType> types, CachedDocument document) {}
 
     /**
      * @param remotes the documents of version 3 that other servers have: from a path such as {@code apis/GROUP/VERSION} to
@@ -68,7 +68,7 @@ public final class OpenApiRoutes implements Route {
         this.remotes = remotes;
         this.remoteSwaggers = remoteSwaggers;
         this.version = version.gitVersion();
-        this.byPath = new PerCatalogue<>(catalogue, OpenApiRoutes::byPath);
+        this.byPath = new CatalogueDerivedCache<>(catalogue, OpenApiRoutes::byPath);
     }
 
     /** Such as {@code api/v1} and {@code apis/apps/v1}. */
@@ -99,7 +99,7 @@ public final class OpenApiRoutes implements Route {
         if (!others.isEmpty()) {
             try {
                 ObjectNode merged = tree.deepCopy();
-                others.forEach(other -> MergedSwagger.add(merged, other));
+                others.forEach(other -> OpenApiV2Merger.add(merged, other));
                 return written(merged);
             } catch (RuntimeException e) {
                 LOG.warn(
@@ -111,7 +111,7 @@ public final class OpenApiRoutes implements Route {
     }
 
     private static V2 written(ObjectNode tree) {
-        return new V2(Document.json(tree), new Document(PROTOBUF, Gnostic.encode(tree)));
+        return new V2(CachedDocument.json(tree), new CachedDocument(PROTOBUF, GnosticEncoder.encode(tree)));
     }
 
     @Override
@@ -143,7 +143,7 @@ public final class OpenApiRoutes implements Route {
     }
 
     private static String form(ApiRequest request, List<String> forms) {
-        return Accept.choose(request, forms)
+        return DocumentNegotiation.choose(request, forms)
                 .orElseThrow(() -> ApiException.of(
                         Reason.NOT_ACCEPTABLE,
                         "only the following media types are accepted: " + String.join(", ", forms)));
@@ -155,10 +155,10 @@ public final class OpenApiRoutes implements Route {
         byPath.get().forEach((path, types) -> paths.putObject(path)
                 .put("serverRelativeURL", hashed(path, document(path, types))));
         remotes.get().forEach((path, address) -> paths.putObject(path).put("serverRelativeURL", address));
-        return Document.json(root).answer(request);
+        return CachedDocument.json(root).answer(request);
     }
 
-    private static String hashed(String path, Document document) {
+    private static String hashed(String path, CachedDocument document) {
         return "/openapi/v3/" + path + "?hash=" + document.hash();
     }
 
@@ -168,7 +168,7 @@ public final class OpenApiRoutes implements Route {
         if (types == null) {
             throw ApiException.of(Reason.NOT_FOUND, "there is no API " + path);
         }
-        Document document = document(path, types);
+        CachedDocument document = document(path, types);
         String hash = request.parameter("hash").orElse("");
         if (hash.isEmpty()) {
             return document.answer(request);
@@ -182,12 +182,14 @@ public final class OpenApiRoutes implements Route {
         return document.answer(request, Map.of("Cache-Control", "public, immutable, max-age=31536000"));
     }
 
-    private Document document(String path, List<ResourceType> types) {
+    private CachedDocument document(String path, List<ResourceType> types) {
         return v3.compute(
                         path,
                         (p, known) -> known != null && known.types().equals(types)
                                 ? known
-                                : new V3(types, Document.json(new OpenApiV3().document(catalogue, types, version))))
+                                : new V3(
+                                        types,
+                                        CachedDocument.json(new OpenApiV3().document(catalogue, types, version))))
                 .document();
     }
 }

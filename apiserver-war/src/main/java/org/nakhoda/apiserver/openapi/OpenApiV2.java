@@ -34,13 +34,13 @@ final class OpenApiV2 {
 
     private static final Map<String, String> MEANINGS = Map.of("200", "OK", "201", "Created", "202", "Accepted");
 
-    private final Definitions definitions = new Definitions(Dialect.V2);
+    private final SchemaDefinitions definitions = new SchemaDefinitions(OpenApiDialect.V2);
 
     ObjectNode document(Catalogue catalogue, List<ResourceType> types, String version) {
         ObjectNode root = Json.object().put("swagger", "2.0");
         root.putObject("info").put("title", "Kubernetes").put("version", version);
         ObjectNode paths = root.putObject("paths");
-        Paths operations = new Paths(catalogue, definitions);
+        OpenApiPaths operations = new OpenApiPaths(catalogue, definitions);
         for (ResourceType type : types) {
             String tag = tag(type.group(), type.version());
             boolean declared = type.schema().declared() != null;
@@ -103,7 +103,7 @@ final class OpenApiV2 {
         }
         String group = apiVersion.substring(0, slash);
         String version = apiVersion.substring(slash + 1);
-        String id = Paths.inId(group);
+        String id = OpenApiPaths.inId(group);
         about(paths, "/apis/", "getAPIVersions", "apis", FORMATS, definitions.discovery("APIGroupList"));
         about(
                 paths,
@@ -115,7 +115,7 @@ final class OpenApiV2 {
         about(
                 paths,
                 "/apis/" + apiVersion + "/",
-                "get" + id + Paths.inId(version) + "APIResources",
+                "get" + id + OpenApiPaths.inId(version) + "APIResources",
                 tag(group, version),
                 FORMATS,
                 definitions.discovery("APIResourceList"));
@@ -149,7 +149,7 @@ final class OpenApiV2 {
             if (answer == null) {
                 schema.put("type", "string");
             } else {
-                schema.put("$ref", Dialect.V2.reference(answer));
+                schema.put("$ref", OpenApiDialect.V2.reference(answer));
             }
         }
         responses.putObject("401").put("description", "Unauthorized");
@@ -157,7 +157,7 @@ final class OpenApiV2 {
 
     /** By which generators of clients sort operations: {@code core_v1}, {@code rbacAuthorization_v1}. */
     private static String tag(String group, String version) {
-        String name = Paths.inId(group.isEmpty() ? "core" : group);
+        String name = OpenApiPaths.inId(group.isEmpty() ? "core" : group);
         return Character.toLowerCase(name.charAt(0)) + name.substring(1) + (version.isEmpty() ? "" : "_" + version);
     }
 
@@ -190,8 +190,8 @@ final class OpenApiV2 {
         ArrayNode parameters = node.putArray("parameters");
         if (operation.body() != null) {
             ObjectNode body = parameters.addObject().put("name", "body").put("in", "body");
-            body.put("required", !operation.body().equals(Definitions.DELETE_OPTIONS));
-            body.putObject("schema").put("$ref", Dialect.V2.reference(operation.body()));
+            body.put("required", !operation.body().equals(SchemaDefinitions.DELETE_OPTIONS));
+            body.putObject("schema").put("$ref", OpenApiDialect.V2.reference(operation.body()));
         }
         operation.parameters().forEach(parameter -> queried(parameters, parameter));
         answers(node, ANSWERS.getOrDefault(operation.action(), List.of("200")), operation.response());

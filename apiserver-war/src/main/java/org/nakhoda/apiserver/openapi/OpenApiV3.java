@@ -9,13 +9,13 @@ import tools.jackson.databind.node.ObjectNode;
 
 /** Writes the kinds of one group and version as an OpenAPI v3 document. */
 final class OpenApiV3 {
-    private final Definitions definitions = new Definitions(Dialect.V3);
+    private final SchemaDefinitions definitions = new SchemaDefinitions(OpenApiDialect.V3);
 
     ObjectNode document(Catalogue catalogue, List<ResourceType> types, String version) {
         ObjectNode root = Json.object().put("openapi", "3.0.0");
         root.putObject("info").put("title", "Kubernetes").put("version", version);
         ObjectNode paths = root.putObject("paths");
-        Paths operations = new Paths(catalogue, definitions);
+        OpenApiPaths operations = new OpenApiPaths(catalogue, definitions);
         for (ResourceType type : types) {
             operations.of(type).forEach(path -> path(paths.putObject(path.path()), path));
         }
@@ -74,6 +74,6 @@ final class OpenApiV3 {
     }
 
     private static void schema(ObjectNode content, String name) {
-        content.putObject("schema").put("$ref", Dialect.V3.reference(name));
+        content.putObject("schema").put("$ref", OpenApiDialect.V3.reference(name));
     }
 }

@@ -39,7 +39,7 @@ public final class AgentDialer {
     private int renewals;
 
     /** Connections and TLS sessions that were all verified by the same bindings. */
-    private record Pool(AgentTrust trust, HttpClient http, Dialer dialer) {}
+    private record Pool(AgentTrustManager trust, HttpClient http, RawConnectionDialer dialer) {}
 
     private AgentDialer(RenewedIdentity identity, X509ExtendedTrustManager caTrust, Executor executor) {
         this.identity = identity;
@@ -57,9 +57,10 @@ public final class AgentDialer {
                 + (Files.exists(kubeletCa) ? Files.readString(kubeletCa) : "");
         try {
             return new AgentDialer(
-                    ClientIdentity.load(
+                    PemClientCertificate.load(
                             pki.resolve("apiserver-kubelet-client.crt"), pki.resolve("apiserver-kubelet-client.key")),
-                    (X509ExtendedTrustManager) ClientIdentity.trusting(trusted.getBytes(StandardCharsets.UTF_8))[0],
+                    (X509ExtendedTrustManager)
+                            PemClientCertificate.trusting(trusted.getBytes(StandardCharsets.UTF_8))[0],
                     executor);
         } catch (GeneralSecurityException e) {
             throw new IOException("the certificates for reaching node agents in " + pki + " cannot be used: " + e, e);
@@ -67,16 +68,16 @@ public final class AgentDialer {
     }
 
     /** A client for requests to this agent only. */
-    HttpClient http(Agent agent) {
+    HttpClient http(AgentAddress agent) {
         return pool(agent).http();
     }
 
     /** A dialer for connections to this agent only. */
-    Dialer dialer(Agent agent) {
+    RawConnectionDialer dialer(AgentAddress agent) {
         return pool(agent).dialer();
     }
 
-    private Pool pool(Agent agent) {
+    private Pool pool(AgentAddress agent) {
         int current = identity.renewals();
         synchronized (poolsLock) {
             if (current > renewals) {
@@ -100,7 +101,7 @@ public final class AgentDialer {
     }
 
     private Pool newPool() {
-        AgentTrust trust = new AgentTrust(caTrust);
+        AgentTrustManager trust = new AgentTrustManager(caTrust);
         SSLContext tls;
         try {
             tls = SSLContext.getInstance("TLS");
@@ -114,7 +115,7 @@ public final class AgentDialer {
                         .sslContext(tls)
                         .executor(executor)
                         .version(HttpClient.Version.HTTP_1_1)
-                        .connectTimeout(Dialer.TIMEOUT)),
-                Dialer.tls(tls, demanded -> demanded.setEndpointIdentificationAlgorithm("HTTPS")));
+                        .connectTimeout(RawConnectionDialer.TIMEOUT)),
+                RawConnectionDialer.tls(tls, demanded -> demanded.setEndpointIdentificationAlgorithm("HTTPS")));
     }
 }

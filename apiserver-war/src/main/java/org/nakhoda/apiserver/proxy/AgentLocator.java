@@ -23,7 +23,7 @@ final class AgentLocator {
     /**
      * @throws ApiException NOT_FOUND if there is no such node, SERVICE_UNAVAILABLE if it does not say where it listens
      */
-    Agent locate(String node) {
+    AgentAddress locate(String node) {
         JsonNode status = store.get(new ResourceKey(NODES, "", node))
                 .map(object -> Json.parse(object.json()).path("status"))
                 .orElseThrow(() -> ApiException.notFound(NODES, node));
@@ -38,7 +38,7 @@ final class AgentLocator {
                     && ip.isPresent()
                     && port > 0
                     && port <= 65_535) {
-                return new Agent(node, ip.get().toString(), port);
+                return new AgentAddress(node, ip.get().toString(), port);
             }
         }
         throw ApiException.of(

@@ -14,10 +14,10 @@ import org.nakhoda.db.store.ClusterStore;
 final class NodeProxy {
     private final AgentLocator locator;
     private final AgentDialer dialer;
-    private final Relay relay;
+    private final StreamingHttpProxy relay;
     private final IpAddress ownAddress;
 
-    NodeProxy(ClusterStore store, AgentDialer dialer, Relay relay, IpAddress ownAddress) {
+    NodeProxy(ClusterStore store, AgentDialer dialer, StreamingHttpProxy relay, IpAddress ownAddress) {
         this.ownAddress = ownAddress;
         this.locator = new AgentLocator(store);
         this.dialer = dialer;
@@ -25,16 +25,16 @@ final class NodeProxy {
     }
 
     /** @throws ApiException if there is no such node, or it may not be reached at that port */
-    Passage passage(ApiRequest request, String target, List<String> rest) {
-        ProxyName wanted = ProxyName.parse(target);
-        Agent agent = locator.locate(wanted.name());
+    ProxyRoute passage(ApiRequest request, String target, List<String> rest) {
+        ProxyTargetName wanted = ProxyTargetName.parse(target);
+        AgentAddress agent = locator.locate(wanted.name());
         boolean toAgent = wanted.port().isEmpty() || wanted.port().equals(Integer.toString(agent.port()));
         // a cluster whose node-address is loopback has only one machine, and its agent has no other address
         if (!toAgent || !agent.host().equals(ownAddress.toString())) {
-            ProxyAddress.require(agent.host());
+            ProxyAddressCheck.require(agent.host());
         }
         if (toAgent) {
-            return Relay.passage(
+            return StreamingHttpProxy.passage(
                     request,
                     dialer.http(agent),
                     dialer.dialer(agent),

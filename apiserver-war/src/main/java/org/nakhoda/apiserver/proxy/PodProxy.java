@@ -15,16 +15,16 @@ final class PodProxy {
     private static final GroupResource PODS = GroupResource.core("pods");
 
     private final ClusterStore store;
-    private final Relay relay;
+    private final StreamingHttpProxy relay;
 
-    PodProxy(ClusterStore store, Relay relay) {
+    PodProxy(ClusterStore store, StreamingHttpProxy relay) {
         this.store = store;
         this.relay = relay;
     }
 
     /** @throws ApiException if there is no such pod, or it has no address or port */
-    Passage passage(ApiRequest request, String namespace, String target, List<String> rest) {
-        ProxyName wanted = ProxyName.parse(target);
+    ProxyRoute passage(ApiRequest request, String namespace, String target, List<String> rest) {
+        ProxyTargetName wanted = ProxyTargetName.parse(target);
         JsonNode pod = store.get(new ResourceKey(PODS, namespace, wanted.name()))
                 .map(object -> Json.parse(object.json()))
                 .orElseThrow(() -> ApiException.notFound(PODS, wanted.name()));
@@ -35,7 +35,7 @@ final class PodProxy {
         if (hasCompleted(pod)) {
             throw ApiException.badRequest("pod \"" + wanted.name() + "\" has completed and has no address any more");
         }
-        Endpoint server = new Endpoint(ProxyAddress.require(address).toString(), port(wanted, pod));
+        Endpoint server = new Endpoint(ProxyAddressCheck.require(address).toString(), port(wanted, pod));
         return relay.passage(request, wanted.scheme(), List.of(server), rest);
     }
 
@@ -46,7 +46,7 @@ final class PodProxy {
     }
 
     /** The first one that a container declares, unless one is asked for. */
-    private static int port(ProxyName wanted, JsonNode pod) {
+    private static int port(ProxyTargetName wanted, JsonNode pod) {
         if (wanted.port().isEmpty()) {
             for (JsonNode container : pod.path("spec").path("containers")) {
                 int declared =

@@ -23,17 +23,17 @@ final class ServiceProxy {
 
     private final ClusterStore store;
     private final ServiceEndpoints services;
-    private final Relay relay;
+    private final StreamingHttpProxy relay;
 
-    ServiceProxy(ClusterStore store, Relay relay) {
+    ServiceProxy(ClusterStore store, StreamingHttpProxy relay) {
         this.store = store;
         this.services = new ServiceEndpoints(store);
         this.relay = relay;
     }
 
     /** @throws ApiException NOT_FOUND without such a service, SERVICE_UNAVAILABLE without an endpoint for the port */
-    Passage passage(ApiRequest request, String namespace, String target, List<String> rest) {
-        ProxyName wanted = ProxyName.parse(target);
+    ProxyRoute passage(ApiRequest request, String namespace, String target, List<String> rest) {
+        ProxyTargetName wanted = ProxyTargetName.parse(target);
         List<Endpoint> endpoints = services
                 .matching(
                         namespace,
@@ -41,8 +41,8 @@ final class ServiceProxy {
                         wanted.port(),
                         (address, reference) -> isPod(namespace, address, reference))
                 .stream()
-                .map(endpoint ->
-                        new Endpoint(ProxyAddress.require(endpoint.address()).toString(), endpoint.port()))
+                .map(endpoint -> new Endpoint(
+                        ProxyAddressCheck.require(endpoint.address()).toString(), endpoint.port()))
                 .toList();
         return relay.passage(request, wanted.scheme(), endpoints, rest);
     }

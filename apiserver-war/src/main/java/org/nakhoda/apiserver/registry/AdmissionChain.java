@@ -3,9 +3,9 @@ package org.nakhoda.apiserver.registry;
 import java.util.List;
 import java.util.function.Consumer;
 import org.nakhoda.apiserver.admission.AdmissionContext;
-import org.nakhoda.apiserver.admission.AdmissionStep;
-import org.nakhoda.apiserver.admission.AdmissionStep.AdmissionRequest;
-import org.nakhoda.apiserver.admission.AdmissionStep.Operation;
+import org.nakhoda.apiserver.admission.AdmissionPlugin;
+import org.nakhoda.apiserver.admission.AdmissionPlugin.AdmissionRequest;
+import org.nakhoda.apiserver.admission.AdmissionPlugin.Operation;
 import org.nakhoda.apiserver.admission.ObjectKind;
 import org.nakhoda.apiserver.admission.WriteHook;
 import org.nakhoda.apiserver.admission.WriteHook.Reservation;
@@ -14,18 +14,19 @@ import org.slf4j.LoggerFactory;
 import tools.jackson.databind.node.ObjectNode;
 
 /** The admission steps in their order: those that change an object, and those that may refuse it. */
-final class AdmissionChain implements Asking {
+final class AdmissionChain implements AdmissionInvoker {
     private static final Logger LOG = LoggerFactory.getLogger(AdmissionChain.class);
 
-    private final List<AdmissionStep> steps;
+    private final List<AdmissionPlugin> steps;
     private final List<WriteHook> hooks;
 
-    AdmissionChain(List<AdmissionStep> steps, List<WriteHook> hooks) {
+    AdmissionChain(List<AdmissionPlugin> steps, List<WriteHook> hooks) {
         this.steps = List.copyOf(steps);
         this.hooks = List.copyOf(hooks);
     }
 
-    static AdmissionRequest request(Operation operation, Call call, String name, ObjectNode object, ObjectNode old) {
+    static AdmissionRequest request(
+            Operation operation, RequestContext call, String name, ObjectNode object, ObjectNode old) {
         return request(
                 operation,
                 call,
@@ -39,7 +40,7 @@ final class AdmissionChain implements Asking {
 
     /** Of a subresource whose body is of a kind of its own. */
     static AdmissionRequest request(
-            Operation operation, Call call, ObjectKind body, ObjectNode object, ObjectNode old) {
+            Operation operation, RequestContext call, ObjectKind body, ObjectNode object, ObjectNode old) {
         return request(
                 operation,
                 call,
@@ -51,7 +52,7 @@ final class AdmissionChain implements Asking {
                         call.target().verb(), body, () -> call.options().object(operation), call.audit()));
     }
 
-    static AdmissionRequest deletion(Call call, ObjectNode old, DeleteOptions options) {
+    static AdmissionRequest deletion(RequestContext call, ObjectNode old, DeleteOptions options) {
         return request(
                 Operation.DELETE,
                 call,
@@ -64,7 +65,7 @@ final class AdmissionChain implements Asking {
 
     private static AdmissionRequest request(
             Operation operation,
-            Call call,
+            RequestContext call,
             String name,
             ObjectNode object,
             ObjectNode old,
@@ -94,7 +95,7 @@ final class AdmissionChain implements Asking {
     @Override
     public void mutate(AdmissionRequest request) {
         do {
-            for (AdmissionStep step : steps) {
+            for (AdmissionPlugin step : steps) {
                 if (step.handles(request)) {
                     step.mutate(request);
                 }
@@ -104,7 +105,7 @@ final class AdmissionChain implements Asking {
 
     @Override
     public void validate(AdmissionRequest request) {
-        for (AdmissionStep step : steps) {
+        for (AdmissionPlugin step : steps) {
             if (step.handles(request)) {
                 step.validate(request);
             }

@@ -27,7 +27,7 @@ final class AppliedConfiguration {
      * @param type of the body, which may be another kind than the URL's: a Scale
      * @throws ApiException BAD_REQUEST if this is no configuration of that kind
      */
-    static ObjectNode read(Call call, ResourceType type) {
+    static ObjectNode read(RequestContext call, ResourceType type) {
         ObjectNode configuration = tree(call);
         typed(configuration, type);
         SchemaConformance conformance = SchemaConformance.checkApplied(type.schema(), configuration);
@@ -37,12 +37,12 @@ final class AppliedConfiguration {
         if (!conformance.unknownFields().isEmpty()) {
             throw untyped(call, "." + conformance.unknownFields().get(0) + ": field not declared in schema");
         }
-        Bodies.judge(call, List.of(), why -> repeating(call, why));
+        RequestBodyDecoder.judge(call, List.of(), why -> repeating(call, why));
         ObjectNode metadata = metadata(configuration);
-        if (!metadata.path(FieldOwnership.FIELD).isEmpty()) {
+        if (!metadata.path(ManagedFieldsUpdater.FIELD).isEmpty()) {
             throw ApiException.badRequest("metadata.managedFields must be nil");
         }
-        metadata.remove(FieldOwnership.FIELD);
+        metadata.remove(ManagedFieldsUpdater.FIELD);
         metadata.remove(SERVERS);
         String subresource = call.target().subresource();
         if (subresource.equals("status") || subresource.equals("approval")) {
@@ -55,7 +55,7 @@ final class AppliedConfiguration {
     }
 
     /** People write configurations by hand, so that the line helps them more than the path. */
-    private static ApiException repeating(Call call, String why) {
+    private static ApiException repeating(RequestContext call, String why) {
         try {
             Yaml.parse(Utf8.text(call.request().body()));
             return ApiException.badRequest(why);
@@ -64,12 +64,12 @@ final class AppliedConfiguration {
         }
     }
 
-    private static ObjectNode tree(Call call) {
+    private static ObjectNode tree(RequestContext call) {
         byte[] body = call.request().body();
         if (body.length == 0) {
             throw ApiException.badRequest("the request's body is empty: send a configuration");
         }
-        JsonNode tree = body[0] == '{' ? jsonOrYaml(call) : Bodies.yaml(call);
+        JsonNode tree = body[0] == '{' ? jsonOrYaml(call) : RequestBodyDecoder.yaml(call);
         if (tree instanceof ObjectNode object) {
             return object;
         }
@@ -77,14 +77,14 @@ final class AppliedConfiguration {
     }
 
     /** What begins like JSON may still be YAML in flow style; if it is neither, the fault is told as one of JSON. */
-    private static JsonNode jsonOrYaml(Call call) {
+    private static JsonNode jsonOrYaml(RequestContext call) {
         try {
             return Json.parseSent(call.request().body());
         } catch (JacksonException notJson) {
             try {
-                return Bodies.yaml(call);
+                return RequestBodyDecoder.yaml(call);
             } catch (ApiException notYaml) {
-                return Bodies.json(call);
+                return RequestBodyDecoder.json(call);
             }
         }
     }
@@ -98,17 +98,17 @@ final class AppliedConfiguration {
             throw ApiException.badRequest("incorrect version specified in apply patch. Specified patch version: "
                     + apiVersion + ", expected: " + type.apiVersion());
         }
-        Bodies.typed(configuration, type);
+        RequestBodyDecoder.typed(configuration, type);
     }
 
     private static ObjectNode metadata(ObjectNode configuration) {
         if (!(configuration.get("metadata") instanceof ObjectNode)) {
             configuration.set("metadata", Json.object());
         }
-        return ObjectMetadata.of(configuration);
+        return ServerSetMetadata.of(configuration);
     }
 
-    static ApiException untyped(Call call, String why) {
+    static ApiException untyped(RequestContext call, String why) {
         String object = call.namespace().isEmpty() ? call.name() : call.namespace() + "/" + call.name();
         return ApiException.badRequest("failed to create typed patch object (" + object + "; "
                 + call.type().apiVersion() + ", Kind=" + call.type().kind() + "): " + why);

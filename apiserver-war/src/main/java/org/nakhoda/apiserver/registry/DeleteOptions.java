@@ -44,7 +44,7 @@ record DeleteOptions(
     /**
      * @throws ApiException BAD_REQUEST or INVALID
      */
-    static DeleteOptions of(Call call) {
+    static DeleteOptions of(RequestContext call) {
         ApiRequest request = call.request();
         if (request.body().length == 0) {
             Optional<Boolean> orphan = request.query().containsKey("orphanDependents")
@@ -61,11 +61,11 @@ record DeleteOptions(
                     call.options().dryRun(),
                     orphan.filter(o -> !o).isPresent());
         }
-        return read(call, Bodies.tree(call));
+        return read(call, RequestBodyDecoder.tree(call));
     }
 
     /** @param body a DeleteOptions object */
-    static DeleteOptions read(Call call, ObjectNode body) {
+    static DeleteOptions read(RequestContext call, ObjectNode body) {
         String kind = text(body, "kind");
         if (!kind.isEmpty() && !kind.equals("DeleteOptions")) {
             throw ApiException.badRequest("the body of a deletion is a DeleteOptions, not a " + kind);

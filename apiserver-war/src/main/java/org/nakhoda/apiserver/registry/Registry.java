@@ -16,27 +16,27 @@ import org.nakhoda.api.meta.GroupResource;
 import org.nakhoda.api.meta.ResourceKey;
 import org.nakhoda.api.status.ApiException;
 import org.nakhoda.api.status.Reason;
-import org.nakhoda.apiserver.admission.AdmissionStep;
+import org.nakhoda.apiserver.admission.AdmissionPlugin;
 import org.nakhoda.apiserver.admission.WriteHook;
 import org.nakhoda.apiserver.authz.Authorizer;
-import org.nakhoda.apiserver.history.PastStates;
-import org.nakhoda.apiserver.registry.Update.Part;
+import org.nakhoda.apiserver.history.HistoricalReads;
+import org.nakhoda.apiserver.registry.UpdateOperation.Part;
 import org.nakhoda.apiserver.representation.StoredShape;
+import org.nakhoda.apiserver.request.ApiErrors;
 import org.nakhoda.apiserver.request.ApiRequest;
 import org.nakhoda.apiserver.request.ApiResponse;
-import org.nakhoda.apiserver.request.Refusals;
-import org.nakhoda.apiserver.request.RequestTarget;
+import org.nakhoda.apiserver.request.RequestInfo;
 import org.nakhoda.apiserver.request.ResourcePath;
-import org.nakhoda.apiserver.request.ResourceRequests;
+import org.nakhoda.apiserver.request.ResourceRequestHandler;
 import org.nakhoda.apiserver.request.SubresourceHandler;
 import org.nakhoda.apiserver.watch.ReadBarrier;
 import org.nakhoda.apiserver.watch.WatchGuard;
-import org.nakhoda.apiserver.watch.Watches;
+import org.nakhoda.apiserver.watch.WatchHandler;
 import org.nakhoda.db.store.ClusterStore;
 import org.nakhoda.db.store.StoredObject;
 
 /** Finds the kind that a request is about and hands over to the verb. */
-public final class Registry implements ResourceRequests {
+public final class Registry implements ResourceRequestHandler {
     private static final GroupResource NAMESPACES = GroupResource.core("namespaces");
     private static final Set<String> WRITES = Set.of("create", "update", "patch", "delete", "deletecollection");
 
@@ -48,16 +48,16 @@ public final class Registry implements ResourceRequests {
     private final Catalogue catalogue;
     private final Clock clock;
     private final List<SubresourceHandler> handlers;
-    private final Watches watches;
-    private final PastStates past;
-    private final Get get;
-    private final ListObjects list;
-    private final Create create;
-    private final Replacing replace;
-    private final Patching patch;
-    private final Delete delete;
-    private final DeleteCollection deleteCollection;
-    private final Binding binding;
+    private final WatchHandler watches;
+    private final HistoricalReads past;
+    private final GetHandler get;
+    private final ListHandler list;
+    private final CreateHandler create;
+    private final PutHandler replace;
+    private final PatchHandler patch;
+    private final DeleteHandler delete;
+    private final DeleteCollectionHandler deleteCollection;
+    private final PodBindingHandler binding;
 
     /**
      * @param admission in the order in which they run
@@ -68,11 +68,11 @@ public final class Registry implements ResourceRequests {
     public Registry(
             ClusterStore store,
             Catalogue catalogue,
-            List<AdmissionStep> admission,
+            List<AdmissionPlugin> admission,
             List<WriteHook> hooks,
             List<SubresourceHandler> handlers,
-            Watches watches,
-            PastStates past,
+            WatchHandler watches,
+            HistoricalReads past,
             Authorizer authorizer,
             Clock clock) {
         this.store = store;
@@ -80,50 +80,51 @@ public final class Registry implements ResourceRequests {
         this.clock = clock;
 
         this.watches = watches;
-        Commits commits = new Commits(store, catalogue);
+        StoreCommitter commits = new StoreCommitter(store, catalogue);
         AdmissionChain chain = new AdmissionChain(admission, hooks);
         ReadBarrier barrier = new ReadBarrier(store);
         this.past = past;
-        this.get = new Get(store, barrier, past);
-        this.list = new ListObjects(store, barrier, past);
-        this.create = new Create(store, commits, chain, clock);
-        Update update = new Update(store, commits, chain);
-        Upsert upsert = new Upsert(store, create, authorizer);
-        this.replace = new Replacing(upsert, update);
-        this.patch = new Patching(upsert, update);
-        this.delete = new Delete(store, commits, chain, clock);
-        this.deleteCollection = new DeleteCollection(list, delete);
-        this.binding = new Binding(catalogue, update, chain, clock);
+        this.get = new GetHandler(store, barrier, past);
+        this.list = new ListHandler(store, barrier, past);
+        this.create = new CreateHandler(store, commits, chain, clock);
+        UpdateOperation update = new UpdateOperation(store, commits, chain);
+        UpsertOperation upsert = new UpsertOperation(store, create, authorizer);
+        this.replace = new PutHandler(upsert, update);
+        this.patch = new PatchHandler(upsert, update);
+        this.delete = new DeleteHandler(store, commits, chain, clock);
+        this.deleteCollection = new DeleteCollectionHandler(list, delete);
+        this.binding = new PodBindingHandler(catalogue, update, chain, clock);
         List<SubresourceHandler> all = new ArrayList<>(handlers);
         all.addAll(List.of(
                 new OfStored("status", this::status),
-                new OfStored("scale", new Scaling(catalogue, get, update, chain)::handle),
+                new OfStored("scale", new ScaleHandler(catalogue, get, update, chain)::handle),
                 new OfStored("binding", this::binding),
-                new OfStored("eviction", new Eviction(store, catalogue, get, update, delete, chain, clock)::handle),
-                new OfStored("ephemeralcontainers", new EphemeralContainers(get, update)::handle),
-                new OfStored("resize", new Resizing(get, update)::handle),
-                new OfStored("approval", new Approval(get, update, clock)::handle),
-                new OfStored("finalize", new Finalizing(update)::handle)));
+                new OfStored(
+                        "eviction", new EvictionHandler(store, catalogue, get, update, delete, chain, clock)::handle),
+                new OfStored("ephemeralcontainers", new EphemeralContainersHandler(get, update)::handle),
+                new OfStored("resize", new PodResizeHandler(get, update)::handle),
+                new OfStored("approval", new CsrApprovalHandler(get, update, clock)::handle),
+                new OfStored("finalize", new NamespaceFinalizeHandler(update)::handle)));
         this.handlers = List.copyOf(all);
     }
 
     @Override
-    public ApiResponse handle(ApiRequest request, RequestTarget target) {
+    public ApiResponse handle(ApiRequest request, RequestInfo target) {
         ResourceType type = catalogue
                 .byResource(target.group(), target.version(), target.resource())
                 .filter(found -> found.exposure() != ResourceExposure.SUBRESOURCE)
-                .orElseThrow(Refusals::noSuchPath);
+                .orElseThrow(ApiErrors::noSuchPath);
         requireRoute(request, target, type);
         Optional<SubresourceHandler> handler = handler(type, target.subresource());
         // what is passed on has parameters of its own
-        if (PastStates.asked(request) && !target.subresource().equals("proxy")) {
+        if (HistoricalReads.asked(request) && !target.subresource().equals("proxy")) {
             requirePast(target, handler.isPresent());
             past.requireAccess(request, target);
         }
         if (!type.namespaced() && !target.namespace().isEmpty()) {
             target = target.object("", target.name());
         }
-        RequestTarget resolved = target;
+        RequestInfo resolved = target;
         if (!WRITES.contains(target.verb()) || STREAMS.contains(target.subresource())) {
             return dispatch(request, resolved, type, handler);
         }
@@ -132,7 +133,7 @@ public final class Registry implements ResourceRequests {
     }
 
     /** Empty if the write reads no stored object. */
-    private byte[] largestAffected(RequestTarget target, ResourceType type) {
+    private byte[] largestAffected(RequestInfo target, ResourceType type) {
         Optional<StoredObject> object = target.verb().equals("deletecollection")
                 ? store.list(type.storageResource(), target.namespace()).objects().stream()
                         .max(Comparator.comparingInt(each -> each.json().length))
@@ -141,18 +142,18 @@ public final class Registry implements ResourceRequests {
     }
 
     private ApiResponse dispatch(
-            ApiRequest request, RequestTarget target, ResourceType type, Optional<SubresourceHandler> handler) {
+            ApiRequest request, RequestInfo target, ResourceType type, Optional<SubresourceHandler> handler) {
         if (handler.isPresent()) {
             return handler.get().handle(request, target, type);
         }
         if (!target.subresource().isEmpty()) {
-            throw Refusals.noSuchPath();
+            throw ApiErrors.noSuchPath();
         }
-        return main(Call.of(request, target, type, clock.instant(), catalogue));
+        return main(RequestContext.of(request, target, type, clock.instant(), catalogue));
     }
 
     /** Rejects what is not declared before any handler sees it: a handler must do only what the request was authorized for. */
-    private static void requireRoute(ApiRequest request, RequestTarget target, ResourceType type) {
+    private static void requireRoute(ApiRequest request, RequestInfo target, ResourceType type) {
         String subresource = target.subresource();
         boolean scoped = type.namespaced()
                 ? subresource.isEmpty() || !target.namespace().isEmpty()
@@ -160,7 +161,7 @@ public final class Registry implements ResourceRequests {
         if (target.form() == ResourcePath.Form.UNROUTED
                 || !scoped
                 || (!subresource.isEmpty() && !type.subresources().contains(subresource))) {
-            throw Refusals.noSuchPath();
+            throw ApiErrors.noSuchPath();
         }
         boolean allowed = subresource.isEmpty()
                 ? !(target.verb().equals("create") && !target.name().isEmpty())
@@ -170,12 +171,12 @@ public final class Registry implements ResourceRequests {
                 || (target.watch()
                         && !request.method().equals("GET")
                         && !request.method().equals("HEAD"))) {
-            throw Refusals.methodNotAllowed();
+            throw ApiErrors.methodNotAllowed();
         }
     }
 
     /** Whoever asks for the past must not be given the present, or change it. */
-    private static void requirePast(RequestTarget target, boolean ownHandler) {
+    private static void requirePast(RequestInfo target, boolean ownHandler) {
         if (target.verb().equals("watch")) {
             throw ApiException.badRequest(
                     "asOf cannot be watched: list with asOf, then watch from that list's resourceVersion");
@@ -199,7 +200,7 @@ public final class Registry implements ResourceRequests {
     }
 
     @Override
-    public boolean isAtHand(RequestTarget target) {
+    public boolean isAtHand(RequestInfo target) {
         if (!target.resourceRequest()
                 || !target.verb().equals("get")
                 || !target.subresource().isEmpty()) {
@@ -215,41 +216,44 @@ public final class Registry implements ResourceRequests {
     }
 
     @Override
-    public List<String> methods(RequestTarget target) {
+    public List<String> methods(RequestInfo target) {
         return catalogue
                 .byResource(target.group(), target.version(), target.resource())
-                .map(type -> Methods.of(type, target))
+                .map(type -> AllowedMethods.of(type, target))
                 .orElse(List.of());
     }
 
-    private ApiResponse main(Call call) {
-        RequestTarget target = call.target();
+    private ApiResponse main(RequestContext call) {
+        RequestInfo target = call.target();
         String verb = target.verb();
         boolean collectionVerb =
                 verb.equals("create") || verb.equals("list") || verb.equals("watch") || verb.equals("deletecollection");
         if (!call.type().verbs().contains(verb)
                 || !collectionVerb && target.name().isEmpty()) {
-            throw Refusals.methodNotAllowed();
+            throw ApiErrors.methodNotAllowed();
         }
         if (call.type().namespaced() && target.namespace().isEmpty() && !verb.equals("list") && !verb.equals("watch")) {
-            throw collectionVerb ? Refusals.methodNotAllowed() : Refusals.noSuchPath();
+            throw collectionVerb ? ApiErrors.methodNotAllowed() : ApiErrors.noSuchPath();
         }
         return switch (verb) {
             case "get" -> read(call, guard -> get.handle(call));
             case "list" -> read(call, guard -> list.handle(call));
             case "watch" ->
-                read(call, guard -> Responses.warned(call, watches.handle(call.request(), target, call.type(), guard)));
+                read(
+                        call,
+                        guard -> ObjectResponses.warned(
+                                call, watches.handle(call.request(), target, call.type(), guard)));
             case "create" -> call.type().exposure() == ResourceExposure.REQUEST ? request(call) : create.handle(call);
             case "update" -> replace.handle(call, Part.MAIN);
             case "patch" -> patch.handle(call, Part.MAIN);
             case "delete" -> delete.handle(call);
             case "deletecollection" -> deleteCollection.handle(call);
-            default -> throw Refusals.methodNotAllowed();
+            default -> throw ApiErrors.methodNotAllowed();
         };
     }
 
     /** A follower authorizes a read and then catches up with the leader. By then the namespace may be another team's. */
-    private ApiResponse read(Call call, Function<WatchGuard, ApiResponse> verb) {
+    private ApiResponse read(RequestContext call, Function<WatchGuard, ApiResponse> verb) {
         WatchGuard guard = past.guard(call.request(), call.target(), call.type());
         ApiResponse response = verb.apply(guard);
         if (guard.isOutlived()) {
@@ -261,19 +265,19 @@ public final class Registry implements ResourceRequests {
     }
 
     /** What is asked and forgotten, and no handler answers. */
-    private ApiResponse request(Call call) {
+    private ApiResponse request(RequestContext call) {
         if (call.type().kind().equals("Binding")) {
             return binding.create(call);
         }
-        throw Refusals.noSuchPath();
+        throw ApiErrors.noSuchPath();
     }
 
     /** A subresource that reads or changes the stored object, of every kind that declares it. */
     private final class OfStored implements SubresourceHandler {
         private final String name;
-        private final Function<Call, ApiResponse> verbs;
+        private final Function<RequestContext, ApiResponse> verbs;
 
-        OfStored(String name, Function<Call, ApiResponse> verbs) {
+        OfStored(String name, Function<RequestContext, ApiResponse> verbs) {
             this.name = name;
             this.verbs = verbs;
         }
@@ -284,23 +288,23 @@ public final class Registry implements ResourceRequests {
         }
 
         @Override
-        public ApiResponse handle(ApiRequest request, RequestTarget target, ResourceType type) {
-            return verbs.apply(Call.of(request, target, type, clock.instant(), catalogue));
+        public ApiResponse handle(ApiRequest request, RequestInfo target, ResourceType type) {
+            return verbs.apply(RequestContext.of(request, target, type, clock.instant(), catalogue));
         }
     }
 
-    private ApiResponse status(Call call) {
+    private ApiResponse status(RequestContext call) {
         return switch (call.target().verb()) {
             case "get" -> read(call, guard -> get.handle(call));
             case "update" -> replace.handle(call, Part.STATUS);
             case "patch" -> patch.handle(call, Part.STATUS);
-            default -> throw Refusals.methodNotAllowed();
+            default -> throw ApiErrors.methodNotAllowed();
         };
     }
 
-    private ApiResponse binding(Call call) {
+    private ApiResponse binding(RequestContext call) {
         if (!call.target().verb().equals("create")) {
-            throw Refusals.methodNotAllowed();
+            throw ApiErrors.methodNotAllowed();
         }
         return binding.handle(call);
     }

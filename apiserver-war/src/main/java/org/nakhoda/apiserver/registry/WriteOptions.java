@@ -5,7 +5,7 @@ import java.util.Locale;
 import org.nakhoda.api.json.Json;
 import org.nakhoda.api.status.ApiException;
 import org.nakhoda.api.status.StatusCause;
-import org.nakhoda.apiserver.admission.AdmissionStep.Operation;
+import org.nakhoda.apiserver.admission.AdmissionPlugin.Operation;
 import org.nakhoda.apiserver.request.ApiRequest;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -41,8 +41,8 @@ record WriteOptions(boolean dryRun, FieldValidation fieldValidation, String fiel
                     case "Strict" -> FieldValidation.STRICT;
                     default -> throw unsupported(request, "fieldValidation", text, "\"Ignore\", \"Strict\", \"Warn\"");
                 };
-        String manager =
-                ManagerName.checked(request, request.parameter("fieldManager").orElse(""));
+        String manager = FieldManagerName.checked(
+                request, request.parameter("fieldManager").orElse(""));
         boolean force = request.flag("force");
         if (dryRun || force || !manager.isEmpty()) {
             return new WriteOptions(dryRun, validation, manager, force);

@@ -56,7 +56,7 @@ final class MetadataShape extends PlainShape {
 
     @Override
     byte[] object(ResourceType type, byte[] object) {
-        return EncodedOnce.shared().get(object, new Metadata(type, apiVersion), this::partial);
+        return EncodingCache.shared().get(object, new Metadata(type, apiVersion), this::partial);
     }
 
     /** What is stored is written as it would be here, so that its metadata can be cut out. */
@@ -72,7 +72,7 @@ final class MetadataShape extends PlainShape {
 
     @Override
     byte[] message(ResourceType type, byte[] object) {
-        return EncodedOnce.shared()
+        return EncodingCache.shared()
                 .get(
                         object,
                         new Metadata(type, ""),

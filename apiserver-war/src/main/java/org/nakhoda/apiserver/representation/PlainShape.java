@@ -12,7 +12,7 @@ import org.nakhoda.apiserver.request.ApiResponse.Writer;
 import tools.jackson.databind.node.ObjectNode;
 
 /** A shape in which an object is an object and a list has items, each as it would be alone. It has a protobuf form, too. */
-abstract sealed class PlainShape implements Shape permits WholeShape, MetadataShape {
+abstract sealed class PlainShape implements ResponseShape permits WholeShape, MetadataShape {
     abstract String apiVersion(ResourceType type);
 
     abstract String kind(ResourceType type);
@@ -23,7 +23,7 @@ abstract sealed class PlainShape implements Shape permits WholeShape, MetadataSh
     abstract byte[] object(ResourceType type, byte[] object);
 
     /** The object in a list. */
-    void item(ResourceType type, byte[] object, Chunks chunks) throws IOException {
+    void item(ResourceType type, byte[] object, ChunkBuffer chunks) throws IOException {
         chunks.write(object(type, object));
     }
 
@@ -45,7 +45,7 @@ abstract sealed class PlainShape implements Shape permits WholeShape, MetadataSh
 
     private void write(ResourceType type, ListPosition position, List<byte[]> objects, OutputStream out)
             throws IOException {
-        Chunks chunks = new Chunks(out);
+        ChunkBuffer chunks = new ChunkBuffer(out);
         chunks.write(("{\"kind\":\"" + listKind(type) + "\",\"apiVersion\":\"" + apiVersion(type) + "\",\"metadata\":"
                         + ListMetadata.of(position) + ",\"items\":[")
                 .getBytes(StandardCharsets.UTF_8));

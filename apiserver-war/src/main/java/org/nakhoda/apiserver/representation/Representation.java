@@ -16,12 +16,12 @@ import tools.jackson.databind.node.ObjectNode;
 
 /** What the client accepts: a shape in a format. */
 public final class Representation {
-    static final Representation JSON = new Representation(WholeShape.INSTANCE, Format.JSON);
+    static final Representation JSON = new Representation(WholeShape.INSTANCE, WireFormat.JSON);
 
-    private final Shape shape;
-    private final Format format;
+    private final ResponseShape shape;
+    private final WireFormat format;
 
-    Representation(Shape shape, Format format) {
+    Representation(ResponseShape shape, WireFormat format) {
         this.shape = shape;
         this.format = format;
     }
@@ -32,7 +32,7 @@ public final class Representation {
      * @throws ApiException NOT_ACCEPTABLE
      */
     public static Representation negotiate(ApiRequest request, ResourceType type) {
-        return Negotiation.of(request, type.apiVersion(), type.kind());
+        return ContentNegotiation.of(request, type.apiVersion(), type.kind());
     }
 
     /**
@@ -41,7 +41,7 @@ public final class Representation {
      * @throws ApiException NOT_ACCEPTABLE
      */
     public static Body plain(ApiRequest request, ObjectNode object) {
-        Format format = Negotiation.of(
+        WireFormat format = ContentNegotiation.of(
                         request,
                         object.path("apiVersion").asString(""),
                         object.path("kind").asString(""))
@@ -55,7 +55,7 @@ public final class Representation {
      * @throws ApiException NOT_ACCEPTABLE
      */
     public static void refuseUnlessWhole(ApiRequest request) {
-        Negotiation.refuseUnlessWhole(request);
+        ContentNegotiation.refuseUnlessWhole(request);
     }
 
     /** A refusal, which is always sent: as JSON to a client that accepts nothing else that is there. */
@@ -64,7 +64,7 @@ public final class Representation {
         try {
             return plain(request, status);
         } catch (ApiException notAcceptable) {
-            return new Body.Whole(Format.JSON.contentType(), Json.bytes(status));
+            return new Body.Whole(WireFormat.JSON.contentType(), Json.bytes(status));
         }
     }
 
@@ -73,15 +73,15 @@ public final class Representation {
     }
 
     boolean protobuf() {
-        return format == Format.PROTOBUF;
+        return format == WireFormat.PROTOBUF;
     }
 
-    Representation as(Shape other) {
+    Representation as(ResponseShape other) {
         return new Representation(other, format);
     }
 
     Representation pretty() {
-        return format == Format.JSON ? new Representation(shape, Format.PRETTY_JSON) : this;
+        return format == WireFormat.JSON ? new Representation(shape, WireFormat.PRETTY_JSON) : this;
     }
 
     /**
@@ -92,7 +92,7 @@ public final class Representation {
         shape.refuseUnlessFor(type, false);
         byte[] object = StoredShape.read(type, stored);
         byte[] bytes = protobuf()
-                ? ProtobufForm.envelope(type, (PlainShape) shape, ((PlainShape) shape).message(type, object))
+                ? ProtobufResponses.envelope(type, (PlainShape) shape, ((PlainShape) shape).message(type, object))
                 : format.write(shape.object(type, object, request));
         return new Body.Whole(format.contentType(), bytes);
     }
@@ -105,14 +105,14 @@ public final class Representation {
         shape.refuseUnlessFor(type, true);
         List<byte[]> objects = StoredShape.readAll(type, stored);
         if (protobuf()) {
-            return ProtobufForm.list(type, (PlainShape) shape, position, objects);
+            return ProtobufResponses.list(type, (PlainShape) shape, position, objects);
         }
         Writer list = shape.list(type, position, objects, request);
         long size = 0;
         for (byte[] object : stored) {
             size += object.length;
         }
-        if (format == Format.JSON || size > Format.MAX_INDENTED_INPUT) {
+        if (format == WireFormat.JSON || size > WireFormat.MAX_INDENTED_INPUT) {
             return new Body.Streamed(format.contentType(), size, list);
         }
         ByteArrayOutputStream json = new ByteArrayOutputStream();
@@ -130,13 +130,13 @@ public final class Representation {
      * @throws ApiException NOT_ACCEPTABLE in a format that has no end of one document and begin of the next, and in a shape
      *     that is none of an object
      */
-    public EventWriter events(ResourceType type, ApiRequest request) {
+    public WatchEventWriter events(ResourceType type, ApiRequest request) {
         shape.refuseUnlessFor(type, false);
         return switch (format) {
-            case PROTOBUF -> new ProtobufEvents(type, (PlainShape) shape);
-            case JSON, PRETTY_JSON -> new JsonEvents(shape.watch(type, request));
+            case PROTOBUF -> new ProtobufWatchEventWriter(type, (PlainShape) shape);
+            case JSON, PRETTY_JSON -> new JsonWatchEventWriter(shape.watch(type, request));
             case YAML ->
-                throw Negotiation.notAcceptable(
+                throw ContentNegotiation.notAcceptable(
                         "application/json;stream=watch, " + ProtobufDecoder.MEDIA_TYPE + ";stream=watch");
         };
     }

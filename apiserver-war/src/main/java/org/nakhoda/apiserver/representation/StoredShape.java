@@ -31,9 +31,9 @@ public final class StoredShape {
             return stored;
         }
         if (conversion.isRemote()) {
-            return EncodedOnce.shared().getSlowly(stored, type, bytes -> convert(conversion, bytes));
+            return EncodingCache.shared().getSlowly(stored, type, bytes -> convert(conversion, bytes));
         }
-        EncodedOnce forms = conversion.isExcerpt() ? EncodedOnce.excerpts() : EncodedOnce.shared();
+        EncodingCache forms = conversion.isExcerpt() ? EncodingCache.excerpts() : EncodingCache.shared();
         return forms.get(stored, type, bytes -> convert(conversion, bytes));
     }
 
@@ -64,7 +64,7 @@ public final class StoredShape {
                 read[i] = bytes;
                 continue;
             }
-            Optional<byte[]> known = EncodedOnce.shared().find(bytes, type);
+            Optional<byte[]> known = EncodingCache.shared().find(bytes, type);
             if (known.isPresent()) {
                 read[i] = known.get();
             } else {
@@ -77,7 +77,7 @@ public final class StoredShape {
             for (int i = 0; i < made.size(); i++) {
                 int at = batch.get(i);
                 read[at] = Json.bytes(made.get(i));
-                EncodedOnce.shared().put(stored.get(at), type, read[at]);
+                EncodingCache.shared().put(stored.get(at), type, read[at]);
             }
         }
         return Arrays.asList(read);
@@ -121,7 +121,7 @@ public final class StoredShape {
 
     /** The same state, under another revision. */
     public static byte[] at(Revision revision, byte[] object) {
-        return EncodedOnce.shared().get(object, revision, bytes -> {
+        return EncodingCache.shared().get(object, revision, bytes -> {
             ObjectNode tree = (ObjectNode) Json.parse(bytes);
             ((ObjectNode) tree.get("metadata")).put("resourceVersion", revision.toString());
             return Json.bytes(tree);

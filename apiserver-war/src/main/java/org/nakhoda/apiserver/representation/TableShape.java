@@ -15,7 +15,7 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /** {@code Table}: what {@code kubectl get} prints, a row an object. */
-final class TableShape implements Shape {
+final class TableShape implements ResponseShape {
     /** A row's ages are those of one second. */
     private record Row(ResourceType type, String apiVersion, IncludeObject include, boolean headers, long second) {}
 
@@ -28,14 +28,14 @@ final class TableShape implements Shape {
     @Override
     public byte[] object(ResourceType type, byte[] object, ApiRequest request) {
         TableWriter table = writer(type, request);
-        return LargeDecodes.apply(object, bytes -> one(table, StoredShape.parse(bytes)));
+        return LargeDecodeLimiter.apply(object, bytes -> one(table, StoredShape.parse(bytes)));
     }
 
     @Override
     public Writer list(ResourceType type, ListPosition position, List<byte[]> objects, ApiRequest request) {
         TableWriter table = writer(type, request);
         Iterable<String> rows = () -> objects.stream()
-                .map(object -> LargeDecodes.apply(object, bytes -> table.row(StoredShape.parse(bytes))))
+                .map(object -> LargeDecodeLimiter.apply(object, bytes -> table.row(StoredShape.parse(bytes))))
                 .iterator();
         return out -> table.writeRows(out, rows, position);
     }
@@ -52,7 +52,7 @@ final class TableShape implements Shape {
                 boolean headers = !described;
                 described = true;
                 Instant now = Instant.now();
-                return EncodedOnce.shared()
+                return EncodingCache.shared()
                         .get(
                                 object,
                                 new Row(type, apiVersion, include, headers, now.getEpochSecond()),

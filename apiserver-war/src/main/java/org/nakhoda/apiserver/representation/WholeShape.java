@@ -41,7 +41,7 @@ final class WholeShape extends PlainShape {
 
     /** Kinds that Kubernetes knows by type say once, in the list's head, what all items are. */
     @Override
-    void item(ResourceType type, byte[] object, Chunks chunks) throws IOException {
+    void item(ResourceType type, byte[] object, ChunkBuffer chunks) throws IOException {
         int start = type.mergesStrategically() ? afterType(object) : 0;
         if (start > 0) {
             chunks.write('{');
@@ -76,7 +76,7 @@ final class WholeShape extends PlainShape {
 
     @Override
     byte[] message(ResourceType type, byte[] object) {
-        return EncodedOnce.shared()
+        return EncodingCache.shared()
                 .get(
                         object,
                         new Message(type),

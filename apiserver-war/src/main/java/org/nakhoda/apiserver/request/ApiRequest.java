@@ -12,7 +12,7 @@ import org.nakhoda.apiserver.authn.UserInfo;
  *
  * @param method the HTTP method in upper case
  * @param path the path's segments, each percent-decoded; none of them is empty, "." or "..". What the server that a request is
- *     passed on to has to make of the path (see {@link PassedOn}) is as it was written
+ *     passed on to has to make of the path (see {@link ProxiedPathMatcher}) is as it was written
  * @param query decoded parameters in the order given
  * @param headers by lower-case name; several values of one header are joined by commas
  * @param body empty if there is none
@@ -32,7 +32,7 @@ public record ApiRequest(
         Credentials credentials,
         UserInfo caller,
         String uri,
-        Upload upload,
+        StreamedRequestBody upload,
         AuditTrail audit) {
 
     /** A request that has no trail yet. */
@@ -45,7 +45,7 @@ public record ApiRequest(
             Credentials credentials,
             UserInfo caller,
             String uri,
-            Upload upload) {
+            StreamedRequestBody upload) {
         this(method, path, query, headers, body, credentials, caller, uri, upload, AuditTrail.NONE);
     }
 

@@ -10,7 +10,7 @@ public interface FlowControl {
     int RETRY_AFTER_SECONDS = 1;
 
     /** Finds out what kind of traffic a request is. Fast: every request comes by. */
-    Flow flow(ApiRequest request, RequestTarget target, UserInfo caller);
+    Flow flow(ApiRequest request, RequestInfo target, UserInfo caller);
 
     /** Requests that are limited together. */
     interface Flow {
@@ -22,7 +22,7 @@ public interface FlowControl {
             }
 
             @Override
-            public Permit enter(RequestTarget target, UserInfo caller) {
+            public Permit enter(RequestInfo target, UserInfo caller) {
                 return Permit.NONE;
             }
 
@@ -40,7 +40,7 @@ public interface FlowControl {
          *
          * @throws org.nakhoda.api.status.ApiException TOO_MANY_REQUESTS
          */
-        Permit enter(RequestTarget target, UserInfo caller);
+        Permit enter(RequestInfo target, UserInfo caller);
 
         /** Takes a place if one is free now. */
         Optional<Permit> tryEnter();

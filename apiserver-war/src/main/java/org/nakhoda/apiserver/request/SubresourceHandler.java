@@ -13,5 +13,5 @@ public interface SubresourceHandler {
     /**
      * @throws org.nakhoda.api.status.ApiException if the request is refused
      */
-    ApiResponse handle(ApiRequest request, RequestTarget target, ResourceType type);
+    ApiResponse handle(ApiRequest request, RequestInfo target, ResourceType type);
 }

@@ -12,7 +12,7 @@ import java.util.Optional;
  * @param node empty if the page lacks CPU or memory of the node
  * @param pods samples by the names of containers; containers without memory do not run, and are left out
  */
-record AgentReport(Optional<Sample> node, Map<PodName, Map<String, Sample>> pods) {
+record AgentReport(Optional<UsageSample> node, Map<PodName, Map<String, UsageSample>> pods) {
     private static final double NANOS = 1e9;
     /** What metrics count in seconds; more cannot be counted in nanoseconds. */
     private static final double LONGEST_SECONDS = 9e9;
@@ -24,10 +24,10 @@ record AgentReport(Optional<Sample> node, Map<PodName, Map<String, Sample>> pods
         private long memoryBytes;
         private Instant started = Instant.EPOCH;
 
-        Optional<Sample> sample() {
+        Optional<UsageSample> sample() {
             return cpu == null || memoryBytes <= 0
                     ? Optional.empty()
-                    : Optional.of(new Sample(time, cpu, memoryBytes, started));
+                    : Optional.of(new UsageSample(time, cpu, memoryBytes, started));
         }
     }
 
@@ -39,7 +39,7 @@ record AgentReport(Optional<Sample> node, Map<PodName, Map<String, Sample>> pods
     static AgentReport of(String page, Instant now) {
         Draft node = new Draft();
         Map<PodName, Map<String, Draft>> containers = new HashMap<>();
-        page.lines().map(MetricLine::parse).flatMap(Optional::stream).forEach(line -> {
+        page.lines().map(PrometheusSample::parse).flatMap(Optional::stream).forEach(line -> {
             if (line.name().startsWith("node_")) {
                 fill(node, line, line.name().substring("node_".length()), now);
             } else if (line.name().startsWith("container_")
@@ -51,9 +51,9 @@ record AgentReport(Optional<Sample> node, Map<PodName, Map<String, Sample>> pods
                 fill(container, line, line.name().substring("container_".length()), now);
             }
         });
-        Map<PodName, Map<String, Sample>> pods = new HashMap<>();
+        Map<PodName, Map<String, UsageSample>> pods = new HashMap<>();
         containers.forEach((pod, drafts) -> {
-            Map<String, Sample> samples = new HashMap<>();
+            Map<String, UsageSample> samples = new HashMap<>();
             drafts.forEach((name, draft) -> draft.sample().ifPresent(sample -> samples.put(name, sample)));
             if (!samples.isEmpty()) {
                 pods.put(pod, samples);
@@ -62,7 +62,7 @@ record AgentReport(Optional<Sample> node, Map<PodName, Map<String, Sample>> pods
         return new AgentReport(node.sample(), pods);
     }
 
-    private static void fill(Draft draft, MetricLine line, String what, Instant now) {
+    private static void fill(Draft draft, PrometheusSample line, String what, Instant now) {
         switch (what) {
             case "cpu_usage_seconds_total" -> {
                 draft.cpu = duration(line.value());

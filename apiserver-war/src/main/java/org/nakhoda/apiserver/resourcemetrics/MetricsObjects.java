@@ -11,19 +11,19 @@ import org.nakhoda.api.catalogue.ResourceType;
 import org.nakhoda.api.json.Json;
 import org.nakhoda.api.meta.GroupResource;
 import org.nakhoda.api.meta.ResourceKey;
-import org.nakhoda.apiserver.registry.ObjectsOnDemand;
+import org.nakhoda.apiserver.registry.VirtualResourceHandler;
 import org.nakhoda.db.store.ClusterStore;
 import org.nakhoda.db.store.StoredObject;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /** NodeMetrics and PodMetrics of the nodes and pods that there are and that have figures, with the labels of those. */
-final class MetricsObjects implements ObjectsOnDemand.Source {
+final class MetricsObjects implements VirtualResourceHandler.Source {
     private final ClusterStore store;
-    private final Measurements measurements;
+    private final ResourceMetricsCache measurements;
     private final InstantSource clock;
 
-    MetricsObjects(ClusterStore store, Measurements measurements, InstantSource clock) {
+    MetricsObjects(ClusterStore store, ResourceMetricsCache measurements, InstantSource clock) {
         this.store = store;
         this.measurements = measurements;
         this.clock = clock;
@@ -61,16 +61,17 @@ final class MetricsObjects implements ObjectsOnDemand.Source {
         return measurements.pod(node, pod, now).map(usages -> pod(measured, usages, now));
     }
 
-    private static ObjectNode pod(StoredObject pod, Map<String, Usage> usages, Instant now) {
-        Usage oldest =
-                usages.values().stream().min(Comparator.comparing(Usage::time)).orElseThrow();
+    private static ObjectNode pod(StoredObject pod, Map<String, ResourceUsage> usages, Instant now) {
+        ResourceUsage oldest = usages.values().stream()
+                .min(Comparator.comparing(ResourceUsage::time))
+                .orElseThrow();
         ObjectNode object = object(pod, oldest, now);
         ArrayNode containers = object.putArray("containers");
         usages.forEach((name, usage) -> containers.addObject().put("name", name).set("usage", usage.json()));
         return object;
     }
 
-    private static ObjectNode object(StoredObject measured, Usage usage, Instant now) {
+    private static ObjectNode object(StoredObject measured, ResourceUsage usage, Instant now) {
         ObjectNode object = Json.object();
         ObjectNode metadata =
                 object.putObject("metadata").put("name", measured.key().name());

@@ -13,7 +13,7 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.atomic.AtomicLong;
 import org.nakhoda.api.revocation.IssuedCertificate;
 import org.nakhoda.api.x509.Subject;
-import org.nakhoda.apiserver.upkeep.Loop;
+import org.nakhoda.apiserver.background.BackgroundLoop;
 
 /**
  * The leader's task that deletes expired entries and revocations, and bounds the inventory, which nodes and join tokens can add to. A
@@ -29,7 +29,7 @@ public final class InventoryCleanup {
     private final CertificateRecords records;
     private final InstantSource clock;
     private final ScheduledExecutorService timer;
-    private final Loop loop;
+    private final BackgroundLoop loop;
     private final AtomicLong recorded = new AtomicLong();
 
     /** @param executor for tasks that may wait */
@@ -38,7 +38,7 @@ public final class InventoryCleanup {
         this.records = records;
         this.clock = clock;
         this.timer = timer;
-        this.loop = new Loop("cleaning up the certificate inventory", executor, this::clean);
+        this.loop = new BackgroundLoop("cleaning up the certificate inventory", executor, this::clean);
     }
 
     public void begin() {

@@ -21,7 +21,7 @@ import org.nakhoda.api.revocation.CertificateId;
 import org.nakhoda.api.revocation.IssuedCertificate;
 import org.nakhoda.api.status.ApiException;
 import org.nakhoda.api.x509.Pem;
-import org.nakhoda.apiserver.upkeep.Loop;
+import org.nakhoda.apiserver.background.BackgroundLoop;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -47,7 +47,7 @@ public final class LocalCertificates implements AutoCloseable {
     private final Path pki;
     private final String master;
     private final InstantSource clock;
-    private final Loop loop;
+    private final BackgroundLoop loop;
 
     // Used by the loop only.
     private Map<String, String> lastRead = Map.of();
@@ -60,7 +60,7 @@ public final class LocalCertificates implements AutoCloseable {
         this.pki = pki;
         this.master = master;
         this.clock = clock;
-        this.loop = new Loop("recording this master's certificates", executor, this::sync);
+        this.loop = new BackgroundLoop("recording this master's certificates", executor, this::sync);
     }
 
     public void start(ScheduledExecutorService timer) {

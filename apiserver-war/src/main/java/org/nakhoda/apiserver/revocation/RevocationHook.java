@@ -11,7 +11,7 @@ import org.nakhoda.api.revocation.Revocation;
 import org.nakhoda.api.revocation.RevocationKind;
 import org.nakhoda.api.status.ApiException;
 import org.nakhoda.api.x509.Subject;
-import org.nakhoda.apiserver.admission.AdmissionStep.AdmissionRequest;
+import org.nakhoda.apiserver.admission.AdmissionPlugin.AdmissionRequest;
 import org.nakhoda.apiserver.admission.WriteHook;
 import org.nakhoda.apiserver.admission.WriteHook.Reservation;
 import tools.jackson.databind.node.ObjectNode;

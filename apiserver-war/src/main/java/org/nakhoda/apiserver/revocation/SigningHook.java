@@ -13,7 +13,7 @@ import org.nakhoda.api.meta.GroupResource;
 import org.nakhoda.api.revocation.IssuedCertificate;
 import org.nakhoda.api.revocation.Revocation;
 import org.nakhoda.api.x509.Pem;
-import org.nakhoda.apiserver.admission.AdmissionStep.AdmissionRequest;
+import org.nakhoda.apiserver.admission.AdmissionPlugin.AdmissionRequest;
 import org.nakhoda.apiserver.admission.WriteHook;
 import org.nakhoda.apiserver.admission.WriteHook.Reservation;
 import tools.jackson.databind.node.ObjectNode;

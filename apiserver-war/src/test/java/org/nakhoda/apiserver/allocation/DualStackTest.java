@@ -14,8 +14,8 @@ import org.nakhoda.api.networking.IpAddressKind;
 import org.nakhoda.api.settings.InvalidSettingsException;
 import org.nakhoda.api.settings.IpRange;
 import org.nakhoda.api.settings.Settings;
-import org.nakhoda.apiserver.admission.AdmissionStep.AdmissionRequest;
-import org.nakhoda.apiserver.admission.AdmissionStep.Operation;
+import org.nakhoda.apiserver.admission.AdmissionPlugin.AdmissionRequest;
+import org.nakhoda.apiserver.admission.AdmissionPlugin.Operation;
 import org.nakhoda.apiserver.admission.WriteHook;
 import org.nakhoda.apiserver.authn.UserInfo;
 import org.nakhoda.apiserver.memory.MemoryStore;
@@ -27,12 +27,12 @@ class DualStackTest {
     /** A cluster with certain ranges, whose services are only defaulted and given addresses. */
     private final class Cluster {
         private final List<IpRange> ranges;
-        private final Ledger ledger;
+        private final ServiceAllocationTable ledger;
         private final ServiceAllocation allocation;
 
         Cluster(String... ranges) {
             this.ranges = Arrays.stream(ranges).map(IpRange::parse).toList();
-            this.ledger = new Ledger(store, this.ranges, RandomGenerator.getDefault());
+            this.ledger = new ServiceAllocationTable(store, this.ranges, RandomGenerator.getDefault());
             this.allocation = new ServiceAllocation(ledger, new Settings.PortRange(30000, 30099));
         }
 
@@ -46,7 +46,7 @@ class DualStackTest {
             if (old != null) {
                 ServiceKind.declare().strategy().prepareForUpdate(object, old);
             }
-            new ServiceFamilies(ranges).mutate(request);
+            new ServiceIpFamilies(ranges).mutate(request);
             WriteHook.Reservation reservation = allocation.reserve(request);
             store.put("", "services", object.toString());
             reservation.committed();
@@ -190,12 +190,14 @@ class DualStackTest {
                 "{'metadata':{'name':'more','deletionTimestamp':'2026-01-01T00:00:00Z'},'spec':{'cidrs':['10.97.0.0/24']}}");
         assertThatThrownBy(() -> cluster.create("last", "{}"))
                 .hasMessageContaining("no address of 10.96.0.0/28 is free");
-        Ledger.View view = cluster.ledger.view();
-        assertThat(RangeObjects.isNeeded(view.ranges().get("more"), view)).isTrue();
+        ServiceAllocationTable.View view = cluster.ledger.view();
+        assertThat(ServiceCidrController.isNeeded(view.ranges().get("more"), view))
+                .isTrue();
         store.remove("", "services", "shop", "more");
         store.put("networking.k8s.io", "ipaddresses", "{'metadata':{'name':'10.97.0.9'}}");
-        Ledger.View later = cluster.ledger.view();
-        assertThat(RangeObjects.isNeeded(later.ranges().get("more"), later)).isFalse();
+        ServiceAllocationTable.View later = cluster.ledger.view();
+        assertThat(ServiceCidrController.isNeeded(later.ranges().get("more"), later))
+                .isFalse();
     }
 
     @Test
@@ -210,7 +212,7 @@ class DualStackTest {
         assertThatThrownBy(() -> cluster.create("a", "{'clusterIP':'10.96.0.5'}"))
                 .hasMessageContaining("already allocated");
         cluster.create("b", "{'clusterIP':'10.96.0.6'}");
-        AddressAllocation byHand = new AddressAllocation(cluster.ledger);
+        IpAddressReservationHook byHand = new IpAddressReservationHook(cluster.ledger);
         assertThatThrownBy(() -> byHand.reserve(
                         request(IpAddressKind.declare(), "10.96.0.6", json("{'metadata':{'name':'10.96.0.6'}}"), null)))
                 .hasMessageContaining("already exists");
@@ -223,7 +225,8 @@ class DualStackTest {
         store.put("", "services", service("b", "10.96.0.9", 30001));
         store.put("", "services", service("c", "10.99.0.9", 31000));
 
-        assertThat(AddressRepair.findings(cluster.ledger.view(), cluster.ranges, new Settings.PortRange(30000, 30099)))
+        assertThat(ServiceAllocationRepair.findings(
+                        cluster.ledger.view(), cluster.ranges, new Settings.PortRange(30000, 30099)))
                 .extracting(finding -> finding.service().name() + " " + finding.reason())
                 .containsExactlyInAnyOrder(
                         "b ClusterIPAlreadyAllocated",
@@ -241,7 +244,7 @@ class DualStackTest {
     void aHugeRangeGivesAddressesBeyondItsStaticBand() {
         IpRange range = IpRange.parse("fd00:96::/64");
 
-        Ledger.Pool<String> pool = Pools.addresses(range);
+        ServiceAllocationTable.Pool<String> pool = AllocationRanges.addresses(range);
 
         assertThat(pool.dynamicFrom()).isEqualTo(256);
         assertThat(pool.at(0)).isEqualTo("fd00:96::1");

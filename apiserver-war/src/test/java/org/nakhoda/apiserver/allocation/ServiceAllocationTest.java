@@ -18,8 +18,8 @@ import org.junit.jupiter.api.Test;
 import org.nakhoda.api.core.ServiceKind;
 import org.nakhoda.api.json.Json;
 import org.nakhoda.api.settings.Settings;
-import org.nakhoda.apiserver.admission.AdmissionStep.AdmissionRequest;
-import org.nakhoda.apiserver.admission.AdmissionStep.Operation;
+import org.nakhoda.apiserver.admission.AdmissionPlugin.AdmissionRequest;
+import org.nakhoda.apiserver.admission.AdmissionPlugin.Operation;
 import org.nakhoda.apiserver.admission.WriteHook;
 import org.nakhoda.apiserver.authn.UserInfo;
 import org.nakhoda.apiserver.memory.MemoryStore;
@@ -39,7 +39,7 @@ class ServiceAllocationTest {
     }
 
     private WriteHook allocation() {
-        return new Allocators(store, settings, RandomGenerator.getDefault())
+        return new ServiceAllocators(store, settings, RandomGenerator.getDefault())
                 .hooks()
                 .get(0);
     }
@@ -104,7 +104,7 @@ class ServiceAllocationTest {
         create("a", "{'clusterIP':'10.96.0.7'}");
         store.remove("", "services", "shop", "a");
         AdmissionRequest failing = request("b", "{'clusterIP':'10.96.0.7'}", null);
-        new ServiceFamilies(settings.serviceCidrs()).mutate(failing);
+        new ServiceIpFamilies(settings.serviceCidrs()).mutate(failing);
         allocation.reserve(failing).released();
 
         assertThat(create("c", "{'clusterIP':'10.96.0.7'}")
@@ -119,7 +119,7 @@ class ServiceAllocationTest {
         WriteHook fresh = allocation();
 
         AdmissionRequest another = request("b", "{'clusterIP':'10.96.0.7'}", null);
-        new ServiceFamilies(settings.serviceCidrs()).mutate(another);
+        new ServiceIpFamilies(settings.serviceCidrs()).mutate(another);
         assertThatThrownBy(() -> fresh.reserve(another)).hasMessageContaining("already allocated");
         assertThatThrownBy(() ->
                         fresh.reserve(request("b", "{'type':'NodePort','ports':[{'port':1,'nodePort':30042}]}", null)))
@@ -177,7 +177,7 @@ class ServiceAllocationTest {
 
     private ObjectNode create(String name, String spec) {
         AdmissionRequest request = request(name, spec, null);
-        new ServiceFamilies(settings.serviceCidrs()).mutate(request);
+        new ServiceIpFamilies(settings.serviceCidrs()).mutate(request);
         WriteHook.Reservation reservation = allocation.reserve(request);
         store(request.object());
         reservation.committed();

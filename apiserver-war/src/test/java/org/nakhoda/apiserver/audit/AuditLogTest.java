@@ -19,7 +19,7 @@ import org.nakhoda.api.status.ApiException;
 import org.nakhoda.apiserver.request.ApiResponse;
 import org.nakhoda.apiserver.request.ApiResponse.Body;
 import org.nakhoda.apiserver.request.AuditTrail;
-import org.nakhoda.apiserver.request.RequestTarget;
+import org.nakhoda.apiserver.request.RequestInfo;
 
 class AuditLogTest {
     private static final String ALL = "omitStages: [RequestReceived]\nrules: [{level: RequestResponse}]";
@@ -119,7 +119,7 @@ class AuditLogTest {
     void only_what_may_be_written_at_once_may_block(String mode, String path, boolean blocks) throws IOException {
         String policy = "rules: [{level: None, users: [joe]}, {level: None, nonResourceURLs: ['*']}, {level: Request}]";
         try (AuditLog audit = Audits.open(folder, policy, "audit-log-mode", mode)) {
-            assertThat(audit.mayBlock(Audits.get(path), RequestTarget.of(Audits.get(path))))
+            assertThat(audit.mayBlock(Audits.get(path), RequestInfo.of(Audits.get(path))))
                     .isEqualTo(blocks);
         }
     }
@@ -162,7 +162,7 @@ class AuditLogTest {
     void an_answer_that_is_too_large_is_left_out_and_that_is_said() throws IOException {
         try (AuditLog audit = Audits.open(folder, ALL)) {
             Audits.arrive(audit, "/api/v1/pods")
-                    .answered(ApiResponse.json(200, Json.object().put("kind", "x".repeat(EventObjects.LARGEST))));
+                    .answered(ApiResponse.json(200, Json.object().put("kind", "x".repeat(AuditEventBodies.LARGEST))));
         }
 
         assertThat(logged("/annotations/audit.k8s.io~1truncated")).containsExactly("true");

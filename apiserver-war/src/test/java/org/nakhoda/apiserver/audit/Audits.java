@@ -16,7 +16,7 @@ import org.nakhoda.api.settings.Settings;
 import org.nakhoda.apiserver.authn.UserInfo;
 import org.nakhoda.apiserver.request.ApiRequest;
 import org.nakhoda.apiserver.request.AuditTrail;
-import org.nakhoda.apiserver.request.RequestTarget;
+import org.nakhoda.apiserver.request.RequestInfo;
 
 /** Audit logs and requests as tests need them. */
 final class Audits {
@@ -50,7 +50,7 @@ final class Audits {
 
     /** Of a GET by Jane, who has been authenticated. */
     static AuditTrail arrive(AuditLog audit, String path) {
-        AuditTrail trail = audit.begin(get(path), RequestTarget.of(get(path)));
+        AuditTrail trail = audit.begin(get(path), RequestInfo.of(get(path)));
         trail.authenticated(JANE);
         return trail;
     }

@@ -23,8 +23,8 @@ import org.junit.jupiter.api.Test;
 import org.nakhoda.api.revocation.CertificateId;
 import org.nakhoda.api.status.ApiException;
 import org.nakhoda.apiserver.authn.Authenticator.Credentials;
-import org.nakhoda.apiserver.console.Proofs;
-import org.nakhoda.apiserver.session.Proof;
+import org.nakhoda.apiserver.console.CredentialChecks;
+import org.nakhoda.apiserver.console.session.LoginCredential;
 import org.nakhoda.db.identity.MasterIdentity;
 
 /** Certificates that earlier releases could be tricked into signing authenticate nobody. */
@@ -56,13 +56,14 @@ class WronglyIssuedCertificatesTest {
 
     @Test
     void aConsoleSessionThatDoesNotNameItsCertificateEnds() throws Exception {
-        Proofs proofs = new Proofs(null, Optional.empty(), id -> false);
+        CredentialChecks proofs = new CredentialChecks(null, Optional.empty(), id -> false);
         X509Certificate certificate = signed("CN=x");
         UserInfo user = authenticate(certificate);
 
-        assertThat(proofs.isRevoked(new Proof(user, "", "", Proof.NO_END, Optional.empty())))
+        assertThat(proofs.isRevoked(new LoginCredential(user, "", "", LoginCredential.NO_END, Optional.empty())))
                 .isTrue();
-        assertThat(proofs.isRevoked(new Proof(user, "", "", Proof.NO_END, CertificateId.ifReadable(certificate))))
+        assertThat(proofs.isRevoked(new LoginCredential(
+                        user, "", "", LoginCredential.NO_END, CertificateId.ifReadable(certificate))))
                 .isFalse();
     }
 

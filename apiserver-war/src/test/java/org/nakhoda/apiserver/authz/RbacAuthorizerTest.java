@@ -185,10 +185,10 @@ class RbacAuthorizerTest {
         var namespaced = new Attributes(user("anna", ""), "list", "", "v1", "pods", "", "other", "", true, "");
         var cluster = new Attributes(user("anna", ""), "get", "", "v1", "nodes", "", "", "n1", true, "");
 
-        assertThatThrownBy(() -> Refusal.unlessAllowed(chain, namespaced))
+        assertThatThrownBy(() -> ForbiddenMessage.unlessAllowed(chain, namespaced))
                 .hasMessage("pods is forbidden: User \"anna\" cannot list resource \"pods\" in API group \"\" in the"
                         + " namespace \"other\"");
-        assertThatThrownBy(() -> Refusal.unlessAllowed(chain, cluster))
+        assertThatThrownBy(() -> ForbiddenMessage.unlessAllowed(chain, cluster))
                 .hasMessage(
                         "nodes \"n1\" is forbidden: User \"anna\" cannot get resource \"nodes\" in API group \"\" at"
                                 + " the cluster scope");
@@ -196,7 +196,7 @@ class RbacAuthorizerTest {
 
     @Test
     void answersWhetherIMayAndWhatIMay() {
-        var reviews = new AccessReviews(chain, rbac);
+        var reviews = new AccessReviewHandler(chain, rbac);
         ObjectNode may = json("{'spec':{'resourceAttributes':{'verb':'list','resource':'pods','namespace':'shop'}}}");
         ObjectNode rules = json("{'spec':{'namespace':'shop'}}");
 
@@ -219,7 +219,8 @@ class RbacAuthorizerTest {
         "get,'*',false"
     })
     void nobodyCanGrantMoreThanHeHas(String verb, String resource, boolean allowed) {
-        Rule asked = Rule.of(json("{'verbs':['" + verb + "'],'apiGroups':[''],'resources':['" + resource + "']}"));
+        RbacRule asked =
+                RbacRule.of(json("{'verbs':['" + verb + "'],'apiGroups':[''],'resources':['" + resource + "']}"));
 
         assertThat(asked.coveredBy(rbac.policy().rulesOf(user("anna", ""), "shop")))
                 .isEqualTo(allowed);
@@ -227,14 +228,14 @@ class RbacAuthorizerTest {
 
     @Test
     void rulesTogetherCoverWhatNoneCoversAlone() {
-        List<Rule> held = List.of(
-                Rule.of(json("{'verbs':['get'],'apiGroups':['','apps'],'resources':['*']}")),
-                Rule.of(json("{'verbs':['list'],'apiGroups':['*'],'resources':['pods']}")));
+        List<RbacRule> held = List.of(
+                RbacRule.of(json("{'verbs':['get'],'apiGroups':['','apps'],'resources':['*']}")),
+                RbacRule.of(json("{'verbs':['list'],'apiGroups':['*'],'resources':['pods']}")));
 
-        assertThat(Rule.of(json("{'verbs':['get','list'],'apiGroups':[''],'resources':['pods']}"))
+        assertThat(RbacRule.of(json("{'verbs':['get','list'],'apiGroups':[''],'resources':['pods']}"))
                         .coveredBy(held))
                 .isTrue();
-        assertThat(Rule.of(json("{'verbs':['get','list'],'apiGroups':[''],'resources':['secrets']}"))
+        assertThat(RbacRule.of(json("{'verbs':['get','list'],'apiGroups':[''],'resources':['secrets']}"))
                         .coveredBy(held))
                 .isFalse();
     }
@@ -265,10 +266,10 @@ class RbacAuthorizerTest {
     @Test
     void aRuleWithATrillionCombinationsIsCheckedWithoutListingThem() {
         Set<String> many = IntStream.range(0, 1000).mapToObj(i -> "v" + i).collect(Collectors.toSet());
-        Rule huge = new Rule(many, many, many, many, Set.of());
+        RbacRule huge = new RbacRule(many, many, many, many, Set.of());
 
-        assertThat(huge.coveredBy(Rule.EVERYTHING)).isTrue();
-        assertThat(huge.coveredBy(List.of(new Rule(many, many, many, Set.of("v1"), Set.of()))))
+        assertThat(huge.coveredBy(RbacRule.EVERYTHING)).isTrue();
+        assertThat(huge.coveredBy(List.of(new RbacRule(many, many, many, Set.of("v1"), Set.of()))))
                 .isFalse();
     }
 
@@ -292,8 +293,8 @@ class RbacAuthorizerTest {
     void whatARuleCovers(String held, String wanted, boolean covered) {
         String rule = "{verbs: [get], apiGroups: [''], %s}";
 
-        assertThat(Rule.of(Yaml.parse(rule.formatted(wanted)))
-                        .coveredBy(List.of(Rule.of(Yaml.parse(rule.formatted(held))))))
+        assertThat(RbacRule.of(Yaml.parse(rule.formatted(wanted)))
+                        .coveredBy(List.of(RbacRule.of(Yaml.parse(rule.formatted(held))))))
                 .isEqualTo(covered);
     }
 }

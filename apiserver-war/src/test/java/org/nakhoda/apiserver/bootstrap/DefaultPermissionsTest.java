@@ -18,7 +18,7 @@ import org.nakhoda.api.meta.GroupResource;
 import org.nakhoda.api.meta.ResourceKey;
 import org.nakhoda.apiserver.authn.UserInfo;
 import org.nakhoda.apiserver.authz.RbacPolicy;
-import org.nakhoda.apiserver.authz.Rule;
+import org.nakhoda.apiserver.authz.RbacRule;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -46,9 +46,9 @@ class DefaultPermissionsTest {
     }
 
     /** One line for each resource or path of a rule that Kubernetes' rules do not cover. */
-    private static Set<String> beyond(List<Rule> ours, List<Rule> kubernetes) {
+    private static Set<String> beyond(List<RbacRule> ours, List<RbacRule> kubernetes) {
         Set<String> lines = new TreeSet<>();
-        for (Rule rule : ours) {
+        for (RbacRule rule : ours) {
             if (!rule.coveredBy(kubernetes)) {
                 String rest = " " + new TreeSet<>(rule.verbs())
                         + (rule.resourceNames().isEmpty() ? "" : " " + rule.resourceNames());
@@ -65,7 +65,7 @@ class DefaultPermissionsTest {
         return beyond(OURS.rulesOf(user, "kube-system"), KUBERNETES.rulesOf(user, "kube-system"));
     }
 
-    private static List<Rule> role(RbacPolicy policy, String name) {
+    private static List<RbacRule> role(RbacPolicy policy, String name) {
         return policy.role(Json.object().put("kind", "ClusterRole").put("name", name), "")
                 .orElseThrow();
     }
@@ -98,7 +98,7 @@ class DefaultPermissionsTest {
                 .containsExactly(
                         "certificatesigningrequests.certificates.k8s.io [create, get, list, watch]",
                         "certificatesigningrequests/nodeclient.certificates.k8s.io [create]",
-                        "configmaps [get] [" + ClusterObjects.WORKER_SETTINGS + "]",
+                        "configmaps [get] [" + DefaultObjects.WORKER_SETTINGS + "]",
                         "nodes [get]");
     }
 
@@ -132,7 +132,7 @@ class DefaultPermissionsTest {
     void a_namespace_admin_does_not_write(String resource) {
         for (String group : List.of("", "discovery.k8s.io")) {
             for (String verb : List.of("create", "update", "patch", "delete")) {
-                Rule write = new Rule(Set.of(verb), Set.of(group), Set.of(resource), Set.of(), Set.of());
+                RbacRule write = new RbacRule(Set.of(verb), Set.of(group), Set.of(resource), Set.of(), Set.of());
                 assertThat(write.coveredBy(role(OURS, "admin"))).as("%s", write).isFalse();
             }
         }

@@ -17,7 +17,7 @@ import org.nakhoda.apiserver.authn.Authenticator.Credentials;
 import org.nakhoda.apiserver.authn.UserInfo;
 import org.nakhoda.apiserver.memory.MemoryStore;
 import org.nakhoda.apiserver.request.ApiRequest;
-import org.nakhoda.apiserver.request.RequestTarget;
+import org.nakhoda.apiserver.request.RequestInfo;
 import tools.jackson.databind.node.ObjectNode;
 
 class DefaultFlowsTest {
@@ -41,7 +41,7 @@ class DefaultFlowsTest {
         ObjectNode stored = object.deepCopy();
         stored.withObject("/metadata")
                 .put("uid", object.path("metadata").path("name").asString());
-        store.put(FlowObjects.GROUP, resource, stored.toString());
+        store.put(FlowControlConfigController.GROUP, resource, stored.toString());
     }
 
     private static String flow(PriorityAndFairness control, String method, String path, String user, String... groups) {
@@ -49,7 +49,7 @@ class DefaultFlowsTest {
         ApiRequest request = new ApiRequest(
                 method, segments, Map.of(), new HashMap<>(), new byte[0], new Credentials(null, null), null);
         UserInfo caller = new UserInfo(user, "", Set.of(groups), Map.of());
-        return control.flow(request, RequestTarget.of(request), caller)
+        return control.flow(request, RequestInfo.of(request), caller)
                 .headers()
                 .getOrDefault("X-Kubernetes-PF-FlowSchema-UID", "none");
     }
@@ -88,11 +88,11 @@ class DefaultFlowsTest {
         String schema = "{'metadata':{'name':'shop','uid':'shop'},'spec':{'matchingPrecedence':500,"
                 + "'priorityLevelConfiguration':{'name':'%s'},'rules':[{'subjects':[{'kind':'User','user':{'name':'jane'}}],"
                 + "'resourceRules':[{'verbs':['get'],'apiGroups':['*'],'resources':['pods'],'namespaces':['shop']}]}]}}";
-        store.put(FlowObjects.GROUP, "flowschemas", schema.formatted("nowhere"));
+        store.put(FlowControlConfigController.GROUP, "flowschemas", schema.formatted("nowhere"));
         assertThat(flow(control, "GET", "/api/v1/namespaces/shop/pods/x", "jane", "system:authenticated"))
                 .isEqualTo("global-default");
 
-        store.put(FlowObjects.GROUP, "flowschemas", schema.formatted("workload-low"));
+        store.put(FlowControlConfigController.GROUP, "flowschemas", schema.formatted("workload-low"));
         assertThat(flow(control, "GET", "/api/v1/namespaces/shop/pods/x", "jane", "system:authenticated"))
                 .isEqualTo("shop");
         assertThat(flow(control, "GET", "/api/v1/namespaces/other/pods/x", "jane", "system:authenticated"))
@@ -113,10 +113,10 @@ class DefaultFlowsTest {
                 new Credentials(null, null),
                 null);
 
-        var flow = control().flow(request, RequestTarget.of(request), stranger);
+        var flow = control().flow(request, RequestInfo.of(request), stranger);
 
         assertThat(flow.headers()).isEmpty();
-        flow.enter(RequestTarget.of(request), stranger).close();
+        flow.enter(RequestInfo.of(request), stranger).close();
     }
 
     @Test
@@ -131,10 +131,10 @@ class DefaultFlowsTest {
         weakened.withObject("/metadata/annotations").put(DefaultFlowObjects.AUTOUPDATE, "false");
         weakened.withObject("/spec/limited").put("nominalConcurrencyShares", 99);
 
-        assertThat(FlowObjects.completed(wanted, wanted)).isEmpty();
-        assertThat(FlowObjects.completed(changed, wanted)).contains(wanted);
-        assertThat(FlowObjects.completed(own, wanted)).isEmpty();
-        assertThat(FlowObjects.completed(weakened, mandatory)).contains(mandatory);
+        assertThat(FlowControlConfigController.completed(wanted, wanted)).isEmpty();
+        assertThat(FlowControlConfigController.completed(changed, wanted)).contains(wanted);
+        assertThat(FlowControlConfigController.completed(own, wanted)).isEmpty();
+        assertThat(FlowControlConfigController.completed(weakened, mandatory)).contains(mandatory);
         assertThat(Json.parse(wanted.toString())).isEqualTo(wanted);
     }
 }

@@ -74,12 +74,12 @@ class AgentDialerTest {
         assertThatThrownBy(() -> dial("a")).hasMessageContaining("more than one common name");
     }
 
-    private Agent agent(String node) {
-        return new Agent(node, "127.0.0.1", server.getAddress().getPort());
+    private AgentAddress agent(String node) {
+        return new AgentAddress(node, "127.0.0.1", server.getAddress().getPort());
     }
 
     private int get(String node) throws Exception {
-        Agent agent = agent(node);
+        AgentAddress agent = agent(node);
         return dialer.http(agent)
                 .send(
                         HttpRequest.newBuilder(URI.create("https://127.0.0.1:" + agent.port()))
@@ -89,7 +89,7 @@ class AgentDialerTest {
     }
 
     private void dial(String node) throws Exception {
-        Agent agent = agent(node);
+        AgentAddress agent = agent(node);
         dialer.dialer(agent).dial(agent.host(), agent.port()).close();
     }
 }

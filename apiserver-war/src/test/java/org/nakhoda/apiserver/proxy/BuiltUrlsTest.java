@@ -12,7 +12,7 @@ import org.nakhoda.apiserver.authn.Authenticator.Credentials;
 import org.nakhoda.apiserver.extension.ServiceEndpoints.Endpoint;
 import org.nakhoda.apiserver.request.ApiRequest;
 import org.nakhoda.apiserver.request.PercentEncoding;
-import org.nakhoda.apiserver.request.UriText;
+import org.nakhoda.apiserver.request.UriDecoder;
 
 /** Seeded property tests: users' text in a URL that the API server builds stays data. Nothing here opens a connection. */
 class BuiltUrlsTest {
@@ -56,7 +56,7 @@ class BuiltUrlsTest {
 
     @Test
     void an_agent_gets_exactly_the_container_and_the_command_that_were_asked_for() {
-        Agent agent = new Agent("n", "192.0.2.7", 10250);
+        AgentAddress agent = new AgentAddress("n", "192.0.2.7", 10250);
         for (int i = 0; i < ROUNDS; i++) {
             String container = "c" + text().replace("/", "");
             List<String> command = List.of(text(), text());
@@ -73,8 +73,8 @@ class BuiltUrlsTest {
             URI uri = agent.uri(StreamKind.EXEC.agentPath(pod, request));
 
             assertThat(uri.getRawAuthority()).isEqualTo("192.0.2.7:10250");
-            assertThat(UriText.path(uri.getRawPath())).containsExactly("exec", "own", "p", container);
-            assertThat(UriText.query(uri.getRawQuery())).isEqualTo(Map.of("command", command));
+            assertThat(UriDecoder.path(uri.getRawPath())).containsExactly("exec", "own", "p", container);
+            assertThat(UriDecoder.query(uri.getRawQuery())).isEqualTo(Map.of("command", command));
         }
     }
 
@@ -110,7 +110,7 @@ class BuiltUrlsTest {
 
     @Test
     void a_redirect_to_a_path_of_a_pod_keeps_the_api_servers_host() {
-        MovedLinks links = new MovedLinks("/api/v1/namespaces/own/pods/p/proxy", "192.0.2.7:80");
+        ProxyUrlRewriter links = new ProxyUrlRewriter("/api/v1/namespaces/own/pods/p/proxy", "192.0.2.7:80");
         for (int i = 0; i < ROUNDS; i++) {
             String path = "/a" + text();
 

@@ -15,11 +15,11 @@ import org.nakhoda.apiserver.extension.ServiceEndpoints.Endpoint;
 import org.nakhoda.apiserver.memory.MemoryStore;
 import org.nakhoda.apiserver.request.ApiRequest;
 
-/** Where the proxy would connect. A {@link Passage} is only a plan: nothing here opens a connection. */
+/** Where the proxy would connect. A {@link ProxyRoute} is only a plan: nothing here opens a connection. */
 class ProxyTargetsTest {
     private static final ApiRequest REQUEST =
             new ApiRequest("GET", List.of("proxy"), Map.of(), Map.of(), new byte[0], new Credentials(null, null), null);
-    private static final Relay RELAY = new Relay(Runnable::run);
+    private static final StreamingHttpProxy RELAY = new StreamingHttpProxy(Runnable::run);
 
     private final MemoryStore store = new MemoryStore();
 
@@ -49,7 +49,7 @@ class ProxyTargetsTest {
                 .servers();
     }
 
-    private Passage ofNode(String target) {
+    private ProxyRoute ofNode(String target) {
         return new NodeProxy(store, null, RELAY, IpAddress.parse("192.0.2.1")).passage(REQUEST, target, List.of());
     }
 
@@ -80,7 +80,7 @@ class ProxyTargetsTest {
                 ""
             })
     void only_a_global_unicast_address_is_allowed(String address) {
-        assertThatThrownBy(() -> ProxyAddress.require(address)).hasMessageContaining("is not allowed");
+        assertThatThrownBy(() -> ProxyAddressCheck.require(address)).hasMessageContaining("is not allowed");
     }
 
     @Test

@@ -9,7 +9,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class ResourcePathTest {
-    private static final PassedOn PROXIES = path -> ResourcePath.parse(path)
+    private static final ProxiedPathMatcher PROXIES = path -> ResourcePath.parse(path)
             .filter(ResourcePath::isProxy)
             .map(ResourcePath::length)
             .orElse(0);
@@ -29,14 +29,14 @@ class ResourcePathTest {
         "/api/v1/namespaces/n/pods/p/log, 0"
     })
     void a_proxy_is_recognized_however_its_path_is_encoded(String path, int segments) {
-        assertThat(PROXIES.segments(UriText.path(path, PROXIES))).isEqualTo(segments);
+        assertThat(PROXIES.segments(UriDecoder.path(path, PROXIES))).isEqualTo(segments);
     }
 
     @Test
     void the_path_behind_a_proxy_stays_as_it_was_written() {
-        assertThat(UriText.path("/api/v1/nodes/n%31/proxy/a%2Fb//../%20/", PROXIES))
+        assertThat(UriDecoder.path("/api/v1/nodes/n%31/proxy/a%2Fb//../%20/", PROXIES))
                 .containsExactly("api", "v1", "nodes", "n1", "proxy", "a%2Fb", "", "..", "%20");
-        assertThatThrownBy(() -> UriText.path("/api/v1/nodes/n1/proxy/%zz", PROXIES))
+        assertThatThrownBy(() -> UriDecoder.path("/api/v1/nodes/n1/proxy/%zz", PROXIES))
                 .hasMessageContaining("escape");
     }
 
@@ -55,6 +55,6 @@ class ResourcePathTest {
                 "/api/v1/namespaces/own/secrets//"
             })
     void empty_segments_dot_segments_and_encoded_slashes_are_rejected(String path) {
-        assertThatThrownBy(() -> UriText.path(path, PROXIES)).hasMessageContaining("names nothing");
+        assertThatThrownBy(() -> UriDecoder.path(path, PROXIES)).hasMessageContaining("names nothing");
     }
 }

@@ -27,13 +27,13 @@ class AgentReportTest {
                 """, NOON);
 
         assertThat(report.node())
-                .contains(new Sample(NOON.minusSeconds(1), Duration.ofMillis(7500), 1024, Instant.EPOCH));
+                .contains(new UsageSample(NOON.minusSeconds(1), Duration.ofMillis(7500), 1024, Instant.EPOCH));
         assertThat(report.pods())
                 .isEqualTo(Map.of(
                         new PodName("shop", "web"),
                         Map.of(
                                 "main",
-                                new Sample(
+                                new UsageSample(
                                         NOON.minusSeconds(2), Duration.ofMillis(1500), 100, NOON.minusSeconds(60)))));
     }
 
@@ -52,7 +52,7 @@ class AgentReportTest {
         assertThat(report.pods())
                 .isEqualTo(Map.of(
                         new PodName("shop", "db"),
-                        Map.of("main", new Sample(NOON, Duration.ofSeconds(1), 9, Instant.EPOCH))));
+                        Map.of("main", new UsageSample(NOON, Duration.ofSeconds(1), 9, Instant.EPOCH))));
     }
 
     @Test
@@ -60,6 +60,6 @@ class AgentReportTest {
         assertThat(AgentReport.of("<html>\nno such page", NOON)).isEqualTo(new AgentReport(Optional.empty(), Map.of()));
         assertThat(AgentReport.of("node_cpu_usage_seconds_total 1e300\nnode_memory_working_set_bytes 1e300", NOON)
                         .node())
-                .contains(new Sample(NOON, Duration.ofSeconds(9_000_000_000L), Long.MAX_VALUE, Instant.EPOCH));
+                .contains(new UsageSample(NOON, Duration.ofSeconds(9_000_000_000L), Long.MAX_VALUE, Instant.EPOCH));
     }
 }

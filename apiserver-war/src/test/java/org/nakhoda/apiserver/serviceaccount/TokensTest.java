@@ -44,7 +44,7 @@ class TokensTest {
     private final MemoryStore store = new MemoryStore();
     private final SetClock clock = new SetClock();
     private final TokenSigner signer = new TokenSigner(ISSUER, (RSAPrivateCrtKey) KEYS.getPrivate());
-    private final TokenRequests requests = new TokenRequests(store, signer, NOBODY, clock);
+    private final TokenRequestHandler requests = new TokenRequestHandler(store, signer, NOBODY, clock);
     private final ServiceAccountTokenAuthenticator authenticator = new ServiceAccountTokenAuthenticator(
             store,
             new VerificationKeys(List.of((RSAPublicKey) KEYS.getPublic())),
@@ -83,7 +83,7 @@ class TokensTest {
 
         store.remove("", "nodes", "", "host");
 
-        var answer = new IdentityReviews(authenticator, shown -> Optional.empty(), List.of(ISSUER))
+        var answer = new IdentityReviewHandler(authenticator, shown -> Optional.empty(), List.of(ISSUER))
                 .answer("tokenreviews", json("{'spec':{'token':'" + token + "'}}"), ADMIN);
         var extra = answer.at("/status/user/extra");
         assertThat(extra.path("authentication.kubernetes.io/node-name").toString())
@@ -117,7 +117,7 @@ class TokensTest {
 
         refused(token, "meant for the audiences [vault]");
         ObjectNode review = json("{'spec':{'token':'" + token + "','audiences':['vault','x']}}");
-        var answer = new IdentityReviews(authenticator, shown -> Optional.empty(), List.of(ISSUER))
+        var answer = new IdentityReviewHandler(authenticator, shown -> Optional.empty(), List.of(ISSUER))
                 .answer("tokenreviews", review, ADMIN);
         assertThat(answer.at("/status/authenticated").asBoolean()).isTrue();
         assertThat(answer.at("/status/audiences").toString()).isEqualTo("[\"vault\"]");
@@ -207,12 +207,12 @@ class TokensTest {
     @Test
     void aTokenOfAnotherClustersKeyOrIssuerIsRefused() {
         KeyPair others = keys();
-        String foreign = new TokenRequests(
+        String foreign = new TokenRequestHandler(
                         store, new TokenSigner(ISSUER, (RSAPrivateCrtKey) others.getPrivate()), NOBODY, clock)
                 .issue("shop", "till", json("{}"), ADMIN)
                 .at("/status/token")
                 .asString();
-        String elsewhere = new TokenRequests(
+        String elsewhere = new TokenRequestHandler(
                         store,
                         new TokenSigner("https://elsewhere", (RSAPrivateCrtKey) KEYS.getPrivate()),
                         NOBODY,

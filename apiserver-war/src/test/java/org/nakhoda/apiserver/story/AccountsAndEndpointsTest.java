@@ -14,7 +14,7 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.nakhoda.apiserver.invm.InVmControlPlane;
+import org.nakhoda.apiserver.transport.invm.InVmControlPlane;
 import org.nakhoda.client.reconcile.ReconcileObserver;
 import org.nakhoda.controllers.ControllerManager;
 import org.nakhoda.controllers.ControllerManagerConfig;

@@ -11,8 +11,8 @@ import org.nakhoda.apiserver.authn.UserInfo;
 import org.nakhoda.apiserver.request.ApiRequest;
 import org.nakhoda.apiserver.request.ApiResponse;
 import org.nakhoda.apiserver.request.ApiResponse.Body;
-import org.nakhoda.apiserver.request.PassedOn;
-import org.nakhoda.apiserver.request.UriText;
+import org.nakhoda.apiserver.request.ProxiedPathMatcher;
+import org.nakhoda.apiserver.request.UriDecoder;
 import tools.jackson.databind.JsonNode;
 
 /** What else servers are for that extend the API: their part of OpenAPI v2, and connections that are upgraded. */
@@ -80,16 +80,16 @@ class AggregatedServersTest {
             register("upgraded.example.com", server);
             String path = "/apis/upgraded.example.com/v1/namespaces/n/echoes/x/tunnel/a//b%2Fc";
             UserInfo carol = new UserInfo("carol", "", Set.of(UserInfo.GROUP_MASTERS), Map.of());
-            PassedOn passages = RunningApi.server();
-            assertThat(passages.segments(UriText.path(path, passages))).isEqualTo(8);
-            assertThat(passages.segments(UriText.path("/apis/apps/v1/namespaces/n/deployments/x/tunnel")))
+            ProxiedPathMatcher passages = RunningApi.server();
+            assertThat(passages.segments(UriDecoder.path(path, passages))).isEqualTo(8);
+            assertThat(passages.segments(UriDecoder.path("/apis/apps/v1/namespaces/n/deployments/x/tunnel")))
                     .isZero();
 
             // the server speaks nothing but HTTP, and says so with what it was asked
             ApiResponse refused = RunningApi.server()
                     .handle(new ApiRequest(
                             "GET",
-                            UriText.path(path, passages),
+                            UriDecoder.path(path, passages),
                             Map.of(),
                             Map.of("connection", "Upgrade", "upgrade", "SPDY/3.1"),
                             new byte[0],
@@ -117,7 +117,7 @@ class AggregatedServersTest {
             ApiResponse response = RunningApi.server()
                     .handle(new ApiRequest(
                             "GET",
-                            UriText.path(escaping, RunningApi.server()),
+                            UriDecoder.path(escaping, RunningApi.server()),
                             Map.of(),
                             Map.of(),
                             new byte[0],

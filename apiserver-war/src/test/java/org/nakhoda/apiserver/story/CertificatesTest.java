@@ -38,7 +38,7 @@ import org.nakhoda.api.revocation.RevocationKind;
 import org.nakhoda.apiserver.authn.Authenticator.Credentials;
 import org.nakhoda.apiserver.authn.ClientCertificateAuthenticator;
 import org.nakhoda.apiserver.authn.UserInfo;
-import org.nakhoda.apiserver.invm.InVmControlPlane;
+import org.nakhoda.apiserver.transport.invm.InVmControlPlane;
 import org.nakhoda.client.certificate.CertificateDeniedException;
 import org.nakhoda.client.certificate.CertificateRequestWithKey;
 import org.nakhoda.client.certificate.NodeCertificate;

@@ -19,7 +19,7 @@ import org.nakhoda.apiserver.request.ApiResponse;
 import org.nakhoda.apiserver.request.ApiResponse.Body;
 import org.nakhoda.apiserver.request.ApiResponse.FrameSource;
 import org.nakhoda.apiserver.request.RequestUri;
-import org.nakhoda.apiserver.request.UriText;
+import org.nakhoda.apiserver.request.UriDecoder;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -121,8 +121,8 @@ final class Client {
         RequestUri parts = RequestUri.of(uri);
         return api.handle(new ApiRequest(
                 method,
-                UriText.path(parts.path()),
-                UriText.query(parts.query()),
+                UriDecoder.path(parts.path()),
+                UriDecoder.query(parts.query()),
                 new HashMap<>(headers),
                 body,
                 credentials,

@@ -32,7 +32,7 @@ import org.nakhoda.api.x509.Pem;
 import org.nakhoda.apiserver.request.ApiRequest;
 import org.nakhoda.apiserver.request.ApiResponse;
 import org.nakhoda.apiserver.request.RequestUri;
-import org.nakhoda.apiserver.request.UriText;
+import org.nakhoda.apiserver.request.UriDecoder;
 import org.nakhoda.apiserver.story.Client.Answer;
 
 /** What a browser gets at the API's port: the console's files, WebSockets, and other servers' pages. */
@@ -260,7 +260,7 @@ class ConsoleDoorTest {
         return RunningApi.server()
                 .handle(new ApiRequest(
                         request.method(),
-                        UriText.path(uri.path(), RunningApi.server()),
+                        UriDecoder.path(uri.path(), RunningApi.server()),
                         request.query(),
                         request.headers(),
                         request.body(),

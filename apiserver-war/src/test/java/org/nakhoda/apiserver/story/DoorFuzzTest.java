@@ -19,8 +19,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import org.nakhoda.apiserver.door.FrontDoor;
-import org.nakhoda.apiserver.door.Limits;
+import org.nakhoda.apiserver.transport.netty.NettyHttpServer;
+import org.nakhoda.apiserver.transport.netty.TransportLimits;
 
 /**
  * Clients that break HTTP in ways that nobody thought of, and then stay without reading or leave, while another one works. The
@@ -70,9 +70,9 @@ class DoorFuzzTest {
         RunningApi.admin()
                 .post(configMaps, "{metadata: {name: large}, data: {a: " + "v".repeat(400_000) + "}}")
                 .expect(201);
-        Limits.Room room = new Limits.Room(16 << 20, Duration.ofMinutes(5));
+        TransportLimits.Room room = new TransportLimits.Room(16 << 20, Duration.ofMinutes(5));
         Deque<RawClient> staying = new ArrayDeque<>();
-        try (RunningDoor door = new RunningDoor(new Limits(1000, 100_000, 10, room, room, room));
+        try (RunningDoor door = new RunningDoor(new TransportLimits(1000, 100_000, 10, room, room, room));
                 RawClient working = door.http1()) {
             for (int round = 0; round < ROUNDS; round++) {
                 boolean two = random.nextBoolean();
@@ -102,7 +102,7 @@ class DoorFuzzTest {
                             .rest())
                     .startsWith("HTTP/1.1 200");
             working.socket.close();
-            door.await(new FrontDoor.Load(0, 0, 0)::equals);
+            door.await(new NettyHttpServer.Load(0, 0, 0)::equals);
         }
         assertThat(faults).isEmpty();
     }

@@ -12,9 +12,9 @@ import java.util.function.IntFunction;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import org.nakhoda.apiserver.door.FrontDoor;
-import org.nakhoda.apiserver.door.Limits;
-import org.nakhoda.apiserver.door.Limits.Room;
+import org.nakhoda.apiserver.transport.netty.NettyHttpServer;
+import org.nakhoda.apiserver.transport.netty.TransportLimits;
+import org.nakhoda.apiserver.transport.netty.TransportLimits.Room;
 
 /** What clients are told past the limits of the API's port, and that others are served meanwhile. */
 @Timeout(120)
@@ -28,12 +28,12 @@ class DoorLimitsTest {
     private RunningDoor door;
 
     private void open(Room idle, Room arriving, Room unread) throws Exception {
-        door = new RunningDoor(new Limits(1000, 10_000, 10, idle, arriving, unread));
+        door = new RunningDoor(new TransportLimits(1000, 10_000, 10, idle, arriving, unread));
     }
 
     @AfterEach
     void nothingIsLeft() throws InterruptedException {
-        door.await(new FrontDoor.Load(0, 0, 0)::equals);
+        door.await(new NettyHttpServer.Load(0, 0, 0)::equals);
         door.close();
     }
 
@@ -229,7 +229,7 @@ class DoorLimitsTest {
 
     @Test
     void requests_and_connections_are_counted() throws Exception {
-        door = new RunningDoor(new Limits(1, 1, 1, WIDE, WIDE, WIDE));
+        door = new RunningDoor(new TransportLimits(1, 1, 1, WIDE, WIDE, WIDE));
         try (RawHttp2 client = door.http2(1000)) {
             assertThat(client.outcome(client.ask("GET", configMaps + "?watch=1")))
                     .isEqualTo("200");

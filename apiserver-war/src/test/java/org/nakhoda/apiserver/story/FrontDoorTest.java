@@ -36,10 +36,10 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.nakhoda.api.json.Json;
 import org.nakhoda.apiserver.authn.Authenticator.Credentials;
-import org.nakhoda.apiserver.door.Limits;
-import org.nakhoda.apiserver.door.ServerIdentity;
 import org.nakhoda.apiserver.proxy.TestPki;
 import org.nakhoda.apiserver.request.ApiResponse;
+import org.nakhoda.apiserver.transport.netty.ServerTlsContext;
+import org.nakhoda.apiserver.transport.netty.TransportLimits;
 
 /** The API's port as clients that mean well see it. */
 @Timeout(120)
@@ -282,7 +282,8 @@ class FrontDoorTest {
     @Test
     void a_handshake_that_takes_long_holds_up_nobody_who_is_connected() throws Exception {
         SlowTrust trust = new SlowTrust();
-        try (RunningDoor slow = new RunningDoor(Limits.DEFAULT, own -> new ServerIdentity(own.keys(), trust));
+        try (RunningDoor slow =
+                        new RunningDoor(TransportLimits.DEFAULT, own -> new ServerTlsContext(own.keys(), trust));
                 RawClient early = slow.http1()) {
             early.ask("GET", "/version", "").answer();
             SSLContext certified = slow.pki.clientTls(slow.pki.clientIdentity());

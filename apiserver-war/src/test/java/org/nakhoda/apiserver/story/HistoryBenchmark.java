@@ -24,9 +24,9 @@ import org.nakhoda.api.catalogue.ResourceType;
 import org.nakhoda.api.json.Json;
 import org.nakhoda.api.meta.ResourceKey;
 import org.nakhoda.api.settings.Settings;
-import org.nakhoda.apiserver.history.Origins;
-import org.nakhoda.apiserver.representation.Encoding;
-import org.nakhoda.apiserver.start.ApiServer;
+import org.nakhoda.apiserver.history.WriteOriginIndexer;
+import org.nakhoda.apiserver.representation.CanonicalEncoder;
+import org.nakhoda.apiserver.server.ApiServer;
 import org.nakhoda.db.store.Document;
 import org.nakhoda.db.store.Write;
 import org.nakhoda.db.store.WriteOutcome;
@@ -159,8 +159,8 @@ final class HistoryBenchmark {
                 type.resource(),
                 object.at("/metadata/namespace").asString(),
                 object.at("/metadata/name").asString());
-        Document document = Encoding.encode(type, object);
-        Origins origins = new Origins(KINDS, type, "system:node:somewhere", "benchmark");
+        Document document = CanonicalEncoder.encode(type, object);
+        WriteOriginIndexer origins = new WriteOriginIndexer(KINDS, type, "system:node:somewhere", "benchmark");
         underWay.add(server.store()
                 .commit(server.store()
                         .get(key)

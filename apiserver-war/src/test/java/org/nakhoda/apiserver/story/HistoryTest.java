@@ -12,7 +12,7 @@ import org.nakhoda.api.json.Json;
 import org.nakhoda.apiserver.authn.Authenticator.Credentials;
 import org.nakhoda.apiserver.authn.UserInfo;
 import org.nakhoda.apiserver.request.ApiRequest;
-import org.nakhoda.apiserver.request.UriText;
+import org.nakhoda.apiserver.request.UriDecoder;
 import tools.jackson.databind.JsonNode;
 
 /** The past through the API: states as they were, the line of what happened, and differences. */
@@ -153,7 +153,7 @@ class HistoryTest {
         RunningApi.server()
                 .handle(new ApiRequest(
                         "DELETE",
-                        UriText.path(maps + "/a"),
+                        UriDecoder.path(maps + "/a"),
                         Map.of(),
                         Map.of("user-agent", "eraser/1.0"),
                         new byte[0],

@@ -30,8 +30,8 @@ import java.util.concurrent.atomic.AtomicInteger;
 import javax.net.ssl.SSLContext;
 import org.nakhoda.api.json.Json;
 import org.nakhoda.api.json.Yaml;
-import org.nakhoda.apiserver.request.UriText;
-import org.nakhoda.apiserver.session.Seal;
+import org.nakhoda.apiserver.console.session.SessionCipher;
+import org.nakhoda.apiserver.request.UriDecoder;
 import tools.jackson.databind.node.ObjectNode;
 
 /** An OpenID Connect provider on loopback, as strict as a real one: a code and a refresh token work once. */
@@ -123,7 +123,7 @@ final class IdentityProvider implements AutoCloseable {
 
     /** Ada logs in at this address; returns the path and the query to which her browser is sent back. */
     String logIn(String address) {
-        Map<String, List<String>> asked = UriText.query(URI.create(address).getRawQuery());
+        Map<String, List<String>> asked = UriDecoder.query(URI.create(address).getRawQuery());
         String code = UUID.randomUUID().toString();
         codes.put(code, asked);
         return URI.create(asked.get("redirect_uri").get(0)).getPath() + "?code=" + code + "&state="
@@ -162,7 +162,7 @@ final class IdentityProvider implements AutoCloseable {
 
     private ObjectNode grant(HttpExchange exchange) throws IOException {
         Map<String, List<String>> form =
-                UriText.query(new String(exchange.getRequestBody().readAllBytes(), StandardCharsets.UTF_8));
+                UriDecoder.query(new String(exchange.getRequestBody().readAllBytes(), StandardCharsets.UTF_8));
         String client = Base64.getEncoder().encodeToString("nakhoda:s3cret%2B%2F".getBytes(StandardCharsets.UTF_8));
         if (!("Basic " + client).equals(exchange.getRequestHeaders().getFirst("Authorization"))) {
             return Json.object().put("error", "invalid_client");
@@ -176,8 +176,8 @@ final class IdentityProvider implements AutoCloseable {
         return asked != null
                         && asked.get("redirect_uri").equals(form.get("redirect_uri"))
                         && asked.get("code_challenge")
-                                .contains(Seal.text(
-                                        Seal.digest(form.get("code_verifier").get(0))))
+                                .contains(SessionCipher.text(SessionCipher.digest(
+                                        form.get("code_verifier").get(0))))
                 ? granted("{nonce: '" + asked.get("nonce").get(0) + "'}")
                 : Json.object().put("error", "invalid_grant");
     }

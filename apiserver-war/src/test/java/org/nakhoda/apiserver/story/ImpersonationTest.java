@@ -14,7 +14,7 @@ import org.nakhoda.apiserver.authn.UserInfo;
 import org.nakhoda.apiserver.request.ApiRequest;
 import org.nakhoda.apiserver.request.ApiResponse;
 import org.nakhoda.apiserver.request.Impersonation;
-import org.nakhoda.apiserver.request.UriText;
+import org.nakhoda.apiserver.request.UriDecoder;
 import org.nakhoda.apiserver.story.Client.Answer;
 
 /** Acting as somebody else, as {@code kubectl --as} asks for. */
@@ -35,8 +35,8 @@ class ImpersonationTest {
         ApiResponse answer = RunningApi.server()
                 .handle(new ApiRequest(
                         method,
-                        UriText.path(question < 0 ? uri : uri.substring(0, question)),
-                        UriText.query(question < 0 ? null : uri.substring(question + 1)),
+                        UriDecoder.path(question < 0 ? uri : uri.substring(0, question)),
+                        UriDecoder.query(question < 0 ? null : uri.substring(question + 1)),
                         Map.of("content-type", "application/json"),
                         body.getBytes(java.nio.charset.StandardCharsets.UTF_8),
                         new Credentials(null, null, wanted),

@@ -14,7 +14,7 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
-import org.nakhoda.apiserver.invm.InVmControlPlane;
+import org.nakhoda.apiserver.transport.invm.InVmControlPlane;
 
 class InVmClientTest {
     private final Client admin = RunningApi.admin();

@@ -27,7 +27,7 @@ import org.nakhoda.apiserver.request.ApiRequest;
 import org.nakhoda.apiserver.request.ApiResponse;
 import org.nakhoda.apiserver.request.ApiResponse.Body;
 import org.nakhoda.apiserver.request.Impersonation;
-import org.nakhoda.apiserver.request.UriText;
+import org.nakhoda.apiserver.request.UriDecoder;
 
 /** The running API over plain HTTP, and the unmodified kubectls that ask it, as its administrator. */
 final class KubectlOverHttp implements AutoCloseable {
@@ -71,8 +71,8 @@ final class KubectlOverHttp implements AutoCloseable {
         ApiResponse response = RunningApi.server()
                 .handle(new ApiRequest(
                         exchange.getRequestMethod(),
-                        UriText.path(exchange.getRequestURI().getRawPath()),
-                        UriText.query(exchange.getRequestURI().getRawQuery()),
+                        UriDecoder.path(exchange.getRequestURI().getRawPath()),
+                        UriDecoder.query(exchange.getRequestURI().getRawQuery()),
                         headers,
                         exchange.getRequestBody().readAllBytes(),
                         new Credentials(null, null, Impersonation.wanted(impersonation)),

@@ -17,7 +17,7 @@ import org.nakhoda.api.json.Json;
 import org.nakhoda.api.json.Yaml;
 import org.nakhoda.apiserver.authn.Authenticator.Credentials;
 import org.nakhoda.apiserver.request.ApiRequest;
-import org.nakhoda.apiserver.start.ApiServer;
+import org.nakhoda.apiserver.server.ApiServer;
 
 /** Two masters with a provider of OpenID Connect and an audit log. */
 class LoginAtMastersTest {

@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.nakhoda.api.settings.Settings;
 import org.nakhoda.apiserver.jaxrs.JerseyDispatcher;
-import org.nakhoda.apiserver.start.Master;
+import org.nakhoda.apiserver.server.Master;
 
 /** A master that finds no database waits for one, as long as it takes. */
 @Timeout(120)

@@ -19,8 +19,8 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.nakhoda.apiserver.console.session.SessionCipher;
 import org.nakhoda.apiserver.proxy.TestPki;
-import org.nakhoda.apiserver.session.Seal;
 import org.nakhoda.apiserver.story.IdentityProvider.Reply;
 
 /** ID tokens, and the console's login at their provider. */
@@ -95,7 +95,7 @@ class OpenIdConnectTest {
         assertThat(List.of(
                         provider.token("{}", IdentityProvider.KEYS.get(1), JWSAlgorithm.RS256),
                         provider.token("{}", provider.key, JWSAlgorithm.RS512),
-                        Seal.text("{\"alg\":\"none\"}".getBytes(StandardCharsets.UTF_8)) + claims,
+                        SessionCipher.text("{\"alg\":\"none\"}".getBytes(StandardCharsets.UTF_8)) + claims,
                         provider.token("{sub: '18'}").replaceFirst("\\..*\\.", claims)))
                 .allSatisfy(token -> assertThat(status(token)).isEqualTo(401));
         assertThat(provider.keyFetches).hasValue(1);

@@ -16,22 +16,22 @@ import org.nakhoda.api.settings.LoginSettings;
 import org.nakhoda.api.settings.Settings;
 import org.nakhoda.apiserver.audit.AuditLog;
 import org.nakhoda.apiserver.authn.Authenticator;
+import org.nakhoda.apiserver.authn.AuthenticatorChain;
 import org.nakhoda.apiserver.authn.ClientCertificateAuthenticator;
-import org.nakhoda.apiserver.authn.RequestAuthentication;
 import org.nakhoda.apiserver.authz.AuthorizerChain;
-import org.nakhoda.apiserver.console.Console;
-import org.nakhoda.apiserver.console.Proofs;
-import org.nakhoda.apiserver.oidc.CodeFlow;
-import org.nakhoda.apiserver.oidc.IdTokens;
-import org.nakhoda.apiserver.oidc.Provider;
+import org.nakhoda.apiserver.console.ConsoleFilter;
+import org.nakhoda.apiserver.console.CredentialChecks;
+import org.nakhoda.apiserver.console.session.SessionCipher;
+import org.nakhoda.apiserver.oidc.AuthorizationCodeFlow;
+import org.nakhoda.apiserver.oidc.IdTokenAuthenticator;
+import org.nakhoda.apiserver.oidc.OidcProviderClient;
 import org.nakhoda.apiserver.request.ApiHandler;
 import org.nakhoda.apiserver.request.ApiRequest;
 import org.nakhoda.apiserver.request.ApiResponse;
-import org.nakhoda.apiserver.session.Seal;
 
 /** A console before the {@link RunningApi}, with settings and a clock of its own: as on another master, or after a restart. */
 final class OwnConsole implements ApiHandler, InstantSource, AutoCloseable {
-    final Console console;
+    final ConsoleFilter console;
 
     private final ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor();
     private volatile Instant now = Instant.now();
@@ -46,15 +46,15 @@ final class OwnConsole implements ApiHandler, InstantSource, AutoCloseable {
         all.putAll(further);
         LoginSettings settings = Settings.of(all).login();
         List<Authenticator> ways = new ArrayList<>(List.of(new ClientCertificateAuthenticator(Clock.systemUTC())));
-        Optional<CodeFlow> flow = Optional.empty();
+        Optional<AuthorizationCodeFlow> flow = Optional.empty();
         if (settings.oidc().on()) {
-            Provider provider = new Provider(settings.oidc(), RunningApi.executor());
-            IdTokens tokens = new IdTokens(provider, this, RunningApi.executor());
+            OidcProviderClient provider = new OidcProviderClient(settings.oidc(), RunningApi.executor());
+            IdTokenAuthenticator tokens = new IdTokenAuthenticator(provider, this, RunningApi.executor());
             ways.add(tokens);
-            flow = Optional.of(new CodeFlow(provider, tokens));
+            flow = Optional.of(new AuthorizationCodeFlow(provider, tokens));
         }
-        console = new Console(
-                new Console.Server(
+        console = new ConsoleFilter(
+                new ConsoleFilter.Server(
                         behind,
                         RunningApi.server(),
                         RunningApi.server().store(),
@@ -65,8 +65,8 @@ final class OwnConsole implements ApiHandler, InstantSource, AutoCloseable {
                         Runnable::run,
                         timer),
                 settings,
-                new Seal(RunningApi.pki().resolve("sa.key")),
-                new Proofs(new RequestAuthentication(ways), flow, certificate -> false));
+                new SessionCipher(RunningApi.pki().resolve("sa.key")),
+                new CredentialChecks(new AuthenticatorChain(ways), flow, certificate -> false));
     }
 
     void pass(Duration time) {

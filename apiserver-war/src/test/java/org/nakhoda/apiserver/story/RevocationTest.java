@@ -22,13 +22,13 @@ import org.nakhoda.api.revocation.Revocation;
 import org.nakhoda.api.revocation.RevocationKind;
 import org.nakhoda.api.x509.Pem;
 import org.nakhoda.apiserver.authn.Authenticator.Credentials;
-import org.nakhoda.apiserver.door.FrontDoor;
-import org.nakhoda.apiserver.door.Limits;
-import org.nakhoda.apiserver.door.ServerIdentity;
-import org.nakhoda.apiserver.http.HttpApi;
 import org.nakhoda.apiserver.jaxrs.JerseyDispatcher;
 import org.nakhoda.apiserver.proxy.TestPki;
 import org.nakhoda.apiserver.request.ApiResponse;
+import org.nakhoda.apiserver.transport.http.HttpApi;
+import org.nakhoda.apiserver.transport.netty.NettyHttpServer;
+import org.nakhoda.apiserver.transport.netty.ServerTlsContext;
+import org.nakhoda.apiserver.transport.netty.TransportLimits;
 import org.nakhoda.client.host.PrivateFiles;
 import tools.jackson.databind.JsonNode;
 
@@ -40,8 +40,8 @@ class RevocationTest {
 
     private static SeveralMasters cluster;
     private static TestPki pki;
-    private static FrontDoor leaderPort;
-    private static FrontDoor followerPort;
+    private static NettyHttpServer leaderPort;
+    private static NettyHttpServer followerPort;
 
     private final SeveralMasters.Node leader = cluster.node("a");
     private final SeveralMasters.Node follower = cluster.node("b");
@@ -57,12 +57,12 @@ class RevocationTest {
         followerPort = listen(cluster.node("b"), directory);
     }
 
-    private static FrontDoor listen(SeveralMasters.Node node, Path directory) throws Exception {
-        return FrontDoor.open(
+    private static NettyHttpServer listen(SeveralMasters.Node node, Path directory) throws Exception {
+        return NettyHttpServer.open(
                 new InetSocketAddress("127.0.0.1", 0),
-                ServerIdentity.in(directory),
+                ServerTlsContext.in(directory),
                 new HttpApi(node.server, new JerseyDispatcher()),
-                Limits.DEFAULT);
+                TransportLimits.DEFAULT);
     }
 
     @AfterAll
@@ -100,7 +100,7 @@ class RevocationTest {
     @Test
     void watches_web_sockets_and_live_views_end_on_every_master() throws Exception {
         pki.client(subject("bob"), "ca");
-        for (FrontDoor port : List.of(leaderPort, followerPort)) {
+        for (NettyHttpServer port : List.of(leaderPort, followerPort)) {
             try (RawClient watch = connect("bob", port);
                     RawClient socket = connect("bob", port);
                     RawClient view = connect("bob", port)) {
@@ -305,7 +305,7 @@ class RevocationTest {
         return node.client(new Credentials(certificate, null));
     }
 
-    private static RawClient connect(String user, FrontDoor port) throws Exception {
+    private static RawClient connect(String user, NettyHttpServer port) throws Exception {
         return new RawClient(pki.tlsOf(subject(user), "ca"), port.port(), "http/1.1");
     }
 

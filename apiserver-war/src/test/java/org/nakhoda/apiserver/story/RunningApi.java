@@ -13,7 +13,7 @@ import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.nakhoda.api.settings.Settings;
 import org.nakhoda.apiserver.authn.UserInfo;
-import org.nakhoda.apiserver.start.ApiServer;
+import org.nakhoda.apiserver.server.ApiServer;
 
 /** One server for all stories of a JVM, with its own PostgreSQL; it ends with the JVM. Each story has its own namespace. */
 final class RunningApi {

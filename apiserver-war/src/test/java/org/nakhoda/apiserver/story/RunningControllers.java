@@ -5,7 +5,7 @@ import java.time.InstantSource;
 import java.util.Optional;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
-import org.nakhoda.apiserver.invm.InVmControlPlane;
+import org.nakhoda.apiserver.transport.invm.InVmControlPlane;
 import org.nakhoda.client.reconcile.ReconcileObserver;
 import org.nakhoda.controllers.ControllerManager;
 import org.nakhoda.controllers.ControllerManagerConfig;

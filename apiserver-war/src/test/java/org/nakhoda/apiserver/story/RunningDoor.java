@@ -10,12 +10,12 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import javax.net.ssl.SSLContext;
-import org.nakhoda.apiserver.door.FrontDoor;
-import org.nakhoda.apiserver.door.Limits;
-import org.nakhoda.apiserver.door.ServerIdentity;
-import org.nakhoda.apiserver.http.HttpApi;
 import org.nakhoda.apiserver.jaxrs.JerseyDispatcher;
 import org.nakhoda.apiserver.proxy.TestPki;
+import org.nakhoda.apiserver.transport.http.HttpApi;
+import org.nakhoda.apiserver.transport.netty.NettyHttpServer;
+import org.nakhoda.apiserver.transport.netty.ServerTlsContext;
+import org.nakhoda.apiserver.transport.netty.TransportLimits;
 
 /** A port of the {@link RunningApi}, and the clients that reach it. */
 final class RunningDoor implements AutoCloseable {
@@ -25,22 +25,26 @@ final class RunningDoor implements AutoCloseable {
     static final String TOKEN = token();
 
     final TestPki pki;
-    private final FrontDoor door;
+    private final NettyHttpServer door;
     private final SSLContext tls;
 
     RunningDoor() throws IOException, GeneralSecurityException {
-        this(Limits.DEFAULT);
+        this(TransportLimits.DEFAULT);
     }
 
-    RunningDoor(Limits limits) throws IOException, GeneralSecurityException {
+    RunningDoor(TransportLimits limits) throws IOException, GeneralSecurityException {
         this(limits, UnaryOperator.identity());
     }
 
-    RunningDoor(Limits limits, UnaryOperator<ServerIdentity> changed) throws IOException, GeneralSecurityException {
+    RunningDoor(TransportLimits limits, UnaryOperator<ServerTlsContext> changed)
+            throws IOException, GeneralSecurityException {
         pki = new TestPki(RunningApi.pki(), false);
         pki.apiServer();
-        door = FrontDoor.open(
-                new InetSocketAddress("127.0.0.1", 0), changed.apply(ServerIdentity.in(RunningApi.pki())), API, limits);
+        door = NettyHttpServer.open(
+                new InetSocketAddress("127.0.0.1", 0),
+                changed.apply(ServerTlsContext.in(RunningApi.pki())),
+                API,
+                limits);
         tls = pki.clientTls();
     }
 
@@ -64,11 +68,11 @@ final class RunningDoor implements AutoCloseable {
         return door.port();
     }
 
-    FrontDoor.Load load() {
+    NettyHttpServer.Load load() {
         return door.load();
     }
 
-    void await(Predicate<FrontDoor.Load> wanted) throws InterruptedException {
+    void await(Predicate<NettyHttpServer.Load> wanted) throws InterruptedException {
         long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(60);
         while (!wanted.test(door.load())) {
             if (System.nanoTime() > deadline) {

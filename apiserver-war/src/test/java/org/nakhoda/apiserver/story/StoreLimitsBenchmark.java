@@ -21,7 +21,7 @@ import java.util.stream.Stream;
 import org.nakhoda.api.meta.Revision;
 import org.nakhoda.api.settings.Settings;
 import org.nakhoda.apiserver.request.ApiResponse.FrameSource;
-import org.nakhoda.apiserver.start.ApiServer;
+import org.nakhoda.apiserver.server.ApiServer;
 import tools.jackson.databind.JsonNode;
 
 /**

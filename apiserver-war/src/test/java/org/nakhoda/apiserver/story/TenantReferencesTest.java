@@ -6,7 +6,7 @@ import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.util.List;
 import org.junit.jupiter.api.Test;
-import org.nakhoda.apiserver.invm.InVmControlPlane;
+import org.nakhoda.apiserver.transport.invm.InVmControlPlane;
 import org.nakhoda.client.informer.Informer;
 import org.nakhoda.client.informer.Informers;
 import org.nakhoda.client.write.ReferenceLookup;

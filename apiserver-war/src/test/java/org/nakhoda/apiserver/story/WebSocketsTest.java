@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.nakhoda.api.json.Json;
-import org.nakhoda.apiserver.request.Upgrades;
+import org.nakhoda.apiserver.request.UpgradeHeaders;
 
 /** Watches and logs as browsers ask for them. */
 @Timeout(120)
@@ -90,7 +90,7 @@ class WebSocketsTest {
         String request = RawClient.request("GET", configMaps + "?watch=1", RawClient.WEBSOCKET)
                 .replace(
                         RawClient.AUTHORIZED,
-                        "Sec-WebSocket-Protocol: " + Upgrades.BEARER_PROTOCOL + token + ", events\r\n");
+                        "Sec-WebSocket-Protocol: " + UpgradeHeaders.BEARER_PROTOCOL + token + ", events\r\n");
 
         assertThat(client.send(request).answer()).startsWith("HTTP/1.1 101").contains("Protocol: events\r\n");
     }

@@ -1,10 +1,10 @@
 package org.nakhoda.apiserver.admission.certificate;
 
-import org.nakhoda.apiserver.admission.AdmissionStep;
+import org.nakhoda.apiserver.admission.AdmissionPlugin;
 import org.nakhoda.apiserver.authz.Authorizer;
 
 /** A verdict on a request for a certificate needs the verb {@code approve} on the signer that is to sign it. */
-public final class CertificateApproval implements AdmissionStep {
+public final class CertificateApproval implements AdmissionPlugin {
     private final SignerPermissions permissions;
 
     public CertificateApproval(Authorizer authorizer) {

@@ -1,12 +1,12 @@
 package org.nakhoda.apiserver.admission.certificate;
 
-import org.nakhoda.apiserver.admission.AdmissionStep;
+import org.nakhoda.apiserver.admission.AdmissionPlugin;
 import org.nakhoda.apiserver.authn.UserInfo;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /** A request for a certificate carries the identity of who sent it, whatever it says itself. */
-public final class CertificateRequester implements AdmissionStep {
+public final class CertificateRequester implements AdmissionPlugin {
     @Override
     public String name() {
         return "CertificateRequester";

@@ -1,11 +1,11 @@
 package org.nakhoda.apiserver.admission.certificate;
 
-import org.nakhoda.apiserver.admission.AdmissionStep;
+import org.nakhoda.apiserver.admission.AdmissionPlugin;
 import org.nakhoda.apiserver.authz.Authorizer;
 import tools.jackson.databind.JsonNode;
 
 /** Giving a certificate, or saying that there will be none, needs the verb {@code sign} on the signer. */
-public final class CertificateSigning implements AdmissionStep {
+public final class CertificateSigning implements AdmissionPlugin {
     private final SignerPermissions permissions;
 
     public CertificateSigning(Authorizer authorizer) {

@@ -4,12 +4,12 @@ import java.security.cert.CertificateParsingException;
 import org.nakhoda.api.status.ApiException;
 import org.nakhoda.api.x509.CertificateRequest;
 import org.nakhoda.api.x509.Subject;
-import org.nakhoda.apiserver.admission.AdmissionStep;
+import org.nakhoda.apiserver.admission.AdmissionPlugin;
 import org.nakhoda.apiserver.authn.UserInfo;
 import tools.jackson.databind.JsonNode;
 
 /** Nobody gets a client certificate of the group that may do anything by asking for one. */
-public final class CertificateSubjectRestriction implements AdmissionStep {
+public final class CertificateSubjectRestriction implements AdmissionPlugin {
     private static final String API_CLIENTS = "kubernetes.io/kube-apiserver-client";
 
     @Override

@@ -2,7 +2,7 @@ package org.nakhoda.apiserver.admission.certificate;
 
 import org.nakhoda.api.meta.GroupResource;
 import org.nakhoda.api.status.ApiException;
-import org.nakhoda.apiserver.admission.AdmissionStep.AdmissionRequest;
+import org.nakhoda.apiserver.admission.AdmissionPlugin.AdmissionRequest;
 import org.nakhoda.apiserver.authn.UserInfo;
 import org.nakhoda.apiserver.authz.Authorizer;
 import org.nakhoda.apiserver.authz.Authorizer.Attributes;

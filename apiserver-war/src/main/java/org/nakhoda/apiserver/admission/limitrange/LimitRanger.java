@@ -12,14 +12,14 @@ import org.nakhoda.api.pod.PodResources;
 import org.nakhoda.api.quantity.Quantity;
 import org.nakhoda.api.quantity.ResourceList;
 import org.nakhoda.api.status.ApiException;
-import org.nakhoda.apiserver.admission.AdmissionStep;
+import org.nakhoda.apiserver.admission.AdmissionPlugin;
 import org.nakhoda.db.store.ClusterStore;
 import org.nakhoda.db.store.StoredObject;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /** Fills in what containers do not ask for, and refuses pods and claims that ask for too little or too much. */
-public final class LimitRanger implements AdmissionStep {
+public final class LimitRanger implements AdmissionPlugin {
     private static final GroupResource RANGES = GroupResource.core("limitranges");
     private static final GroupResource PODS = GroupResource.core("pods");
     private static final GroupResource CLAIMS = GroupResource.core("persistentvolumeclaims");
@@ -116,7 +116,7 @@ public final class LimitRanger implements AdmissionStep {
         for (StoredObject range : store.list(RANGES, request.namespace()).objects()) {
             List<String> faults = new ArrayList<>();
             for (ObjectNode limit : JsonTree.objects(Json.parse(range.json()).path("spec"), "limits")) {
-                check(request, Bounds.of(limit), faults);
+                check(request, LimitRangeBounds.of(limit), faults);
             }
             if (!faults.isEmpty()) {
                 throw ApiException.forbidden(
@@ -127,7 +127,7 @@ public final class LimitRanger implements AdmissionStep {
         }
     }
 
-    private static void check(AdmissionRequest request, Bounds bounds, List<String> faults) {
+    private static void check(AdmissionRequest request, LimitRangeBounds bounds, List<String> faults) {
         boolean pod = request.type().resource().equals(PODS);
         JsonNode spec = request.object().path("spec");
         switch (bounds.type()) {
@@ -155,7 +155,7 @@ public final class LimitRanger implements AdmissionStep {
         }
     }
 
-    private static void check(JsonNode resources, Bounds bounds, List<String> faults) {
+    private static void check(JsonNode resources, LimitRangeBounds bounds, List<String> faults) {
         bounds.check(ResourceList.of(resources.path("requests")), ResourceList.of(resources.path("limits")), faults);
     }
 }

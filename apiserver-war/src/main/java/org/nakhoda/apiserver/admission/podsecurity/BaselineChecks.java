@@ -1,10 +1,10 @@
 package org.nakhoda.apiserver.admission.podsecurity;
 
-import static org.nakhoda.apiserver.admission.podsecurity.PodUnderTest.named;
-import static org.nakhoda.apiserver.admission.podsecurity.PodUnderTest.plural;
-import static org.nakhoda.apiserver.admission.podsecurity.PodUnderTest.quoted;
-import static org.nakhoda.apiserver.admission.podsecurity.PodUnderTest.securityContext;
-import static org.nakhoda.apiserver.admission.podsecurity.PodUnderTest.setters;
+import static org.nakhoda.apiserver.admission.podsecurity.CheckedPod.named;
+import static org.nakhoda.apiserver.admission.podsecurity.CheckedPod.plural;
+import static org.nakhoda.apiserver.admission.podsecurity.CheckedPod.quoted;
+import static org.nakhoda.apiserver.admission.podsecurity.CheckedPod.securityContext;
+import static org.nakhoda.apiserver.admission.podsecurity.CheckedPod.setters;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -34,35 +34,35 @@ final class BaselineChecks {
             "SETUID",
             "SYS_CHROOT");
 
-    static final List<Check> ALL = List.of(
-            Check.since(0, "appArmorProfile", AppArmorCheck::test),
-            Check.since(0, "capabilities_baseline", BaselineChecks::capabilities),
-            Check.since(0, "hostNamespaces", BaselineChecks::hostNamespaces),
-            Check.since(0, "hostPathVolumes", BaselineChecks::hostPathVolumes),
-            Check.since(0, "hostPorts", BaselineChecks::hostPorts),
-            Check.since(34, "hostProbesAndHostLifecycle", BaselineChecks::hostsOfProbes),
-            Check.since(0, "privileged", BaselineChecks::privileged),
-            Check.since(0, "procMount", BaselineChecks::procMount),
-            Check.since(0, "procMount", BaselineChecks::procMount).exceptUserNamespaces(35),
-            Check.since(0, "seLinuxOptions", pod -> SeLinuxCheck.test(pod, false)),
-            Check.since(31, "seLinuxOptions", pod -> SeLinuxCheck.test(pod, true)),
-            Check.since(0, "seccompProfile_baseline", SeccompChecks::annotations),
-            Check.since(19, "seccompProfile_baseline", SeccompChecks::baseline),
-            Check.since(0, "sysctls", pod -> sysctls(pod, 0)),
-            Check.since(27, "sysctls", pod -> sysctls(pod, 27)),
-            Check.since(29, "sysctls", pod -> sysctls(pod, 29)),
-            Check.since(32, "sysctls", pod -> sysctls(pod, 32)),
-            Check.since(0, "windowsHostProcess", BaselineChecks::hostProcess));
+    static final List<PodSecurityCheck> ALL = List.of(
+            PodSecurityCheck.since(0, "appArmorProfile", AppArmorCheck::test),
+            PodSecurityCheck.since(0, "capabilities_baseline", BaselineChecks::capabilities),
+            PodSecurityCheck.since(0, "hostNamespaces", BaselineChecks::hostNamespaces),
+            PodSecurityCheck.since(0, "hostPathVolumes", BaselineChecks::hostPathVolumes),
+            PodSecurityCheck.since(0, "hostPorts", BaselineChecks::hostPorts),
+            PodSecurityCheck.since(34, "hostProbesAndHostLifecycle", BaselineChecks::hostsOfProbes),
+            PodSecurityCheck.since(0, "privileged", BaselineChecks::privileged),
+            PodSecurityCheck.since(0, "procMount", BaselineChecks::procMount),
+            PodSecurityCheck.since(0, "procMount", BaselineChecks::procMount).exceptUserNamespaces(35),
+            PodSecurityCheck.since(0, "seLinuxOptions", pod -> SeLinuxCheck.test(pod, false)),
+            PodSecurityCheck.since(31, "seLinuxOptions", pod -> SeLinuxCheck.test(pod, true)),
+            PodSecurityCheck.since(0, "seccompProfile_baseline", SeccompChecks::annotations),
+            PodSecurityCheck.since(19, "seccompProfile_baseline", SeccompChecks::baseline),
+            PodSecurityCheck.since(0, "sysctls", pod -> sysctls(pod, 0)),
+            PodSecurityCheck.since(27, "sysctls", pod -> sysctls(pod, 27)),
+            PodSecurityCheck.since(29, "sysctls", pod -> sysctls(pod, 29)),
+            PodSecurityCheck.since(32, "sysctls", pod -> sysctls(pod, 32)),
+            PodSecurityCheck.since(0, "windowsHostProcess", BaselineChecks::hostProcess));
 
     private BaselineChecks() {}
 
-    private static Optional<Violation> capabilities(PodUnderTest pod) {
+    private static Optional<Violation> capabilities(CheckedPod pod) {
         return capabilities(pod, CAPABILITIES::contains)
                 .map(detail -> new Violation("non-default capabilities", detail));
     }
 
     /** Who adds capabilities that are not allowed; empty if nobody does. */
-    static Optional<String> capabilities(PodUnderTest pod, Predicate<String> allowed) {
+    static Optional<String> capabilities(CheckedPod pod, Predicate<String> allowed) {
         Set<String> forbidden = new TreeSet<>();
         List<String> containers = pod.containersThat(container -> {
             boolean bad = false;
@@ -82,7 +82,7 @@ final class BaselineChecks {
                         + " in securityContext.capabilities.add");
     }
 
-    private static Optional<Violation> hostNamespaces(PodUnderTest pod) {
+    private static Optional<Violation> hostNamespaces(CheckedPod pod) {
         List<String> shared = new ArrayList<>();
         for (String field : List.of("hostNetwork", "hostPID", "hostIPC")) {
             if (JsonTree.flag(pod.spec(), field)) {
@@ -94,7 +94,7 @@ final class BaselineChecks {
                 : Optional.of(new Violation("host namespaces", String.join(", ", shared)));
     }
 
-    private static Optional<Violation> hostPathVolumes(PodUnderTest pod) {
+    private static Optional<Violation> hostPathVolumes(CheckedPod pod) {
         List<String> volumes = new ArrayList<>();
         for (ObjectNode volume : JsonTree.objects(pod.spec(), "volumes")) {
             if (volume.path("hostPath").isObject()) {
@@ -106,7 +106,7 @@ final class BaselineChecks {
                 : Optional.of(new Violation("hostPath volumes", plural("volume", volumes) + " " + quoted(volumes)));
     }
 
-    private static Optional<Violation> hostPorts(PodUnderTest pod) {
+    private static Optional<Violation> hostPorts(CheckedPod pod) {
         Set<String> ports = new TreeSet<>();
         List<String> containers = pod.containersThat(container -> {
             boolean bad = false;
@@ -126,7 +126,7 @@ final class BaselineChecks {
                                 + " " + String.join(", ", ports)));
     }
 
-    private static Optional<Violation> hostsOfProbes(PodUnderTest pod) {
+    private static Optional<Violation> hostsOfProbes(CheckedPod pod) {
         Set<String> hosts = new TreeSet<>();
         Set<String> containers = new TreeSet<>();
         for (ObjectNode container : pod.containers()) {
@@ -154,7 +154,7 @@ final class BaselineChecks {
                                 + plural("probe or lifecycle host", hosts) + " " + quoted(hosts)));
     }
 
-    private static Optional<Violation> privileged(PodUnderTest pod) {
+    private static Optional<Violation> privileged(CheckedPod pod) {
         List<String> containers =
                 pod.containersThat(container -> JsonTree.flag(securityContext(container), "privileged"));
         return containers.isEmpty()
@@ -163,7 +163,7 @@ final class BaselineChecks {
                         "privileged", named(containers) + " must not set securityContext.privileged=true"));
     }
 
-    static Optional<Violation> procMount(PodUnderTest pod) {
+    static Optional<Violation> procMount(CheckedPod pod) {
         Set<String> types = new TreeSet<>();
         List<String> containers = pod.containersThat(container -> {
             String type = JsonTree.text(securityContext(container), "procMount");
@@ -180,7 +180,7 @@ final class BaselineChecks {
                         named(containers) + " must not set securityContext.procMount to " + quoted(types)));
     }
 
-    private static Optional<Violation> sysctls(PodUnderTest pod, int minor) {
+    private static Optional<Violation> sysctls(CheckedPod pod, int minor) {
         List<String> forbidden = new ArrayList<>();
         for (JsonNode sysctl : pod.securityContext().path("sysctls")) {
             String name = JsonTree.text(sysctl, "name");
@@ -211,7 +211,7 @@ final class BaselineChecks {
         };
     }
 
-    private static Optional<Violation> hostProcess(PodUnderTest pod) {
+    private static Optional<Violation> hostProcess(CheckedPod pod) {
         boolean itself = hostProcess(pod.securityContext());
         List<String> containers = pod.containersThat(container -> hostProcess(securityContext(container)));
         return itself || !containers.isEmpty()

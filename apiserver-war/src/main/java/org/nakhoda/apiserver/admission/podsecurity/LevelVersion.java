@@ -10,9 +10,9 @@ import java.util.regex.Pattern;
  *
  * @param minor of the version 1.x; {@link #LATEST} follows every change
  */
-record LevelVersion(Level level, int minor) {
+record LevelVersion(PodSecurityLevel level, int minor) {
     static final int LATEST = Integer.MAX_VALUE;
-    static final LevelVersion PRIVILEGED = new LevelVersion(Level.PRIVILEGED, LATEST);
+    static final LevelVersion PRIVILEGED = new LevelVersion(PodSecurityLevel.PRIVILEGED, LATEST);
 
     private static final Pattern VERSION = Pattern.compile("v1\\.(0|[1-9][0-9]{0,8})");
 
@@ -24,7 +24,7 @@ record LevelVersion(Level level, int minor) {
         return matcher.matches() ? OptionalInt.of(Integer.parseInt(matcher.group(1))) : OptionalInt.empty();
     }
 
-    LevelVersion withLevel(Level other) {
+    LevelVersion withLevel(PodSecurityLevel other) {
         return new LevelVersion(other, minor);
     }
 
@@ -33,7 +33,7 @@ record LevelVersion(Level level, int minor) {
     }
 
     boolean checksNothing() {
-        return level == Level.PRIVILEGED;
+        return level == PodSecurityLevel.PRIVILEGED;
     }
 
     @Override
@@ -42,7 +42,7 @@ record LevelVersion(Level level, int minor) {
     }
 
     /** Why a pod does not keep to this standard; empty if it does. */
-    Optional<Violations> violations(PodUnderTest pod) {
-        return Checks.violations(this, pod);
+    Optional<Violations> violations(CheckedPod pod) {
+        return PodSecurityChecks.violations(this, pod);
     }
 }

@@ -34,19 +34,19 @@ record NamespacePolicy(LevelVersion enforce, LevelVersion audit, LevelVersion wa
             return NONE;
         }
         List<StatusCause> faults = new ArrayList<>();
-        LevelVersion enforce = mode(labels, "enforce", Level.RESTRICTED, faults);
+        LevelVersion enforce = mode(labels, "enforce", PodSecurityLevel.RESTRICTED, faults);
         boolean readable = faults.isEmpty();
-        LevelVersion audit = mode(labels, "audit", Level.PRIVILEGED, faults);
-        LevelVersion warn = mode(labels, "warn", Level.PRIVILEGED, faults);
+        LevelVersion audit = mode(labels, "audit", PodSecurityLevel.PRIVILEGED, faults);
+        LevelVersion warn = mode(labels, "warn", PodSecurityLevel.PRIVILEGED, faults);
         return new NamespacePolicy(enforce, audit, readable ? followed(labels, "warn", warn, enforce) : warn, faults);
     }
 
     private static LevelVersion mode(
-            Map<String, String> labels, String mode, Level ifUnreadable, List<StatusCause> faults) {
+            Map<String, String> labels, String mode, PodSecurityLevel ifUnreadable, List<StatusCause> faults) {
         LevelVersion found = LevelVersion.PRIVILEGED;
         String level = labels.get(PREFIX + mode);
         if (level != null) {
-            Optional<Level> parsed = Level.of(level);
+            Optional<PodSecurityLevel> parsed = PodSecurityLevel.of(level);
             if (parsed.isEmpty()) {
                 fault(PREFIX + mode, level, "must be one of privileged, baseline, restricted", faults);
             }

@@ -12,7 +12,7 @@ import org.nakhoda.api.json.Json;
 import org.nakhoda.api.meta.GroupResource;
 import org.nakhoda.api.meta.ResourceKey;
 import org.nakhoda.api.status.ApiException;
-import org.nakhoda.apiserver.admission.AdmissionStep;
+import org.nakhoda.apiserver.admission.AdmissionPlugin;
 import org.nakhoda.apiserver.request.AuditTrail;
 import org.nakhoda.db.store.ClusterStore;
 import org.nakhoda.db.store.StoredObject;
@@ -24,7 +24,7 @@ import tools.jackson.databind.node.ObjectNode;
  * tells the audit log of both. A namespace that becomes stricter keeps its pods; its writer is told
  * which of them would be refused now.
  */
-public final class PodSecurity implements AdmissionStep {
+public final class PodSecurity implements AdmissionPlugin {
     private static final GroupResource NAMESPACES = GroupResource.core("namespaces");
     private static final GroupResource PODS = GroupResource.core("pods");
     /** Where workloads keep the template of their pods. */
@@ -89,7 +89,7 @@ public final class PodSecurity implements AdmissionStep {
         } else if (!policy.warn().checksNothing() || audits(request, policy)) {
             JsonNode template = request.object().at(TEMPLATES.get(request.type().resource()));
             if (template.isObject()) {
-                PodUnderTest pod = PodUnderTest.of(template);
+                CheckedPod pod = CheckedPod.of(template);
                 audit(request, policy, pod);
                 warn(request, policy, pod);
             }
@@ -104,7 +104,7 @@ public final class PodSecurity implements AdmissionStep {
         if (request.operation() == Operation.UPDATE && !significant(request.object(), request.old())) {
             return;
         }
-        PodUnderTest pod = PodUnderTest.of(request.object());
+        CheckedPod pod = CheckedPod.of(request.object());
         noteEnforced(request, policy);
         audit(request, policy, pod);
         Optional<Violations> violations = policy.enforce().violations(pod);
@@ -130,7 +130,7 @@ public final class PodSecurity implements AdmissionStep {
         return !policy.audit().checksNothing() && request.context().audit().kept();
     }
 
-    private static void audit(AdmissionRequest request, NamespacePolicy policy, PodUnderTest pod) {
+    private static void audit(AdmissionRequest request, NamespacePolicy policy, CheckedPod pod) {
         if (audits(request, policy)) {
             AuditTrail trail = request.context().audit();
             objection(policy.audit(), pod)
@@ -138,12 +138,12 @@ public final class PodSecurity implements AdmissionStep {
         }
     }
 
-    private static Optional<String> objection(LevelVersion standard, PodUnderTest pod) {
+    private static Optional<String> objection(LevelVersion standard, CheckedPod pod) {
         return standard.violations(pod)
                 .map(violations -> "would violate PodSecurity \"" + standard + "\": " + violations.details());
     }
 
-    private static void warn(AdmissionRequest request, NamespacePolicy policy, PodUnderTest pod) {
+    private static void warn(AdmissionRequest request, NamespacePolicy policy, CheckedPod pod) {
         objection(policy.warn(), pod).ifPresent(text -> say(request, text));
     }
 
@@ -222,7 +222,7 @@ public final class PodSecurity implements AdmissionStep {
         Map<String, Integer> counts = new HashMap<>();
         Map<String, String> first = new HashMap<>();
         for (StoredObject stored : pods.subList(0, Math.min(MOST_PODS, pods.size()))) {
-            enforce.violations(PodUnderTest.of(Json.parse(stored.json()))).ifPresent(violations -> {
+            enforce.violations(CheckedPod.of(Json.parse(stored.json()))).ifPresent(violations -> {
                 counts.merge(violations.reasons(), 1, Integer::sum);
                 first.putIfAbsent(violations.reasons(), stored.key().name());
             });

@@ -1,10 +1,10 @@
 package org.nakhoda.apiserver.admission.podsecurity;
 
-import static org.nakhoda.apiserver.admission.podsecurity.PodUnderTest.named;
-import static org.nakhoda.apiserver.admission.podsecurity.PodUnderTest.plural;
-import static org.nakhoda.apiserver.admission.podsecurity.PodUnderTest.quoted;
-import static org.nakhoda.apiserver.admission.podsecurity.PodUnderTest.securityContext;
-import static org.nakhoda.apiserver.admission.podsecurity.PodUnderTest.setters;
+import static org.nakhoda.apiserver.admission.podsecurity.CheckedPod.named;
+import static org.nakhoda.apiserver.admission.podsecurity.CheckedPod.plural;
+import static org.nakhoda.apiserver.admission.podsecurity.CheckedPod.quoted;
+import static org.nakhoda.apiserver.admission.podsecurity.CheckedPod.securityContext;
+import static org.nakhoda.apiserver.admission.podsecurity.CheckedPod.setters;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -30,22 +30,27 @@ final class RestrictedChecks {
             "projected",
             "secret");
 
-    private static final Check ESCALATION =
-            Check.since(8, "allowPrivilegeEscalation", RestrictedChecks::allowPrivilegeEscalation);
-    private static final Check CAPABILITIES = Check.since(22, "capabilities_restricted", RestrictedChecks::capabilities)
+    private static final PodSecurityCheck ESCALATION =
+            PodSecurityCheck.since(8, "allowPrivilegeEscalation", RestrictedChecks::allowPrivilegeEscalation);
+    private static final PodSecurityCheck CAPABILITIES = PodSecurityCheck.since(
+                    22, "capabilities_restricted", RestrictedChecks::capabilities)
             .insteadOf("capabilities_baseline");
-    private static final Check SECCOMP = Check.since(19, "seccompProfile_restricted", SeccompChecks::restricted)
+    private static final PodSecurityCheck SECCOMP = PodSecurityCheck.since(
+                    19, "seccompProfile_restricted", SeccompChecks::restricted)
             .insteadOf("seccompProfile_baseline");
-    private static final Check NON_ROOT = Check.since(0, "runAsNonRoot", RestrictedChecks::runAsNonRoot);
-    private static final Check USER = Check.since(23, "runAsUser", RestrictedChecks::runAsUser);
+    private static final PodSecurityCheck NON_ROOT =
+            PodSecurityCheck.since(0, "runAsNonRoot", RestrictedChecks::runAsNonRoot);
+    private static final PodSecurityCheck USER = PodSecurityCheck.since(23, "runAsUser", RestrictedChecks::runAsUser);
 
-    static final List<Check> ALL = List.of(
+    static final List<PodSecurityCheck> ALL = List.of(
             ESCALATION,
             ESCALATION.exceptWindows(25),
             CAPABILITIES,
             CAPABILITIES.exceptWindows(25),
-            Check.since(35, "procMount_restricted", BaselineChecks::procMount).insteadOf("procMount"),
-            Check.since(0, "restrictedVolumes", RestrictedChecks::volumes).insteadOf("hostPathVolumes"),
+            PodSecurityCheck.since(35, "procMount_restricted", BaselineChecks::procMount)
+                    .insteadOf("procMount"),
+            PodSecurityCheck.since(0, "restrictedVolumes", RestrictedChecks::volumes)
+                    .insteadOf("hostPathVolumes"),
             NON_ROOT,
             NON_ROOT.exceptUserNamespaces(35),
             USER,
@@ -55,7 +60,7 @@ final class RestrictedChecks {
 
     private RestrictedChecks() {}
 
-    private static Optional<Violation> allowPrivilegeEscalation(PodUnderTest pod) {
+    private static Optional<Violation> allowPrivilegeEscalation(CheckedPod pod) {
         List<String> containers = pod.containersThat(container ->
                 securityContext(container).path("allowPrivilegeEscalation").asBoolean(true));
         return containers.isEmpty()
@@ -65,7 +70,7 @@ final class RestrictedChecks {
                         named(containers) + " must set securityContext.allowPrivilegeEscalation=false"));
     }
 
-    private static Optional<Violation> capabilities(PodUnderTest pod) {
+    private static Optional<Violation> capabilities(CheckedPod pod) {
         List<String> keeping = pod.containersThat(container -> {
             for (JsonNode dropped :
                     securityContext(container).path("capabilities").path("drop")) {
@@ -85,7 +90,7 @@ final class RestrictedChecks {
                 : Optional.of(new Violation("unrestricted capabilities", String.join("; ", details)));
     }
 
-    private static Optional<Violation> volumes(PodUnderTest pod) {
+    private static Optional<Violation> volumes(CheckedPod pod) {
         List<String> names = new ArrayList<>();
         Set<String> types = new TreeSet<>();
         for (ObjectNode volume : JsonTree.objects(pod.spec(), "volumes")) {
@@ -116,7 +121,7 @@ final class RestrictedChecks {
         return type;
     }
 
-    private static Optional<Violation> runAsNonRoot(PodUnderTest pod) {
+    private static Optional<Violation> runAsNonRoot(CheckedPod pod) {
         JsonNode own = pod.securityContext().path("runAsNonRoot");
         boolean itself = own.isBoolean() && !own.asBoolean();
         List<String> explicit = pod.containersThat(container -> {
@@ -139,7 +144,7 @@ final class RestrictedChecks {
                         "pod or " + named(silent) + " must set securityContext.runAsNonRoot=true"));
     }
 
-    private static Optional<Violation> runAsUser(PodUnderTest pod) {
+    private static Optional<Violation> runAsUser(CheckedPod pod) {
         boolean itself = root(pod.securityContext());
         List<String> containers = pod.containersThat(container -> root(securityContext(container)));
         return itself || !containers.isEmpty()

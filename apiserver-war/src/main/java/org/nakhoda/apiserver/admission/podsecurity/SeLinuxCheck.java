@@ -1,9 +1,9 @@
 package org.nakhoda.apiserver.admission.podsecurity;
 
-import static org.nakhoda.apiserver.admission.podsecurity.PodUnderTest.plural;
-import static org.nakhoda.apiserver.admission.podsecurity.PodUnderTest.quoted;
-import static org.nakhoda.apiserver.admission.podsecurity.PodUnderTest.securityContext;
-import static org.nakhoda.apiserver.admission.podsecurity.PodUnderTest.setters;
+import static org.nakhoda.apiserver.admission.podsecurity.CheckedPod.plural;
+import static org.nakhoda.apiserver.admission.podsecurity.CheckedPod.quoted;
+import static org.nakhoda.apiserver.admission.podsecurity.CheckedPod.securityContext;
+import static org.nakhoda.apiserver.admission.podsecurity.CheckedPod.setters;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -29,11 +29,11 @@ final class SeLinuxCheck {
     }
 
     /** @param engines whether containers may run container engines */
-    static Optional<Violation> test(PodUnderTest pod, boolean engines) {
+    static Optional<Violation> test(CheckedPod pod, boolean engines) {
         return new SeLinuxCheck(engines).violation(pod);
     }
 
-    private Optional<Violation> violation(PodUnderTest pod) {
+    private Optional<Violation> violation(CheckedPod pod) {
         boolean itself = forbidden(pod.securityContext());
         List<String> containers = pod.containersThat(container -> forbidden(securityContext(container)));
         if (!itself && containers.isEmpty()) {

@@ -20,10 +20,10 @@ public record MatchConditions(List<AdmissionExpression> conditions) {
 
     /** Those of a stored webhook. */
     public static MatchConditions ofWebhook(JsonNode webhook) {
-        return ofWebhook(webhook, FieldPath.ROOT, CompileFaults.UNTOLD);
+        return ofWebhook(webhook, FieldPath.ROOT, CompileErrorListener.UNTOLD);
     }
 
-    static MatchConditions ofWebhook(JsonNode webhook, FieldPath path, CompileFaults faults) {
+    static MatchConditions ofWebhook(JsonNode webhook, FieldPath path, CompileErrorListener faults) {
         if (webhook.path(FIELD).isEmpty()) {
             return NONE;
         }
@@ -45,23 +45,24 @@ public record MatchConditions(List<AdmissionExpression> conditions) {
     }
 
     /** One that does not hold outweighs others that cannot be told. */
-    public ConditionsMatch judge(PolicyActivation activation, boolean ignoresFailure) {
+    public MatchConditionsResult judge(PolicyActivation activation, boolean ignoresFailure) {
         List<String> faults = new ArrayList<>(0);
         for (AdmissionExpression condition : conditions) {
             try {
                 if (!condition.holds(activation)) {
-                    return new ConditionsMatch.Unconcerned();
+                    return new MatchConditionsResult.Unconcerned();
                 }
             } catch (ExpressionException e) {
                 faults.add(e.getMessage());
             }
         }
         if (faults.isEmpty()) {
-            return new ConditionsMatch.Holds();
+            return new MatchConditionsResult.Holds();
         }
         if (ignoresFailure) {
-            return new ConditionsMatch.Unconcerned();
+            return new MatchConditionsResult.Unconcerned();
         }
-        return new ConditionsMatch.Failed(faults.size() == 1 ? faults.get(0) : "[" + String.join(", ", faults) + "]");
+        return new MatchConditionsResult.Failed(
+                faults.size() == 1 ? faults.get(0) : "[" + String.join(", ", faults) + "]");
     }
 }

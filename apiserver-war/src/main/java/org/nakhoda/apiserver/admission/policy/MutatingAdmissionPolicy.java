@@ -8,14 +8,14 @@ import org.nakhoda.api.catalogue.Catalogue;
 import org.nakhoda.api.catalogue.JsonTree;
 import org.nakhoda.api.catalogue.ResourceType;
 import org.nakhoda.api.cel.PolicyActivation;
+import org.nakhoda.apiserver.admission.AdmissionAttributes;
 import org.nakhoda.apiserver.admission.AdmissionObserver;
-import org.nakhoda.apiserver.admission.AdmissionStep;
+import org.nakhoda.apiserver.admission.AdmissionPlugin;
 import org.nakhoda.apiserver.admission.MutatedObject;
 import org.nakhoda.apiserver.admission.Reinvocation;
-import org.nakhoda.apiserver.admission.RequestFacts;
-import org.nakhoda.apiserver.admission.policy.Mutations.Mutation;
-import org.nakhoda.apiserver.admission.policy.Mutations.MutationFault;
-import org.nakhoda.apiserver.admission.policy.Parameters.ConfigurationFault;
+import org.nakhoda.apiserver.admission.policy.MutatingPolicyEvaluator.Mutation;
+import org.nakhoda.apiserver.admission.policy.MutatingPolicyEvaluator.MutationFault;
+import org.nakhoda.apiserver.admission.policy.PolicyParameterResolver.ConfigurationFault;
 import org.nakhoda.apiserver.authz.Authorizer;
 import org.nakhoda.db.store.ClusterStore;
 import tools.jackson.databind.JsonNode;
@@ -25,13 +25,13 @@ import tools.jackson.databind.node.ObjectNode;
  * Lets every MutatingAdmissionPolicy that is about a request change its object, one after the other, once for each binding
  * and each parameter object. A policy that asks for it looks again if something changed the object after it did.
  */
-public final class MutatingAdmissionPolicy implements AdmissionStep {
+public final class MutatingAdmissionPolicy implements AdmissionPlugin {
     private final ClusterStore store;
     private final Authorizer authorizer;
     private final AdmissionObserver observer;
     private final Clock clock;
-    private final Policies<Mutations> policies;
-    private final Parameters parameters;
+    private final BoundPolicies<MutatingPolicyEvaluator> policies;
+    private final PolicyParameterResolver parameters;
 
     public MutatingAdmissionPolicy(
             ClusterStore store, Catalogue catalogue, Authorizer authorizer, AdmissionObserver observer, Clock clock) {
@@ -39,9 +39,13 @@ public final class MutatingAdmissionPolicy implements AdmissionStep {
         this.observer = observer;
         this.authorizer = authorizer;
         this.clock = clock;
-        this.policies = new Policies<>(
-                store, catalogue, "mutatingadmissionpolicies", "mutatingadmissionpolicybindings", Mutations::compile);
-        this.parameters = new Parameters(store, catalogue);
+        this.policies = new BoundPolicies<>(
+                store,
+                catalogue,
+                "mutatingadmissionpolicies",
+                "mutatingadmissionpolicybindings",
+                MutatingPolicyEvaluator::compile);
+        this.parameters = new PolicyParameterResolver(store, catalogue);
     }
 
     @Override
@@ -72,17 +76,17 @@ public final class MutatingAdmissionPolicy implements AdmissionStep {
         }
 
         void all() {
-            for (Policies.Bound<Mutations> bound : policies.current()) {
+            for (BoundPolicies.Bound<MutatingPolicyEvaluator> bound : policies.current()) {
                 policies.match(bound.policy(), request).ifPresent(seen -> mutate(bound, seen));
             }
             calls.end(request.object());
             if (!faults.isEmpty()) {
-                throw PolicyRefusal.mutating(request, faults);
+                throw PolicyDenial.mutating(request, faults);
             }
         }
 
-        private void mutate(Policies.Bound<Mutations> bound, ResourceType seen) {
-            Policy<Mutations> policy = bound.policy();
+        private void mutate(BoundPolicies.Bound<MutatingPolicyEvaluator> bound, ResourceType seen) {
+            AdmissionPolicy<MutatingPolicyEvaluator> policy = bound.policy();
             Optional<ResourceType> kind;
             try {
                 kind = parameters.type(policy);
@@ -93,14 +97,18 @@ public final class MutatingAdmissionPolicy implements AdmissionStep {
                                 + e.getMessage());
                 return;
             }
-            for (Binding binding : bound.bindings()) {
+            for (PolicyBinding binding : bound.bindings()) {
                 if (policies.matches(binding, request)) {
                     mutate(policy, kind, binding, seen);
                 }
             }
         }
 
-        private void mutate(Policy<Mutations> policy, Optional<ResourceType> kind, Binding binding, ResourceType seen) {
+        private void mutate(
+                AdmissionPolicy<MutatingPolicyEvaluator> policy,
+                Optional<ResourceType> kind,
+                PolicyBinding binding,
+                ResourceType seen) {
             String said = "policy '" + policy.name() + "' with binding '" + binding.name() + "' denied request: ";
             try {
                 for (JsonNode params : parameters.of(kind, binding, request.namespace())) {
@@ -126,22 +134,23 @@ public final class MutatingAdmissionPolicy implements AdmissionStep {
             return params == null ? "" : params.path("metadata").path("uid").asString("");
         }
 
-        private void failed(Policy<?> policy, String why) {
+        private void failed(AdmissionPolicy<?> policy, String why) {
             if (!policy.ignoresFailure()) {
                 faults.add(why);
             }
         }
 
-        private void mutate(Policy<Mutations> policy, String key, ResourceType seen, JsonNode params)
+        private void mutate(
+                AdmissionPolicy<MutatingPolicyEvaluator> policy, String key, ResourceType seen, JsonNode params)
                 throws MutationFault {
-            Mutations mutations = policy.program();
+            MutatingPolicyEvaluator mutations = policy.program();
             if (!mutations.conditions().isEmpty()) {
-                ConditionsMatch matched =
+                MatchConditionsResult matched =
                         mutations.conditions().judge(activation(mutations, seen, params), policy.ignoresFailure());
-                if (matched instanceof ConditionsMatch.Failed failed) {
+                if (matched instanceof MatchConditionsResult.Failed failed) {
                     throw new MutationFault(failed.why());
                 }
-                if (matched instanceof ConditionsMatch.Unconcerned) {
+                if (matched instanceof MatchConditionsResult.Unconcerned) {
                     return;
                 }
             }
@@ -154,7 +163,7 @@ public final class MutatingAdmissionPolicy implements AdmissionStep {
         }
 
         /** Each mutation sees what those before it made. */
-        private PolicyActivation activation(Mutations mutations, ResourceType seen, JsonNode params) {
+        private PolicyActivation activation(MutatingPolicyEvaluator mutations, ResourceType seen, JsonNode params) {
             if (namespace == null) {
                 namespace = PolicyInput.namespace(request, store);
             }
@@ -164,7 +173,7 @@ public final class MutatingAdmissionPolicy implements AdmissionStep {
         }
 
         private void mutate(Mutation mutation, ResourceType seen, PolicyActivation activation) throws MutationFault {
-            ObjectNode object = RequestFacts.seen(request, request.object(), seen);
+            ObjectNode object = AdmissionAttributes.seen(request, request.object(), seen);
             ObjectNode changed = mutation.apply(object, request.wholeObject() ? seen.schema() : null, activation);
             try {
                 if (MutatedObject.adopt(request, changed, seen, clock.instant())) {

@@ -15,15 +15,15 @@ import tools.jackson.databind.node.ObjectNode;
 /** Compiles the expressions of one policy, in the order in which they stand. */
 final class PolicyCompiler {
     private final AdmissionCelEnvironment language;
-    private final CompileFaults faults;
+    private final CompileErrorListener faults;
 
-    PolicyCompiler(AdmissionCelEnvironment language, CompileFaults faults) {
+    PolicyCompiler(AdmissionCelEnvironment language, CompileErrorListener faults) {
         this.language = language;
         this.faults = faults;
     }
 
     /** For a policy: its expressions see parameters if it says of which kind they are. */
-    static PolicyCompiler of(JsonNode spec, Dialect dialect, CompileFaults faults) {
+    static PolicyCompiler of(JsonNode spec, Dialect dialect, CompileErrorListener faults) {
         return new PolicyCompiler(
                 new AdmissionCelEnvironment(dialect, spec.path("paramKind").isObject()), faults);
     }

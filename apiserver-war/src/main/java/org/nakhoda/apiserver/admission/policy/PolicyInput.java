@@ -5,8 +5,8 @@ import org.nakhoda.api.cel.PolicyActivation;
 import org.nakhoda.api.json.Json;
 import org.nakhoda.api.meta.GroupResource;
 import org.nakhoda.api.meta.ResourceKey;
-import org.nakhoda.apiserver.admission.AdmissionStep.AdmissionRequest;
-import org.nakhoda.apiserver.admission.RequestFacts;
+import org.nakhoda.apiserver.admission.AdmissionAttributes;
+import org.nakhoda.apiserver.admission.AdmissionPlugin.AdmissionRequest;
 import org.nakhoda.apiserver.authz.Authorizer;
 import org.nakhoda.db.store.ClusterStore;
 import tools.jackson.databind.JsonNode;
@@ -23,12 +23,12 @@ public record PolicyInput(ResourceType seen, PolicyActivation.Objects objects) {
     public static PolicyInput of(
             AdmissionRequest request, ResourceType seen, JsonNode namespace, Authorizer authorizer) {
         PolicyActivation.Objects objects = new PolicyActivation.Objects(
-                        RequestFacts.seen(request, request.object(), seen),
-                        RequestFacts.seen(request, request.old(), seen),
-                        RequestFacts.of(request, seen),
+                        AdmissionAttributes.seen(request, request.object(), seen),
+                        AdmissionAttributes.seen(request, request.old(), seen),
+                        AdmissionAttributes.of(request, seen),
                         namespace)
                 .authorizing(
-                        new UserRights(authorizer, request.user()),
+                        new CelAuthorizerAdapter(authorizer, request.user()),
                         seen.group(),
                         seen.resource().resource(),
                         request.subresource(),

@@ -10,11 +10,11 @@ import org.nakhoda.api.catalogue.Catalogue;
 import org.nakhoda.api.catalogue.ResourceType;
 import org.nakhoda.api.json.Json;
 import org.nakhoda.apiserver.admission.AdmissionObserver;
-import org.nakhoda.apiserver.admission.AdmissionStep;
-import org.nakhoda.apiserver.admission.policy.Binding.Action;
-import org.nakhoda.apiserver.admission.policy.Judgement.Objection;
-import org.nakhoda.apiserver.admission.policy.Judgement.Outcome;
-import org.nakhoda.apiserver.admission.policy.Parameters.ConfigurationFault;
+import org.nakhoda.apiserver.admission.AdmissionPlugin;
+import org.nakhoda.apiserver.admission.policy.PolicyBinding.Action;
+import org.nakhoda.apiserver.admission.policy.PolicyParameterResolver.ConfigurationFault;
+import org.nakhoda.apiserver.admission.policy.ValidatingPolicyEvaluator.Objection;
+import org.nakhoda.apiserver.admission.policy.ValidatingPolicyEvaluator.Outcome;
 import org.nakhoda.apiserver.authz.Authorizer;
 import org.nakhoda.db.store.ClusterStore;
 import tools.jackson.databind.JsonNode;
@@ -25,27 +25,27 @@ import tools.jackson.databind.node.ObjectNode;
  * Judges a request by every ValidatingAdmissionPolicy that is about it, once for each binding and each parameter object, and
  * does with what they object to as the bindings say. The client is told the first refusal.
  */
-public final class ValidatingAdmissionPolicy implements AdmissionStep {
+public final class ValidatingAdmissionPolicy implements AdmissionPlugin {
     private static final String FAILURE_ANNOTATION = "validation.policy.admission.k8s.io/validation_failure";
 
     private final ClusterStore store;
     private final Authorizer authorizer;
     private final AdmissionObserver observer;
-    private final Policies<Judgement> policies;
-    private final Parameters parameters;
+    private final BoundPolicies<ValidatingPolicyEvaluator> policies;
+    private final PolicyParameterResolver parameters;
 
     public ValidatingAdmissionPolicy(
             ClusterStore store, Catalogue catalogue, Authorizer authorizer, AdmissionObserver observer) {
         this.store = store;
         this.observer = observer;
         this.authorizer = authorizer;
-        this.policies = new Policies<>(
+        this.policies = new BoundPolicies<>(
                 store,
                 catalogue,
                 "validatingadmissionpolicies",
                 "validatingadmissionpolicybindings",
-                Judgement::compile);
-        this.parameters = new Parameters(store, catalogue);
+                ValidatingPolicyEvaluator::compile);
+        this.parameters = new PolicyParameterResolver(store, catalogue);
     }
 
     @Override
@@ -84,7 +84,7 @@ public final class ValidatingAdmissionPolicy implements AdmissionStep {
         }
 
         void all() {
-            for (Policies.Bound<Judgement> bound : policies.current()) {
+            for (BoundPolicies.Bound<ValidatingPolicyEvaluator> bound : policies.current()) {
                 policies.match(bound.policy(), request).ifPresent(seen -> judge(bound, seen));
             }
             if (!failures.isEmpty()) {
@@ -92,12 +92,12 @@ public final class ValidatingAdmissionPolicy implements AdmissionStep {
             }
             if (!denials.isEmpty()) {
                 Denial first = denials.get(0);
-                throw PolicyRefusal.validating(request, first.text(), first.reason());
+                throw PolicyDenial.validating(request, first.text(), first.reason());
             }
         }
 
-        private void judge(Policies.Bound<Judgement> bound, ResourceType seen) {
-            Policy<Judgement> policy = bound.policy();
+        private void judge(BoundPolicies.Bound<ValidatingPolicyEvaluator> bound, ResourceType seen) {
+            AdmissionPolicy<ValidatingPolicyEvaluator> policy = bound.policy();
             Optional<ResourceType> kind;
             try {
                 kind = parameters.type(policy);
@@ -105,7 +105,7 @@ public final class ValidatingAdmissionPolicy implements AdmissionStep {
                 misconfigured(policy, Optional.empty(), "failed to configure policy: " + e.getMessage());
                 return;
             }
-            for (Binding binding : bound.bindings()) {
+            for (PolicyBinding binding : bound.bindings()) {
                 if (policies.matches(binding, request)) {
                     try {
                         for (JsonNode params : parameters.of(kind, binding, request.namespace())) {
@@ -119,15 +119,19 @@ public final class ValidatingAdmissionPolicy implements AdmissionStep {
             }
         }
 
-        private void misconfigured(Policy<?> policy, Optional<String> binding, String why) {
+        private void misconfigured(AdmissionPolicy<?> policy, Optional<String> binding, String why) {
             if (!policy.ignoresFailure()) {
                 denials.add(new Denial(policy.name(), binding, why, "Invalid"));
             }
         }
 
-        private void judge(Policy<Judgement> policy, Binding binding, ResourceType seen, JsonNode params) {
+        private void judge(
+                AdmissionPolicy<ValidatingPolicyEvaluator> policy,
+                PolicyBinding binding,
+                ResourceType seen,
+                JsonNode params) {
             long start = System.nanoTime();
-            Judgement judgement = policy.program();
+            ValidatingPolicyEvaluator judgement = policy.program();
             Outcome outcome =
                     judgement.judge(input(seen).objects().with(params, judgement.variables()), policy.ignoresFailure());
             outcome.objections().forEach(objection -> act(policy, binding, objection));
@@ -135,7 +139,7 @@ public final class ValidatingAdmissionPolicy implements AdmissionStep {
             outcome.annotations().forEach((key, value) -> request.context().annotate(policy.name() + "/" + key, value));
         }
 
-        private void measure(Policy<?> policy, Binding binding, Outcome outcome, long nanos) {
+        private void measure(AdmissionPolicy<?> policy, PolicyBinding binding, Outcome outcome, long nanos) {
             if (outcome.objections().isEmpty()) {
                 observer.validated(policy.name(), binding.name(), "allow", false, nanos);
                 return;
@@ -153,7 +157,7 @@ public final class ValidatingAdmissionPolicy implements AdmissionStep {
             return inputs.computeIfAbsent(seen, type -> PolicyInput.of(request, type, namespace, authorizer));
         }
 
-        private void act(Policy<?> policy, Binding binding, Objection objection) {
+        private void act(AdmissionPolicy<?> policy, PolicyBinding binding, Objection objection) {
             for (Action action : binding.actions()) {
                 switch (action) {
                     case DENY ->
@@ -171,7 +175,7 @@ public final class ValidatingAdmissionPolicy implements AdmissionStep {
             }
         }
 
-        private ObjectNode failure(Policy<?> policy, Binding binding, Objection objection) {
+        private ObjectNode failure(AdmissionPolicy<?> policy, PolicyBinding binding, Objection objection) {
             ObjectNode failure = Json.object()
                     .put("message", objection.message())
                     .put("policy", policy.name())

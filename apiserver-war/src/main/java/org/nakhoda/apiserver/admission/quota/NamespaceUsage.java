@@ -14,8 +14,8 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.locks.ReentrantLock;
 import org.nakhoda.api.quantity.ResourceList;
 import org.nakhoda.api.quota.Quota;
-import org.nakhoda.apiserver.admission.quota.Charge.Ruling;
-import org.nakhoda.apiserver.admission.quota.QuotaObjects.Read;
+import org.nakhoda.apiserver.admission.quota.QuotaCharge.Ruling;
+import org.nakhoda.apiserver.admission.quota.QuotaObjectReader.Read;
 import org.nakhoda.db.store.StoreException;
 import org.nakhoda.db.store.WriteOutcome;
 
@@ -27,11 +27,11 @@ final class NamespaceUsage {
     private static final int ROUNDS = 16;
 
     private final ReentrantLock decisionLock = new ReentrantLock();
-    private final Queue<Charge> waiting = new ConcurrentLinkedQueue<>();
-    private final QuotaObjects objects;
+    private final Queue<QuotaCharge> waiting = new ConcurrentLinkedQueue<>();
+    private final QuotaObjectReader objects;
     private final String namespace;
 
-    NamespaceUsage(QuotaObjects objects, String namespace) {
+    NamespaceUsage(QuotaObjectReader objects, String namespace) {
         this.objects = objects;
         this.namespace = namespace;
     }
@@ -41,13 +41,13 @@ final class NamespaceUsage {
      *
      * @throws StoreException if the store cannot write
      */
-    void charge(Charge charge) {
+    void charge(QuotaCharge charge) {
         waiting.add(charge);
         decisionLock.lock();
         try {
             if (charge.ruling() == null) {
-                List<Charge> batch = new ArrayList<>();
-                for (Charge next = waiting.poll(); next != null; next = waiting.poll()) {
+                List<QuotaCharge> batch = new ArrayList<>();
+                for (QuotaCharge next = waiting.poll(); next != null; next = waiting.poll()) {
                     batch.add(next);
                 }
                 decideLocked(batch);
@@ -58,9 +58,9 @@ final class NamespaceUsage {
     }
 
     @GuardedBy("decisionLock")
-    private void decideLocked(List<Charge> batch) {
+    private void decideLocked(List<QuotaCharge> batch) {
         try {
-            List<Charge> open = batch;
+            List<QuotaCharge> open = batch;
             for (int round = 0; round < ROUNDS && !open.isEmpty(); round++) {
                 open = roundLocked(open);
             }
@@ -71,7 +71,7 @@ final class NamespaceUsage {
                     .filter(charge -> charge.ruling() == null)
                     .forEach(charge -> charge.decide(new Ruling.Overtaken(namespace)));
         }
-        for (Charge charge : batch) {
+        for (QuotaCharge charge : batch) {
             if (!(charge.ruling() instanceof Ruling.Accepted)) {
                 giveBackLocked(charge);
             }
@@ -80,12 +80,12 @@ final class NamespaceUsage {
 
     /** @return those that have to be looked at again, because a quota was changed by somebody else */
     @GuardedBy("decisionLock")
-    private List<Charge> roundLocked(List<Charge> open) {
+    private List<QuotaCharge> roundLocked(List<QuotaCharge> open) {
         Map<String, Read> read = objects.in(namespace);
         Map<String, Quota> quotas = new LinkedHashMap<>();
         read.forEach((name, one) -> quotas.put(name, one.quota()));
-        Map<Charge, Map<String, ResourceList>> tentative = new LinkedHashMap<>();
-        for (Charge charge : open) {
+        Map<QuotaCharge, Map<String, ResourceList>> tentative = new LinkedHashMap<>();
+        for (QuotaCharge charge : open) {
             Map<String, ResourceList> additions = new HashMap<>();
             Optional<String> refusal = examine(charge, quotas, additions);
             if (refusal.isPresent()) {
@@ -99,7 +99,7 @@ final class NamespaceUsage {
             }
         }
         bookLocked(tentative, read, quotas);
-        List<Charge> again = new ArrayList<>();
+        List<QuotaCharge> again = new ArrayList<>();
         tentative.forEach((charge, additions) -> {
             if (charge.booked().keySet().containsAll(additions.keySet())) {
                 charge.decide(new Ruling.Accepted());
@@ -111,7 +111,7 @@ final class NamespaceUsage {
     }
 
     private static Optional<String> examine(
-            Charge charge, Map<String, Quota> quotas, Map<String, ResourceList> additions) {
+            QuotaCharge charge, Map<String, Quota> quotas, Map<String, ResourceList> additions) {
         for (Quota quota : quotas.values()) {
             if (charge.bookedIn(quota.name())) {
                 continue;
@@ -130,7 +130,7 @@ final class NamespaceUsage {
 
     @GuardedBy("decisionLock")
     private void bookLocked(
-            Map<Charge, Map<String, ResourceList>> tentative, Map<String, Read> read, Map<String, Quota> quotas) {
+            Map<QuotaCharge, Map<String, ResourceList>> tentative, Map<String, Read> read, Map<String, Quota> quotas) {
         Map<String, CompletableFuture<WriteOutcome>> writes = new LinkedHashMap<>();
         quotas.forEach((name, quota) -> {
             if (!quota.used().equals(read.get(name).quota().used())) {
@@ -149,7 +149,7 @@ final class NamespaceUsage {
     }
 
     /** Takes what was booked out of the quotas again. What cannot be written is found by the next recount. */
-    void giveBack(Charge charge) {
+    void giveBack(QuotaCharge charge) {
         decisionLock.lock();
         try {
             giveBackLocked(charge);
@@ -159,7 +159,7 @@ final class NamespaceUsage {
     }
 
     @GuardedBy("decisionLock")
-    private void giveBackLocked(Charge charge) {
+    private void giveBackLocked(QuotaCharge charge) {
         for (int round = 0; round < ROUNDS && !charge.booked().isEmpty(); round++) {
             Map<String, Read> quotas = objects.in(namespace);
             charge.booked().entrySet().removeIf(booking -> {

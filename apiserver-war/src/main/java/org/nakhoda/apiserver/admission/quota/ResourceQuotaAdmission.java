@@ -6,10 +6,10 @@ import java.util.concurrent.ConcurrentMap;
 import org.nakhoda.api.catalogue.Catalogue;
 import org.nakhoda.api.quota.QuotaEvaluators;
 import org.nakhoda.api.status.ApiException;
-import org.nakhoda.apiserver.admission.AdmissionStep.AdmissionRequest;
-import org.nakhoda.apiserver.admission.AdmissionStep.Operation;
+import org.nakhoda.apiserver.admission.AdmissionPlugin.AdmissionRequest;
+import org.nakhoda.apiserver.admission.AdmissionPlugin.Operation;
 import org.nakhoda.apiserver.admission.WriteHook;
-import org.nakhoda.apiserver.admission.quota.Charge.Ruling;
+import org.nakhoda.apiserver.admission.quota.QuotaCharge.Ruling;
 import org.nakhoda.db.store.ClusterStore;
 
 /**
@@ -24,7 +24,7 @@ import org.nakhoda.db.store.ClusterStore;
 public final class ResourceQuotaAdmission implements WriteHook {
     public static final String NAME = "ResourceQuota";
 
-    private final QuotaObjects objects;
+    private final QuotaObjectReader objects;
     private final Clock clock;
     private final ConcurrentMap<String, InFlight> inFlight = new ConcurrentHashMap<>();
 
@@ -32,10 +32,10 @@ public final class ResourceQuotaAdmission implements WriteHook {
     private record InFlight(NamespaceUsage usage, int writes) {}
 
     public ResourceQuotaAdmission(ClusterStore store, Catalogue catalogue, Clock clock) {
-        this.objects = new QuotaObjects(
+        this.objects = new QuotaObjectReader(
                 store,
                 catalogue
-                        .storage(QuotaObjects.RESOURCE)
+                        .storage(QuotaObjectReader.RESOURCE)
                         .orElseThrow(() -> new IllegalStateException("the catalogue has no ResourceQuota")));
         this.clock = clock;
     }
@@ -56,7 +56,7 @@ public final class ResourceQuotaAdmission implements WriteHook {
     /** Only the question is held off: what is booked after it lets the write fail, and others than the controller do not count. */
     private static boolean recounts(AdmissionRequest request) {
         return request.dryRun()
-                && request.type().resource().equals(QuotaObjects.RESOURCE)
+                && request.type().resource().equals(QuotaObjectReader.RESOURCE)
                 && request.subresource().equals("status");
     }
 
@@ -71,13 +71,13 @@ public final class ResourceQuotaAdmission implements WriteHook {
         if (recounts(request)) {
             if (inFlight.containsKey(namespace)) {
                 throw ApiException.conflict(
-                        QuotaObjects.RESOURCE,
+                        QuotaObjectReader.RESOURCE,
                         request.name(),
                         "writes that this quota counts are on their way; please count again");
             }
             return Reservation.NONE;
         }
-        Charge charge = new Charge(request, objects, clock.instant());
+        QuotaCharge charge = new QuotaCharge(request, objects, clock.instant());
         NamespaceUsage usage = enter(namespace);
         boolean accepted = false;
         try {
@@ -132,9 +132,9 @@ public final class ResourceQuotaAdmission implements WriteHook {
     private final class Booking implements Reservation {
         private final String namespace;
         private final NamespaceUsage usage;
-        private final Charge charge;
+        private final QuotaCharge charge;
 
-        Booking(String namespace, NamespaceUsage usage, Charge charge) {
+        Booking(String namespace, NamespaceUsage usage, QuotaCharge charge) {
             this.namespace = namespace;
             this.usage = usage;
             this.charge = charge;

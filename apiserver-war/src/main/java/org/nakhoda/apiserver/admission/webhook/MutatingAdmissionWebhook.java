@@ -6,12 +6,12 @@ import java.util.Optional;
 import org.nakhoda.api.catalogue.Catalogue;
 import org.nakhoda.api.patch.JsonPatch;
 import org.nakhoda.api.patch.PatchException;
-import org.nakhoda.apiserver.admission.AdmissionStep;
+import org.nakhoda.apiserver.admission.AdmissionAttributes;
+import org.nakhoda.apiserver.admission.AdmissionPlugin;
 import org.nakhoda.apiserver.admission.MutatedObject;
 import org.nakhoda.apiserver.admission.Reinvocation;
-import org.nakhoda.apiserver.admission.RequestFacts;
-import org.nakhoda.apiserver.admission.webhook.Hooks.Match;
-import org.nakhoda.apiserver.admission.webhook.Review.Answer;
+import org.nakhoda.apiserver.admission.webhook.AdmissionReviewCodec.Answer;
+import org.nakhoda.apiserver.admission.webhook.AdmissionWebhooks.Match;
 import org.nakhoda.apiserver.authz.Authorizer;
 import org.nakhoda.db.store.ClusterStore;
 import tools.jackson.databind.JsonNode;
@@ -21,14 +21,14 @@ import tools.jackson.databind.node.ObjectNode;
  * Lets hooks change an object, one after the other, each seeing what those before it made. When one of them changed it, all
  * mutating steps run once more, and with them the hooks that ask for it.
  */
-public final class MutatingAdmissionWebhook implements AdmissionStep {
-    private final Hooks hooks;
-    private final HookCaller caller;
+public final class MutatingAdmissionWebhook implements AdmissionPlugin {
+    private final AdmissionWebhooks hooks;
+    private final WebhookCaller caller;
     private final Clock clock;
 
     public MutatingAdmissionWebhook(
-            ClusterStore store, Catalogue catalogue, Authorizer authorizer, HookCaller caller, Clock clock) {
-        this.hooks = new Hooks(store, catalogue, authorizer, "mutatingwebhookconfigurations");
+            ClusterStore store, Catalogue catalogue, Authorizer authorizer, WebhookCaller caller, Clock clock) {
+        this.hooks = new AdmissionWebhooks(store, catalogue, authorizer, "mutatingwebhookconfigurations");
         this.caller = caller;
         this.clock = clock;
     }
@@ -54,9 +54,9 @@ public final class MutatingAdmissionWebhook implements AdmissionStep {
     @Override
     public void mutate(AdmissionRequest request) {
         Reinvocation.Calls calls = request.context().reinvocation().turn(name(), request.object());
-        List<Hook> all = hooks.current();
+        List<AdmissionWebhook> all = hooks.current();
         for (int index = 0; index < all.size(); index++) {
-            Hook hook = all.get(index);
+            AdmissionWebhook hook = all.get(index);
             Optional<Match> match = hooks.match(hook, request);
             if (match.isPresent() && calls.isDue(hook.id())) {
                 if (ask(request, match.get(), index)) {
@@ -75,18 +75,19 @@ public final class MutatingAdmissionWebhook implements AdmissionStep {
      * @return whether the hook changed the object
      */
     private boolean ask(AdmissionRequest request, Match match, int index) {
-        HookAnnotations notes = HookAnnotations.ofMutating(request.context(), match.hook(), index);
+        WebhookAuditAnnotations notes = WebhookAuditAnnotations.ofMutating(request.context(), match.hook(), index);
         boolean changed = false;
         try {
-            Optional<Answer> answer = Outcomes.of(match.hook(), request, caller.ask(request, match, "admit"));
+            Optional<Answer> answer =
+                    WebhookResponseHandler.of(match.hook(), request, caller.ask(request, match, "admit"));
             if (answer.isEmpty()) {
                 notes.failedOpen();
             } else if (answer.get().patch() != null && request.object() != null) {
                 changed = patch(request, match, answer.get().patch());
                 notes.patched(answer.get().patch());
             }
-        } catch (FailedCallException e) {
-            Outcomes.failed(match.hook(), e.getMessage());
+        } catch (WebhookCallException e) {
+            WebhookResponseHandler.failed(match.hook(), e.getMessage());
             notes.failedOpen();
         } finally {
             notes.called(changed);
@@ -94,17 +95,17 @@ public final class MutatingAdmissionWebhook implements AdmissionStep {
         return changed;
     }
 
-    private boolean patch(AdmissionRequest request, Match match, JsonNode operations) throws FailedCallException {
-        ObjectNode seen = RequestFacts.seen(request, request.object(), match.type());
+    private boolean patch(AdmissionRequest request, Match match, JsonNode operations) throws WebhookCallException {
+        ObjectNode seen = AdmissionAttributes.seen(request, request.object(), match.type());
         try {
             if (new JsonPatch(operations).apply(seen) instanceof ObjectNode changed) {
                 return MutatedObject.adopt(request, changed, match.type(), clock.instant());
             }
-            throw new FailedCallException("the patch leaves no object");
+            throw new WebhookCallException("the patch leaves no object");
         } catch (PatchException e) {
-            throw new FailedCallException("the patch cannot be applied: " + e.getMessage());
+            throw new WebhookCallException("the patch cannot be applied: " + e.getMessage());
         } catch (MutatedObject.FaultyException e) {
-            throw new FailedCallException("the patch leaves a faulty object: " + e.getMessage());
+            throw new WebhookCallException("the patch leaves a faulty object: " + e.getMessage());
         }
     }
 }

@@ -9,7 +9,7 @@ import org.nakhoda.api.selector.FieldSelector;
 import org.nakhoda.api.selector.InvalidSelectorException;
 import org.nakhoda.apiserver.authz.Authorizer;
 import org.nakhoda.apiserver.authz.NodeIdentity;
-import org.nakhoda.apiserver.authz.Rule;
+import org.nakhoda.apiserver.authz.RbacRule;
 import org.nakhoda.db.store.ClusterStore;
 
 /**
@@ -25,12 +25,12 @@ public final class NodeAuthorizer implements Authorizer, AutoCloseable {
     private static final Set<String> OWN = Set.of("get", "create", "update", "patch", "delete");
     private static final Decision NOTHING = new Decision(false, "");
 
-    private final NodeRelations relations;
-    private final List<Rule> rules;
+    private final NodeGraphPopulator relations;
+    private final List<RbacRule> rules;
 
     /** @param rules what every node may do */
-    public NodeAuthorizer(ClusterStore store, List<Rule> rules) {
-        this.relations = new NodeRelations(store);
+    public NodeAuthorizer(ClusterStore store, List<RbacRule> rules) {
+        this.relations = new NodeGraphPopulator(store);
         this.rules = List.copyOf(rules);
     }
 

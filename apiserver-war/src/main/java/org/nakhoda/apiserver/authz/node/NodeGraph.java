@@ -12,7 +12,7 @@ import org.nakhoda.api.meta.ResourceKey;
 import tools.jackson.databind.JsonNode;
 
 /**
- * Which nodes objects are related to. Not thread-safe; see {@link NodeRelations}.
+ * Which nodes objects are related to. Not thread-safe; see {@link NodeGraphPopulator}.
  *
  * <pre>
  *   node <-- pod <-- secret, config map, service account, resource claim

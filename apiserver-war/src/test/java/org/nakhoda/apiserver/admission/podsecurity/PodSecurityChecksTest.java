@@ -183,8 +183,8 @@ class PodSecurityChecksTest {
                 "pod-security.kubernetes.io/warn", "loud",
                 "pod-security.kubernetes.io/warn-version", "1.30"));
 
-        assertThat(policy.enforce().level()).isEqualTo(Level.RESTRICTED);
-        assertThat(policy.warn().level()).isEqualTo(Level.PRIVILEGED);
+        assertThat(policy.enforce().level()).isEqualTo(PodSecurityLevel.RESTRICTED);
+        assertThat(policy.warn().level()).isEqualTo(PodSecurityLevel.PRIVILEGED);
         assertThat(policy.faults()).hasSize(3);
     }
 
@@ -195,8 +195,9 @@ class PodSecurityChecksTest {
     private static String details(String standard, String pod) {
         String[] parts = standard.split(":");
         LevelVersion version = new LevelVersion(
-                Level.of(parts[0]).orElseThrow(), LevelVersion.version(parts[1]).orElseThrow());
-        return version.violations(PodUnderTest.of(Yaml.parse(pod)))
+                PodSecurityLevel.of(parts[0]).orElseThrow(),
+                LevelVersion.version(parts[1]).orElseThrow());
+        return version.violations(CheckedPod.of(Yaml.parse(pod)))
                 .map(Violations::details)
                 .orElse("");
     }

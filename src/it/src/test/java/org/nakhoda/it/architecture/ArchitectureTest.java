@@ -77,7 +77,7 @@ class ArchitectureTest {
     @Test
     void the_packages_of_the_api_server_the_scheduler_and_the_agent_have_no_cycles() {
         for (String module : List.of("apiserver", "scheduler", "node")) {
-            slices().matching("org.nakhoda." + module + ".(*)..")
+            slices().matching("org.nakhoda." + module + ".(**)")
                     .should()
                     .beFreeOfCycles()
                     .check(ALL);
@@ -86,7 +86,7 @@ class ArchitectureTest {
 
     @Test
     void in_the_api_server_each_http_engine_stays_in_its_package() {
-        Map.of("door", "io.netty..", "servlet", "jakarta.servlet..", "jaxrs", "org.glassfish..")
+        Map.of("transport.netty", "io.netty..", "transport.servlet", "jakarta.servlet..", "jaxrs", "org.glassfish..")
                 .forEach((home, engine) -> noClasses()
                         .that(in("org.nakhoda.apiserver"))
                         .and(notIn("org.nakhoda.apiserver." + home))

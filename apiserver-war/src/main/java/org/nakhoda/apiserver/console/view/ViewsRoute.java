@@ -1,0 +1,182 @@
+package org.nakhoda.apiserver.console.view;
+
+import java.time.Clock;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.ScheduledExecutorService;
+import org.nakhoda.api.catalogue.Catalogue;
+import org.nakhoda.api.settings.Settings;
+import org.nakhoda.api.status.ApiException;
+import org.nakhoda.api.status.Reason;
+import org.nakhoda.apiserver.authn.Authenticator.Credentials;
+import org.nakhoda.apiserver.authn.AuthenticatorChain;
+import org.nakhoda.apiserver.authz.Authorizer;
+import org.nakhoda.apiserver.request.ApiHandler;
+import org.nakhoda.apiserver.request.ApiRequest;
+import org.nakhoda.apiserver.request.ApiResponse;
+import org.nakhoda.apiserver.request.FlowControl;
+import org.nakhoda.apiserver.request.LeaderForwarding;
+import org.nakhoda.apiserver.request.RequestInfo;
+import org.nakhoda.apiserver.request.ResourceRequestHandler;
+import org.nakhoda.apiserver.request.Route;
+import org.nakhoda.apiserver.resourcemetrics.ResourceMetricsScraper;
+import org.nakhoda.apiserver.transport.websocket.WebSocketResponses;
+import org.nakhoda.apiserver.watch.ReadBarrier;
+import org.nakhoda.apiserver.watch.WatchHandler;
+import org.nakhoda.db.store.ClusterStore;
+
+/**
+ * {@code GET /nakhoda/views/NAME}. Everybody who is authenticated may ask: an answer has only what its caller may list. With
+ * {@code watch=true} it comes again whenever it has changed, as lines or as the messages of a WebSocket.
+ */
+public final class ViewsRoute implements Route {
+    /** What nobody has asked for during one to two of these is let go. */
+    private static final Duration KEPT = Duration.ofMinutes(2);
+
+    /** Rows may take this part of the heap, and facts as much. */
+    private static final int PART_OF_HEAP = 12;
+
+    private static final int LIVE_OF_A_USER = 64;
+
+    private final ClusterStore store;
+    private final Catalogue catalogue;
+    private final AuthenticatorChain authentication;
+    private final Authorizer authorizer;
+    private final Clock clock;
+    private final ScheduledExecutorService timer;
+    private final ExecutorService executor;
+    private final ObjectSummaryCache<ObjectSummary> facts;
+    private final Map<String, View> views = new TreeMap<>();
+    private final Map<String, Integer> liveByUser = new ConcurrentHashMap<>();
+    private final WebSocketResponses live = new WebSocketResponses(new Lines());
+
+    /**
+     * @param api answers for kinds that are not in the store
+     * @param forwarding reaches the leading master, which alone has {@code usage}
+     */
+    public ViewsRoute(
+            ClusterStore store,
+            Catalogue catalogue,
+            AuthenticatorChain authentication,
+            Authorizer authorizer,
+            ApiHandler api,
+            Clock clock,
+            ScheduledExecutorService timer,
+            ExecutorService executor,
+            LeaderForwarding forwarding,
+            ResourceMetricsScraper usage,
+            Settings settings) {
+        this.store = store;
+        this.catalogue = catalogue;
+        this.authentication = authentication;
+        this.authorizer = authorizer;
+        this.clock = clock;
+        this.timer = timer;
+        this.executor = executor;
+        long capacity = Runtime.getRuntime().maxMemory() / PART_OF_HEAP;
+        this.facts = new ObjectSummaryCache<>(timer, KEPT, capacity, ObjectSummary::weight);
+        SubrequestClient errands = new SubrequestClient(api, forwarding);
+        ObjectSummaryCache<TableRow> rows = new ObjectSummaryCache<>(timer, KEPT, capacity, TableRow::weight);
+        views.put("rows", new RowsView(catalogue, rows, new UnstoredRows(catalogue, errands)));
+        views.put("access", new AccessView());
+        views.put("overview", new OverviewView());
+        views.put("search", new SearchView());
+        views.put("related", new RelatedObjectsView(catalogue));
+        views.put("usage", new UsageView(usage, errands));
+        views.put("masters", new MastersView(store, settings));
+    }
+
+    @Override
+    public List<String> paths() {
+        return views.keySet().stream().map(name -> "/nakhoda/views/" + name).toList();
+    }
+
+    @Override
+    public boolean matches(ApiRequest request) {
+        List<String> path = request.path();
+        return path.size() == 3
+                && path.get(0).equals("nakhoda")
+                && path.get(1).equals("views")
+                && request.method().equals("GET");
+    }
+
+    @Override
+    public ApiResponse handle(ApiRequest request) {
+        View view = view(request);
+        new ReadBarrier(store).awaitNewest();
+        if (request.flag("watch")) {
+            return live.handle(request, RequestInfo.of(request).withVerb("watch"));
+        }
+        return ApiResponse.json(200, view.of(new ViewParameters(request), look(request)))
+                .with(Map.of("Cache-Control", "no-store"));
+    }
+
+    private View view(ApiRequest request) {
+        View view = views.get(request.path().get(2));
+        if (view == null) {
+            throw ApiException.of(
+                    Reason.NOT_FOUND, "there is no such view; there are " + String.join(", ", views.keySet()));
+        }
+        return view;
+    }
+
+    private AuthorizedStoreView look(ApiRequest request) {
+        return new AuthorizedStoreView(store, catalogue, authorizer, facts, request.caller(), clock.instant());
+    }
+
+    /** A live view ends with its token or certificate. The console ends those of its sessions. */
+    private AuthorizedStoreView lookIfStillAuthenticated(ApiRequest request) {
+        Credentials shown = request.credentials();
+        if (shown.bearerToken() != null || shown.clientCertificate() != null) {
+            authentication.authenticate(shown, request.path());
+        }
+        return look(request);
+    }
+
+    /** Live views in the form of watches, of which {@link WebSocketResponses} knows how to make messages. */
+    private final class Lines implements ResourceRequestHandler {
+        @Override
+        public ApiResponse handle(ApiRequest request, RequestInfo target) {
+            String user = request.caller().name();
+            Runnable release = () -> liveByUser.computeIfPresent(user, (name, open) -> open == 1 ? null : open - 1);
+            int open = liveByUser.merge(user, 1, Integer::sum);
+            try {
+                if (open > LIVE_OF_A_USER) {
+                    throw ApiException.tryAgain(
+                            Reason.TOO_MANY_REQUESTS,
+                            "a user may have " + LIVE_OF_A_USER
+                                    + " live views at a time; close some of the console's tabs",
+                            FlowControl.RETRY_AFTER_SECONDS,
+                            "");
+                }
+                View view = view(request);
+                ViewParameters asked = new ViewParameters(request);
+                LiveView source = new LiveView(
+                        () -> lookIfStillAuthenticated(request),
+                        look -> view.of(asked, look),
+                        WatchHandler.timeout(request),
+                        timer,
+                        executor,
+                        release);
+                return new ApiResponse(200, Map.of(), new ApiResponse.Body.Frames(ApiResponse.JSON, source));
+            } catch (RuntimeException e) {
+                release.run();
+                throw e;
+            }
+        }
+
+        @Override
+        public boolean isAtHand(RequestInfo target) {
+            return false;
+        }
+
+        @Override
+        public List<String> methods(RequestInfo target) {
+            return List.of("GET");
+        }
+    }
+}

@@ -1,0 +1,90 @@
+package org.nakhoda.apiserver.server;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Clock;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.Executor;
+import org.nakhoda.api.settings.LoginSettings;
+import org.nakhoda.api.settings.Settings;
+import org.nakhoda.apiserver.authn.Authenticator;
+import org.nakhoda.apiserver.authn.AuthenticatorChain;
+import org.nakhoda.apiserver.authn.BootstrapTokenAuthenticator;
+import org.nakhoda.apiserver.authn.ClientCertificateAuthenticator;
+import org.nakhoda.apiserver.authn.MasterAuthenticator;
+import org.nakhoda.apiserver.authn.MasterCertificates;
+import org.nakhoda.apiserver.authn.ServiceAccountTokenAuthenticator;
+import org.nakhoda.apiserver.console.ConsoleFilter;
+import org.nakhoda.apiserver.console.CredentialChecks;
+import org.nakhoda.apiserver.console.session.SessionCipher;
+import org.nakhoda.apiserver.oidc.AuthorizationCodeFlow;
+import org.nakhoda.apiserver.oidc.IdTokenAuthenticator;
+import org.nakhoda.apiserver.oidc.OidcProviderClient;
+import org.nakhoda.apiserver.revocation.CertificateRecords;
+import org.nakhoda.apiserver.revocation.RevocationCheck;
+import org.nakhoda.db.store.ClusterStore;
+
+/** Wires up the authenticators. */
+final class AuthenticationModule {
+    private final LoginSettings settings;
+    private final SessionCipher seal;
+    private final Optional<IdTokenAuthenticator> idTokens;
+    private final Optional<AuthorizationCodeFlow> codeFlow;
+    private final MasterCertificates masters;
+    private final RevocationCheck revocations;
+    private final AuthenticatorChain authentication;
+
+    /** @throws IllegalArgumentException if a file that the settings name cannot be used */
+    AuthenticationModule(
+            Settings all,
+            ClusterStore store,
+            CertificateRecords certificates,
+            ServiceAccountTokenAuthenticator accounts,
+            Clock clock,
+            Executor executor)
+            throws IOException {
+        Path pki = all.dataDir().resolve("pki");
+        this.settings = all.login();
+        this.seal = new SessionCipher(pki.resolve("sa.key"));
+        this.masters = MasterCertificates.load(pki.resolve("masters-ca.crt"));
+        this.revocations = new RevocationCheck(certificates, masters);
+        Optional<OidcProviderClient> provider = settings.oidc().on()
+                ? Optional.of(new OidcProviderClient(settings.oidc(), executor))
+                : Optional.empty();
+        this.idTokens = provider.map(it -> new IdTokenAuthenticator(it, clock, executor));
+        this.codeFlow = provider.map(it -> new AuthorizationCodeFlow(it, idTokens.orElseThrow()));
+        List<Authenticator> ways = new ArrayList<>(List.of(
+                revocations,
+                new MasterAuthenticator(masters, clock),
+                new ClientCertificateAuthenticator(clock),
+                new BootstrapTokenAuthenticator(store, clock)));
+        idTokens.ifPresent(ways::add);
+        // last, for it refuses all tokens but its own
+        ways.add(accounts);
+        this.authentication = new AuthenticatorChain(ways);
+    }
+
+    AuthenticatorChain authentication() {
+        return authentication;
+    }
+
+    RevocationCheck revocations() {
+        return revocations;
+    }
+
+    MasterCertificates masters() {
+        return masters;
+    }
+
+    /** Knows nobody where there is no provider. */
+    Authenticator idTokens() {
+        return credentials -> idTokens.flatMap(tokens -> tokens.authenticate(credentials));
+    }
+
+    ConsoleFilter console(ConsoleFilter.Server server) {
+        return new ConsoleFilter(
+                server, settings, seal, new CredentialChecks(authentication, codeFlow, revocations::isRevoked));
+    }
+}

@@ -16,9 +16,9 @@ import org.nakhoda.client.host.DataDirectoryLayout;
 import org.nakhoda.client.host.PrivateFiles;
 import org.nakhoda.client.pki.ClusterPki;
 import org.nakhoda.client.settings.SettingsFile;
-import org.nakhoda.dist.host.Jars;
+import org.nakhoda.dist.host.JarEditor;
 import org.nakhoda.dist.payara.PayaraDomain;
-import org.nakhoda.dist.progress.Progress;
+import org.nakhoda.dist.progress.ProgressReporter;
 
 /**
  * One run of a master in a folder of its own, with a launcher and an agent that talk to it, so that Java can keep the classes that
@@ -46,7 +46,7 @@ final class ClassArchives {
     }
 
     private List<String> missing() {
-        return Preparation.ARCHIVED.stream()
+        return DistributionSetup.ARCHIVED.stream()
                 .filter(process -> !Files.exists(distribution.classArchive(process)))
                 .toList();
     }
@@ -65,12 +65,12 @@ final class ClassArchives {
     String make() throws Exception {
         Files.createDirectories(madeFor.getParent());
         Files.deleteIfExists(log);
-        for (String process : Preparation.ARCHIVED) {
+        for (String process : DistributionSetup.ARCHIVED) {
             Files.deleteIfExists(distribution.classArchive(process));
             Files.deleteIfExists(incoming(process));
         }
         for (Path library : distribution.libraries()) {
-            Jars.unsign(library);
+            JarEditor.unsign(library);
         }
         Path data = Files.createTempDirectory("nakhoda-warm-up");
         // the database's user must pass through
@@ -80,7 +80,8 @@ final class ClassArchives {
             warmUp(settings(data), new DataDirectoryLayout(data));
         } finally {
             started.values().forEach(Process::destroyForcibly);
-            new Stop(new DataDirectoryLayout(data), distribution, new Progress(System.err, false)).run(true);
+            new ClusterStopper(new DataDirectoryLayout(data), distribution, new ProgressReporter(System.err, false))
+                    .run(true);
         }
         Files.writeString(madeFor, conditions());
         return missing().isEmpty()
@@ -93,13 +94,13 @@ final class ClassArchives {
         Process master = start(
                 ClusterProcesses.MASTER,
                 ClusterProcesses.of(settings, distribution).get(0).command());
-        if (!awaitReady(master, ApiProbe.of(settings, layout))) {
+        if (!awaitReady(master, LauncherApiClient.of(settings, layout))) {
             return;
         }
-        start(Preparation.LAUNCHER, launcherCommand(layout));
+        start(DistributionSetup.LAUNCHER, launcherCommand(layout));
         start(ClusterProcesses.NODE, ClusterProcesses.agentCommand(settings, distribution, "warm-up"));
         new WarmUpRequests(settings.apiServer(), layout.pki()).run();
-        keep(Preparation.LAUNCHER);
+        keep(DistributionSetup.LAUNCHER);
         keep(ClusterProcesses.NODE);
         master.destroy();
         keep(ClusterProcesses.MASTER);
@@ -149,7 +150,7 @@ final class ClassArchives {
         SettingsFile.write(layout.settingsFile(), settings);
         PayaraDomain.prepare(layout.payara(), distribution.payara(), settings);
         // leaves the database's programs with the distribution
-        EarlyDatabase.begin(settings, distribution, layout);
+        EmbeddedDatabaseInitializer.begin(settings, distribution, layout);
     }
 
     private Process start(String name, List<String> plain) throws IOException {
@@ -164,7 +165,7 @@ final class ClassArchives {
         return process;
     }
 
-    private static boolean awaitReady(Process master, ApiProbe api) throws InterruptedException {
+    private static boolean awaitReady(Process master, LauncherApiClient api) throws InterruptedException {
         long deadline = System.nanoTime() + PATIENCE.toNanos();
         while (System.nanoTime() < deadline && master.isAlive()) {
             if (api.ready()) {

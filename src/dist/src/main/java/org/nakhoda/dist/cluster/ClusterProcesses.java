@@ -11,11 +11,11 @@ import org.nakhoda.api.settings.Settings;
 import org.nakhoda.client.host.DataDirectoryLayout;
 import org.nakhoda.client.host.DnsFiles;
 import org.nakhoda.client.host.PrivateFiles;
-import org.nakhoda.dist.host.HostName;
+import org.nakhoda.dist.host.HostNameWorkaround;
 import org.nakhoda.dist.payara.PayaraDomain;
 import org.nakhoda.dist.payara.PayaraServer;
 import org.nakhoda.dist.runtime.Containerd;
-import org.nakhoda.dist.supervise.ChildSpec;
+import org.nakhoda.dist.supervise.ProcessSpec;
 
 /** Which processes a cluster has on this machine, and how each is started. */
 public final class ClusterProcesses {
@@ -40,16 +40,16 @@ public final class ClusterProcesses {
     }
 
     /** In the order in which they start. */
-    public static List<ChildSpec> of(Settings settings, Distribution distribution) throws IOException {
+    public static List<ProcessSpec> of(Settings settings, Distribution distribution) throws IOException {
         return new ClusterProcesses(settings, distribution).all();
     }
 
-    private List<ChildSpec> all() throws IOException {
-        List<ChildSpec> all = new ArrayList<>();
+    private List<ProcessSpec> all() throws IOException {
+        List<ProcessSpec> all = new ArrayList<>();
         if (!settings.worker()) {
-            List<String> command = new ArrayList<>(HostName.remedy());
+            List<String> command = new ArrayList<>(HostNameWorkaround.remedy());
             command.addAll(List.of(JavaRuntime.command(), ARGUMENT_FILE + writeMasterArguments()));
-            all.add(new ChildSpec(
+            all.add(new ProcessSpec(
                     MASTER,
                     command,
                     layout.log(MASTER),
@@ -60,18 +60,18 @@ public final class ClusterProcesses {
                 all.add(spec(CONTAINERD, new Containerd(layout).command()));
             }
             all.add(spec(NODE, inUtf8(agentCommand(settings, distribution, "run"))));
-            all.add(new ChildSpec(
+            all.add(new ProcessSpec(
                     DNS,
                     dnsCommand(settings, distribution),
                     layout.log(DNS),
-                    ChildSpec.BeforeStart.NOTHING,
-                    ChildSpec.IfRunning.START_SUCCESSOR));
+                    ProcessSpec.BeforeStart.NOTHING,
+                    ProcessSpec.IfRunning.START_SUCCESSOR));
         }
         return List.copyOf(all);
     }
 
-    private ChildSpec spec(String name, List<String> command) {
-        return new ChildSpec(name, command, layout.log(name), ChildSpec.BeforeStart.NOTHING);
+    private ProcessSpec spec(String name, List<String> command) {
+        return new ProcessSpec(name, command, layout.log(name), ProcessSpec.BeforeStart.NOTHING);
     }
 
     /** Java encodes file names by the locale, and pods may use any name in their volumes. */
@@ -97,7 +97,7 @@ public final class ClusterProcesses {
                             .replace("@level@", PayaraDomain.julLevel(settings.logLevel())));
         }
         List<String> command = new ArrayList<>(List.of(JavaRuntime.command()));
-        command.addAll(AgentOptions.ALL);
+        command.addAll(AgentJvmOptions.ALL);
         command.addAll(JavaRuntime.classArchive(distribution.classArchive(NODE)));
         command.addAll(JavaRuntime.thrifty());
         command.addAll(List.of(
@@ -127,7 +127,7 @@ public final class ClusterProcesses {
         PayaraServer server = new PayaraServer(distribution.payara());
         String password =
                 Files.readString(layout.pki().resolve("keystore.password")).strip();
-        List<String> arguments = new ArrayList<>(masterJvmOptions(MasterHeap.of(settings.masterHeap())));
+        List<String> arguments = new ArrayList<>(masterJvmOptions(MasterHeapSize.of(settings.masterHeap())));
         List<String> archive = JavaRuntime.classArchive(distribution.classArchive(MASTER));
         arguments.addAll(archive);
         arguments.addAll(JavaRuntime.thrifty());
@@ -171,7 +171,7 @@ public final class ClusterProcesses {
                 // whenever 15 % of this are newly compiled the whole heap is collected, which takes most of a second
                 "-XX:ReservedCodeCacheSize=1g",
                 // the collector would give a third of the heap to what lives for a moment, at the cost of what stays
-                "-XX:MaxNewSize=" + MasterHeap.young(heap),
+                "-XX:MaxNewSize=" + MasterHeapSize.young(heap),
                 // figures that it keeps in a mapped file stop the whole process for as long as the disk takes to write
                 // that page
                 "-XX:+PerfDisableSharedMem",

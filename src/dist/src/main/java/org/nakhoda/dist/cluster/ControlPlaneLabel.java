@@ -12,7 +12,7 @@ final class ControlPlaneLabel {
     private ControlPlaneLabel() {}
 
     /** @return a warning if it failed; a label that is there keeps its value */
-    static Optional<String> ensure(ApiProbe api, String node) throws InterruptedException {
+    static Optional<String> ensure(LauncherApiClient api, String node) throws InterruptedException {
         String path = "/api/v1/nodes/" + node;
         if (api.get(path)
                 .filter(body -> Json.parse(body).at("/metadata/labels").has(LABEL))
@@ -23,7 +23,7 @@ final class ControlPlaneLabel {
         patch.putObject("metadata").putObject("labels").put(LABEL, "");
         String cause;
         try {
-            ApiProbe.Answer answer = api.patch(path, patch);
+            LauncherApiClient.Answer answer = api.patch(path, patch);
             if (answer.ok()) {
                 return Optional.empty();
             }

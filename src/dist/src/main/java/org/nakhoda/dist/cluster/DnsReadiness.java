@@ -5,22 +5,22 @@ import org.nakhoda.client.host.DataDirectoryLayout;
 import org.nakhoda.client.host.DnsFiles;
 
 /** Whether the DNS process listens, and why not. */
-record DnsReadiness(DataDirectoryLayout layout) implements Waiting.Look {
+record DnsReadiness(DataDirectoryLayout layout) implements ReadinessWaiter.Look {
     @Override
-    public Waiting.Sight now() {
+    public ReadinessWaiter.Sight now() {
         DnsFiles files = DnsFiles.of(layout);
         if (files.isServed()) {
-            return Waiting.Sight.READY;
+            return ReadinessWaiter.Sight.READY;
         }
         if (!Files.exists(files.zone())) {
-            return Waiting.Sight.waiting("waiting for the node agent to set up the network");
+            return ReadinessWaiter.Sight.waiting("waiting for the node agent to set up the network");
         }
-        return files.error().map(Waiting.Sight::broken).orElse(Waiting.Sight.waiting("starting"));
+        return files.error().map(ReadinessWaiter.Sight::broken).orElse(ReadinessWaiter.Sight.waiting("starting"));
     }
 
     /** For {@code status}. */
     String health() {
-        Waiting.Sight sight = now();
+        ReadinessWaiter.Sight sight = now();
         return sight.ready() ? "ok" : sight.lacks();
     }
 }

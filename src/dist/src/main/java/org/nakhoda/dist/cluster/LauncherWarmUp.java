@@ -15,7 +15,7 @@ import org.nakhoda.client.settings.HostDefaults;
 import org.nakhoda.client.settings.SettingsFile;
 import org.nakhoda.client.settings.SettingsResolver;
 import org.nakhoda.dist.doctor.HostChecks;
-import org.nakhoda.dist.progress.Progress;
+import org.nakhoda.dist.progress.ProgressReporter;
 import org.nakhoda.dist.runtime.Containerd;
 
 /**
@@ -28,7 +28,7 @@ public final class LauncherWarmUp {
     /** @param running of a master that may be asked */
     public static void run(DataDirectoryLayout running) throws Exception {
         Path data = Files.createTempDirectory("nakhoda-warm-up");
-        try (Progress progress = new Progress(System.err, false)) {
+        try (ProgressReporter progress = new ProgressReporter(System.err, false)) {
             DataDirectoryLayout layout = new DataDirectoryLayout(data);
             new SettingsResolver(System.getenv(), HostDefaults.current()).resolve(Map.of(), Optional.empty());
             Settings settings = Settings.of(Map.of(
@@ -37,14 +37,14 @@ public final class LauncherWarmUp {
             Files.createDirectories(layout.run());
             SettingsFile.write(layout.settingsFile(), settings);
             Settings asked = SettingsFile.read(running.settingsFile());
-            ApiProbe probe = ApiProbe.of(asked, running);
+            LauncherApiClient probe = LauncherApiClient.of(asked, running);
             Kubeconfig.writeAdmin(layout.adminKubeconfig(), layout.pki(), "https://127.0.0.1:1");
             new Containerd(layout).configure(settings);
             new MasterReadiness(probe, false).now();
             new NodeReadiness(asked, probe, probe, Instant.now()).now();
             new HostChecks(settings, Distribution.current()).atOnce(false);
             probe.answer("/nothing").message();
-            Status.of(running).render();
+            ClusterStatus.of(running).render();
         } finally {
             FileTree.delete(data);
         }

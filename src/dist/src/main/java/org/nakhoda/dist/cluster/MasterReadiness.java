@@ -4,24 +4,24 @@ import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.nakhoda.api.text.Printable;
-import org.nakhoda.dist.cluster.Waiting.Sight;
+import org.nakhoda.dist.cluster.ReadinessWaiter.Sight;
 
 /** How far this machine's API server is, by its own words. */
-final class MasterReadiness implements Waiting.Look {
+final class MasterReadiness implements ReadinessWaiter.Look {
     private static final String FAILED_CHECK = "[-]";
 
-    private final ApiProbe api;
+    private final LauncherApiClient api;
     private final boolean several;
 
     /** @param several whether it is one of several masters, and has to hear of the others */
-    MasterReadiness(ApiProbe api, boolean several) {
+    MasterReadiness(LauncherApiClient api, boolean several) {
         this.api = api;
         this.several = several;
     }
 
     @Override
     public Sight now() throws InterruptedException {
-        ApiProbe.Answer answer = api.answer("/readyz");
+        LauncherApiClient.Answer answer = api.answer("/readyz");
         if (answer.ok()) {
             return Sight.READY;
         }
@@ -34,7 +34,7 @@ final class MasterReadiness implements Waiting.Look {
     }
 
     /** {@code ok}, or {@code not ready} with the reasons that the server gives. */
-    static String health(ApiProbe.Answer answer) {
+    static String health(LauncherApiClient.Answer answer) {
         if (answer.ok()) {
             return "ok";
         }

@@ -3,11 +3,11 @@ package org.nakhoda.dist.cluster;
 import java.time.Instant;
 import org.nakhoda.api.json.Json;
 import org.nakhoda.api.settings.Settings;
-import org.nakhoda.dist.cluster.Waiting.Sight;
+import org.nakhoda.dist.cluster.ReadinessWaiter.Sight;
 import tools.jackson.databind.JsonNode;
 
 /** How far this machine's node is: whether the cluster has it, and takes its agent for it. */
-final class NodeReadiness implements Waiting.Look {
+final class NodeReadiness implements ReadinessWaiter.Look {
     private static final int NO_ANSWER = 0;
     private static final int UNAUTHORIZED = 401;
     private static final int FORBIDDEN = 403;
@@ -16,8 +16,8 @@ final class NodeReadiness implements Waiting.Look {
     private static final int SELDOM = 10;
 
     private final Settings settings;
-    private final ApiProbe api;
-    private final ApiProbe asNode;
+    private final LauncherApiClient api;
+    private final LauncherApiClient asNode;
     private final Instant alive;
     private final String path;
     private Sight agent = Sight.waiting("waiting for its agent");
@@ -28,7 +28,7 @@ final class NodeReadiness implements Waiting.Look {
      * @param asNode asks with the agent's certificate
      * @param alive when the node's agent must have spoken last
      */
-    NodeReadiness(Settings settings, ApiProbe api, ApiProbe asNode, Instant alive) {
+    NodeReadiness(Settings settings, LauncherApiClient api, LauncherApiClient asNode, Instant alive) {
         this.settings = settings;
         this.api = api;
         this.asNode = asNode;
@@ -38,11 +38,11 @@ final class NodeReadiness implements Waiting.Look {
 
     @Override
     public Sight now() throws InterruptedException {
-        ApiProbe.Answer node = api.answer(path);
+        LauncherApiClient.Answer node = api.answer(path);
         boolean spoken = node.ok() && api.nodeAliveSince(settings.nodeName(), alive);
         if (spoken) {
             // another network comes by manifests, for which the cluster has to be up
-            boolean whole = ApiProbe.isReadyNode(node.body()) || !settings.ownNetwork();
+            boolean whole = LauncherApiClient.isReadyNode(node.body()) || !settings.ownNetwork();
             return whole ? Sight.READY : whyNotReady(Json.parse(node.body()));
         }
         looks++;
@@ -69,7 +69,7 @@ final class NodeReadiness implements Waiting.Look {
     }
 
     private boolean isPodNetworkFull() throws InterruptedException {
-        ApiProbe.Answer nodes = api.answer("/api/v1/nodes");
+        LauncherApiClient.Answer nodes = api.answer("/api/v1/nodes");
         long parts =
                 1L << (settings.nodeCidrMask() - settings.clusterCidrs().get(0).prefixLength());
         return nodes.ok()
@@ -86,7 +86,7 @@ final class NodeReadiness implements Waiting.Look {
     }
 
     /** @param answer to a question that every node's agent may ask */
-    private Sight agent(ApiProbe.Answer answer) {
+    private Sight agent(LauncherApiClient.Answer answer) {
         return switch (answer.code()) {
             case NO_ANSWER ->
                 asNode.distrust()

@@ -5,7 +5,7 @@ import java.nio.file.Path;
 import java.util.List;
 import org.nakhoda.client.host.UserErrorException;
 import org.nakhoda.dist.host.HostPackages;
-import org.nakhoda.dist.progress.Progress;
+import org.nakhoda.dist.progress.ProgressReporter;
 
 /** Installs what the host lacks to be a node, after saying so. */
 public final class RequiredPackages {
@@ -15,7 +15,7 @@ public final class RequiredPackages {
      * @param ownRuntime whether the cluster brings its own containerd
      * @throws UserErrorException if the user has to install something
      */
-    public static void ensure(boolean ownRuntime, Path cniBinDir, Progress progress) throws Exception {
+    public static void ensure(boolean ownRuntime, Path cniBinDir, ProgressReporter progress) throws Exception {
         install(HostPackages.missing(ownRuntime, cniBinDir), progress);
         List<String> still = HostPackages.missing(ownRuntime, cniBinDir);
         if (!still.isEmpty()) {
@@ -25,11 +25,11 @@ public final class RequiredPackages {
     }
 
     /** @throws UserErrorException if the user has to install something */
-    public static void ensureForTests(Progress progress) throws Exception {
+    public static void ensureForTests(ProgressReporter progress) throws Exception {
         install(HostPackages.missingForTests(), progress);
     }
 
-    private static void install(List<String> missing, Progress progress) throws Exception {
+    private static void install(List<String> missing, ProgressReporter progress) throws Exception {
         if (missing.isEmpty()) {
             return;
         }

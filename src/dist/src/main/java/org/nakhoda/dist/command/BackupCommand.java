@@ -3,8 +3,8 @@ package org.nakhoda.dist.command;
 import java.nio.file.Path;
 import java.util.Set;
 import org.nakhoda.api.encryption.KeyId;
-import org.nakhoda.dist.backup.Backup;
-import org.nakhoda.dist.progress.Progress;
+import org.nakhoda.dist.backup.BackupOperation;
+import org.nakhoda.dist.progress.ProgressReporter;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -25,8 +25,10 @@ final class BackupCommand extends ClusterCommand {
     @Override
     public Integer call() throws Exception {
         Set<KeyId> needed;
-        try (Progress progress = Progress.onStandardOutput()) {
-            needed = new Backup(layout(), progress).write(file, withKeys).encryptionKeys();
+        try (ProgressReporter progress = ProgressReporter.onStandardOutput()) {
+            needed = new BackupOperation(layout(), progress)
+                    .write(file, withKeys)
+                    .encryptionKeys();
         }
         System.out.println();
         if (withKeys) {

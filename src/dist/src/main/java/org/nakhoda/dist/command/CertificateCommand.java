@@ -7,7 +7,7 @@ import org.nakhoda.api.revocation.CertificateId;
 import org.nakhoda.api.revocation.Revocation;
 import org.nakhoda.client.host.UserErrorException;
 import org.nakhoda.dist.certificate.CertificateFile;
-import org.nakhoda.dist.certificate.Certificates;
+import org.nakhoda.dist.certificate.CertificateOperations;
 import picocli.CommandLine.ArgGroup;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -26,7 +26,7 @@ import picocli.CommandLine.Option;
 final class CertificateCommand extends ClusterCommand {
     @Override
     public Integer call() throws Exception {
-        new Certificates(layout(), System.out).list();
+        new CertificateOperations(layout(), System.out).list();
         return 0;
     }
 
@@ -45,7 +45,7 @@ final class CertificateCommand extends ClusterCommand {
     static final class ListAll extends ClusterCommand {
         @Override
         public Integer call() throws Exception {
-            new Certificates(layout(), System.out).list();
+            new CertificateOperations(layout(), System.out).list();
             return 0;
         }
     }
@@ -103,7 +103,7 @@ final class CertificateCommand extends ClusterCommand {
 
         @Override
         public Integer call() throws Exception {
-            Certificates certificates = new Certificates(layout(), System.out);
+            CertificateOperations certificates = new CertificateOperations(layout(), System.out);
             if (selected.user != null) {
                 certificates.revokeUser(selected.user, reason);
             } else if (selected.master != null) {
@@ -132,7 +132,7 @@ final class CertificateCommand extends ClusterCommand {
 
         @Override
         public Integer call() throws Exception {
-            Certificates certificates = new Certificates(layout(), System.out);
+            CertificateOperations certificates = new CertificateOperations(layout(), System.out);
             if (selected.user != null) {
                 certificates.unrevoke(Revocation.nameOfUser(selected.user));
             } else if (selected.serial != null) {
@@ -154,7 +154,7 @@ final class CertificateCommand extends ClusterCommand {
     static final class Renew extends ClusterCommand {
         @Override
         public Integer call() throws Exception {
-            new Certificates(layout(), System.out).renew();
+            new CertificateOperations(layout(), System.out).renew();
             return 0;
         }
     }

@@ -9,8 +9,8 @@ import java.util.Optional;
 import org.nakhoda.api.settings.InvalidSettingsException;
 import org.nakhoda.client.host.DataDirectoryLayout;
 import org.nakhoda.client.host.UserErrorException;
-import org.nakhoda.dist.console.Access;
-import org.nakhoda.dist.console.LocalConsole;
+import org.nakhoda.dist.console.ClusterAccess;
+import org.nakhoda.dist.console.LocalConsoleProxy;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
@@ -28,7 +28,8 @@ final class ConsoleCommand extends ClusterCommand {
     @Option(
             names = "--port",
             paramLabel = "PORT",
-            description = "on localhost; " + LocalConsole.USUAL_PORT + " if it is free, and any other if not or with 0")
+            description =
+                    "on localhost; " + LocalConsoleProxy.USUAL_PORT + " if it is free, and any other if not or with 0")
     private Integer port;
 
     @Option(
@@ -45,12 +46,13 @@ final class ConsoleCommand extends ClusterCommand {
                             ? "port: with --link nothing is served here; leave one of them away"
                             : "port: \"" + port + "\" is not a number from 0 to 65535"));
         }
-        Access access = kubeconfig == null ? Access.asAdministrator(layout()) : Access.byKubeconfig(kubeconfig);
+        ClusterAccess access =
+                kubeconfig == null ? ClusterAccess.asAdministrator(layout()) : ClusterAccess.byKubeconfig(kubeconfig);
         if (link) {
             System.out.println(access.link());
             return 0;
         }
-        try (LocalConsole console = LocalConsole.open(Optional.ofNullable(port), access)) {
+        try (LocalConsoleProxy console = LocalConsoleProxy.open(Optional.ofNullable(port), access)) {
             String address = access.link(console.address());
             System.out.println("The console is served until this is ended with Ctrl-C. The link logs in once.");
             System.out.println(BEFORE_LINK + address);
@@ -65,7 +67,7 @@ final class ConsoleCommand extends ClusterCommand {
         try {
             return writesToJournal()
                     ? instead
-                    : BEFORE_LINK + Access.asAdministrator(layout).link();
+                    : BEFORE_LINK + ClusterAccess.asAdministrator(layout).link();
         } catch (UserErrorException | IOException | GeneralSecurityException e) {
             return instead + "; there is none now: "
                     + String.valueOf(e.getMessage()).replaceAll("\\s+", " ");

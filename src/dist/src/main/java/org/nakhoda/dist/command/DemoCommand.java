@@ -3,10 +3,10 @@ package org.nakhoda.dist.command;
 import org.nakhoda.api.settings.Settings;
 import org.nakhoda.client.host.DataDirectoryLayout;
 import org.nakhoda.client.host.UserErrorException;
+import org.nakhoda.dist.cluster.ClusterStarter;
 import org.nakhoda.dist.cluster.Distribution;
-import org.nakhoda.dist.cluster.Start;
 import org.nakhoda.dist.demo.Demo;
-import org.nakhoda.dist.progress.Progress;
+import org.nakhoda.dist.progress.ProgressReporter;
 import picocli.CommandLine.Command;
 
 @Command(
@@ -26,8 +26,8 @@ final class DemoCommand extends ClusterCommand {
                     + settings.apiServer().getHost());
         }
         DataDirectoryLayout layout = new DataDirectoryLayout(settings.dataDir());
-        try (Progress progress = Progress.onStandardOutput()) {
-            new Start(settings, Distribution.current(), progress).run();
+        try (ProgressReporter progress = ProgressReporter.onStandardOutput()) {
+            new ClusterStarter(settings, Distribution.current(), progress).run();
             Demo.Outcome outcome = new Demo(layout.adminKubeconfig(), progress)
                     .run(layout.data().resolve("demo.yaml"), settings.nodeAddress());
             progress.close();

@@ -11,7 +11,7 @@ import org.nakhoda.client.join.CaCertHash;
 import org.nakhoda.client.join.JoinParameters;
 import org.nakhoda.client.settings.SettingsFile;
 import org.nakhoda.dist.cluster.Distribution;
-import org.nakhoda.dist.doctor.Examination;
+import org.nakhoda.dist.doctor.DoctorReport;
 import org.nakhoda.dist.doctor.JoinCheck;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -45,7 +45,7 @@ final class DoctorCommand extends ClusterCommand {
         Settings settings = settings();
         Distribution distribution = Distribution.current();
         if (server == null) {
-            return Examination.of(settings, distribution, false).print(System.out) ? 0 : 1;
+            return DoctorReport.of(settings, distribution, false).print(System.out) ? 0 : 1;
         }
         if (token == null || hash == null) {
             throw new UserErrorException(
@@ -55,7 +55,7 @@ final class DoctorCommand extends ClusterCommand {
         URI url = JoinParameters.url(server);
         Settings asked =
                 controlPlane ? settings : SettingsFile.with(settings, Map.of(Setting.MASTER_URL, url.toString()));
-        return Examination.of(asked, distribution, controlPlane)
+        return DoctorReport.of(asked, distribution, controlPlane)
                         .and(JoinCheck.of(
                                 url,
                                 asked,

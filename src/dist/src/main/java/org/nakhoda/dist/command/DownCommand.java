@@ -5,9 +5,9 @@ import java.nio.file.Files;
 import java.util.List;
 import org.nakhoda.client.host.DataDirectoryLayout;
 import org.nakhoda.client.host.UserErrorException;
+import org.nakhoda.dist.cluster.ClusterStopper;
 import org.nakhoda.dist.cluster.Distribution;
-import org.nakhoda.dist.cluster.Stop;
-import org.nakhoda.dist.progress.Progress;
+import org.nakhoda.dist.progress.ProgressReporter;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
@@ -40,8 +40,8 @@ final class DownCommand extends ClusterCommand {
             System.out.println("Nothing was done.");
             return 1;
         }
-        try (Progress progress = Progress.onStandardOutput()) {
-            Stop stop = new Stop(layout, Distribution.current(), progress);
+        try (ProgressReporter progress = ProgressReporter.onStandardOutput()) {
+            ClusterStopper stop = new ClusterStopper(layout, Distribution.current(), progress);
             List<String> troubles = keepPods ? stop.runKeepingPods() : stop.run(purge);
             troubles.forEach(trouble -> System.err.println("not done: " + trouble));
             return troubles.isEmpty() ? 0 : 1;

@@ -1,7 +1,7 @@
 package org.nakhoda.dist.command;
 
-import org.nakhoda.dist.progress.Progress;
-import org.nakhoda.dist.worker.Nodes;
+import org.nakhoda.dist.progress.ProgressReporter;
+import org.nakhoda.dist.worker.NodeOperations;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -21,8 +21,8 @@ final class DrainCommand extends ClusterCommand {
 
     @Override
     public Integer call() throws Exception {
-        try (Progress progress = Progress.onStandardOutput()) {
-            Nodes.of(layout()).drain(name, force, progress);
+        try (ProgressReporter progress = ProgressReporter.onStandardOutput()) {
+            NodeOperations.of(layout()).drain(name, force, progress);
         }
         return 0;
     }

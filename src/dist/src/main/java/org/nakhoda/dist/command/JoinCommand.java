@@ -10,11 +10,11 @@ import org.nakhoda.client.join.CaCertHash;
 import org.nakhoda.client.join.JoinParameters;
 import org.nakhoda.client.join.MasterJoiner;
 import org.nakhoda.client.settings.SettingsFile;
+import org.nakhoda.dist.cluster.ClusterStarter;
 import org.nakhoda.dist.cluster.Distribution;
-import org.nakhoda.dist.cluster.Start;
-import org.nakhoda.dist.masters.Arrival;
-import org.nakhoda.dist.progress.Progress;
-import org.nakhoda.dist.worker.WorkerJoin;
+import org.nakhoda.dist.masters.MasterJoinProgress;
+import org.nakhoda.dist.progress.ProgressReporter;
+import org.nakhoda.dist.worker.WorkerJoiner;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -59,11 +59,11 @@ final class JoinCommand extends ClusterCommand {
 
     private void asWorker(URI url, BootstrapToken parsedToken, CaCertHash parsedHash) throws Exception {
         Settings asked = SettingsFile.with(settings(), Map.of(Setting.MASTER_URL, url.toString()));
-        try (Progress progress = Progress.onStandardOutput()) {
-            Settings agreed = new WorkerJoin(asked, progress, InstantSource.system())
-                    .run(parsedToken, parsedHash, () -> new Start(asked, Distribution.current(), progress)
+        try (ProgressReporter progress = ProgressReporter.onStandardOutput()) {
+            Settings agreed = new WorkerJoiner(asked, progress, InstantSource.system())
+                    .run(parsedToken, parsedHash, () -> new ClusterStarter(asked, Distribution.current(), progress)
                             .checkHost(false));
-            Start start = new Start(agreed, Distribution.current(), progress);
+            ClusterStarter start = new ClusterStarter(agreed, Distribution.current(), progress);
             boolean fresh = start.run();
             progress.close();
             System.out.print(UpCommand.summary(agreed, start.server(), fresh));
@@ -72,12 +72,13 @@ final class JoinCommand extends ClusterCommand {
 
     private void asMaster(URI url, BootstrapToken parsedToken, CaCertHash parsedHash) throws Exception {
         Settings asked = settings();
-        try (Progress progress = Progress.onStandardOutput()) {
+        try (ProgressReporter progress = ProgressReporter.onStandardOutput()) {
             Settings agreed = new MasterJoiner(asked, progress)
-                    .run(url, parsedToken, parsedHash, () -> new Start(asked, Distribution.current(), progress)
+                    .run(url, parsedToken, parsedHash, () -> new ClusterStarter(asked, Distribution.current(), progress)
                             .checkHost(true));
-            Start start = new Start(agreed, Distribution.current(), progress);
-            boolean fresh = start.run(() -> Arrival.at(agreed, url, progress).await(start::requireHope));
+            ClusterStarter start = new ClusterStarter(agreed, Distribution.current(), progress);
+            boolean fresh =
+                    start.run(() -> MasterJoinProgress.at(agreed, url, progress).await(start::requireHope));
             progress.close();
             System.out.print(UpCommand.summary(agreed, start.server(), fresh));
             System.out.println("      nakhoda masters shows all masters; `nakhoda up --data-dir " + agreed.dataDir()

@@ -11,7 +11,7 @@ import org.nakhoda.client.host.DataDirectoryLayout;
 import org.nakhoda.client.host.UserErrorException;
 import org.nakhoda.client.pki.Kubeconfig;
 import org.nakhoda.client.settings.SettingsFile;
-import org.nakhoda.dist.cluster.StartedMaster;
+import org.nakhoda.dist.cluster.LocalMaster;
 import org.nakhoda.dist.masters.MastersApi;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -61,7 +61,7 @@ final class KubeconfigCommand extends ClusterCommand {
                 .filter(each -> !all && each.name().equalsIgnoreCase(part))
                 .findFirst()
                 .orElseThrow(() -> new UserErrorException("--for takes scheduler or controllers, and no --all"));
-        Settings settings = StartedMaster.settings(layout);
+        Settings settings = LocalMaster.settings(layout);
         return Kubeconfig.renderFor(
                 named.certificate(), layout.pki(), settings.apiServerForOthers().toString());
     }

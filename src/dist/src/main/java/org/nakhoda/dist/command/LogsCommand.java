@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.nakhoda.client.host.DataDirectoryLayout;
 import org.nakhoda.client.host.UserErrorException;
-import org.nakhoda.dist.cluster.Logs;
+import org.nakhoda.dist.cluster.LogTail;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -48,9 +48,9 @@ final class LogsCommand extends ClusterCommand {
                     "no log of \"" + component + "\" in " + layout.logs() + "; there are " + String.join(", ", there));
         }
         Path log = layout.log(component);
-        System.out.println(Logs.tail(log, lines));
+        System.out.println(LogTail.tail(log, lines));
         if (follow) {
-            Logs.follow(log, System.out);
+            LogTail.follow(log, System.out);
         }
         return 0;
     }

@@ -2,7 +2,7 @@ package org.nakhoda.dist.command;
 
 import java.io.Console;
 import org.nakhoda.dist.masters.MastersApi;
-import org.nakhoda.dist.masters.Survivor;
+import org.nakhoda.dist.masters.QuorumRecovery;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -71,7 +71,7 @@ final class MastersCommand extends ClusterCommand {
 
         @Override
         public Integer call() throws Exception {
-            Survivor survivor = Survivor.in(layout());
+            QuorumRecovery survivor = QuorumRecovery.in(layout());
             if (!yes && !confirmed()) {
                 System.out.println("Nothing was done.");
                 return 1;

@@ -1,6 +1,6 @@
 package org.nakhoda.dist.command;
 
-import org.nakhoda.dist.worker.Nodes;
+import org.nakhoda.dist.worker.NodeOperations;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
@@ -15,7 +15,7 @@ final class NodesCommand extends ClusterCommand {
 
     @Override
     public Integer call() throws Exception {
-        Nodes nodes = Nodes.of(layout());
+        NodeOperations nodes = NodeOperations.of(layout());
         System.out.print(name == null ? nodes.table() : nodes.podTable(name));
         return 0;
     }

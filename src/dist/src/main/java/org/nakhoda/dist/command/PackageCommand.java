@@ -4,8 +4,8 @@ import java.nio.file.Path;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import org.nakhoda.dist.cluster.Distribution;
-import org.nakhoda.dist.packaging.Packaging;
-import org.nakhoda.dist.progress.Progress;
+import org.nakhoda.dist.packaging.PackageBuilder;
+import org.nakhoda.dist.progress.ProgressReporter;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
@@ -25,8 +25,8 @@ final class PackageCommand implements Callable<Integer> {
     @Override
     public Integer call() throws Exception {
         Distribution build = Distribution.current();
-        try (Progress progress = Progress.onStandardOutput()) {
-            Packaging packaging = new Packaging(build, progress);
+        try (ProgressReporter progress = ProgressReporter.onStandardOutput()) {
+            PackageBuilder packaging = new PackageBuilder(build, progress);
             Path folder = target.orElse(build.root().getParent()).toAbsolutePath();
             if (warOnly) {
                 packaging.war(folder);

@@ -6,10 +6,10 @@ import org.nakhoda.api.settings.Setting;
 import org.nakhoda.client.host.DataDirectoryLayout;
 import org.nakhoda.client.host.UserErrorException;
 import org.nakhoda.dist.cluster.Distribution;
+import org.nakhoda.dist.cluster.DistributionSetup;
 import org.nakhoda.dist.cluster.LauncherWarmUp;
-import org.nakhoda.dist.cluster.Preparation;
 import org.nakhoda.dist.cluster.RequiredPackages;
-import org.nakhoda.dist.progress.Progress;
+import org.nakhoda.dist.progress.ProgressReporter;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
@@ -36,17 +36,17 @@ final class PrepareCommand implements Callable<Integer> {
             LauncherWarmUp.run(new DataDirectoryLayout(warmUp));
             return 0;
         }
-        try (Progress progress = Progress.onStandardOutput()) {
+        try (ProgressReporter progress = ProgressReporter.onStandardOutput()) {
             if (hostPackages && "root".equals(System.getProperty("user.name"))) {
                 installHostPackages(progress);
             }
-            new Preparation(Distribution.current(), progress).run();
+            new DistributionSetup(Distribution.current(), progress).run();
         }
         return 0;
     }
 
     /** What cannot be installed is only told: not everything that is prepared needs it. */
-    private static void installHostPackages(Progress progress) throws Exception {
+    private static void installHostPackages(ProgressReporter progress) throws Exception {
         try {
             RequiredPackages.ensure(true, Path.of(Setting.CNI_BIN_DIR.defaultValue()), progress);
             RequiredPackages.ensureForTests(progress);

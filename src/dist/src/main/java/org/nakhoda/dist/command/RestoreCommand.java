@@ -10,11 +10,11 @@ import org.nakhoda.api.encryption.EncryptionException;
 import org.nakhoda.api.settings.Settings;
 import org.nakhoda.client.host.DataDirectoryLayout;
 import org.nakhoda.client.host.UserErrorException;
-import org.nakhoda.dist.backup.Restore;
+import org.nakhoda.dist.backup.RestoreOperation;
+import org.nakhoda.dist.cluster.ClusterStarter;
+import org.nakhoda.dist.cluster.ClusterStopper;
 import org.nakhoda.dist.cluster.Distribution;
-import org.nakhoda.dist.cluster.Start;
-import org.nakhoda.dist.cluster.Stop;
-import org.nakhoda.dist.progress.Progress;
+import org.nakhoda.dist.progress.ProgressReporter;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -55,14 +55,14 @@ final class RestoreCommand extends ClusterCommand {
         RestoreTarget asked = asked();
         Path formerDatabase =
                 layout.postgres().resolve("replaced-" + Instant.now().getEpochSecond());
-        try (Progress progress = Progress.onStandardOutput()) {
+        try (ProgressReporter progress = ProgressReporter.onStandardOutput()) {
             progress.begin("checking " + file);
-            Restore restore = new Restore(layout, encryption(settings));
-            Restore.Placed placed = replace
+            RestoreOperation restore = new RestoreOperation(layout, encryption(settings));
+            RestoreOperation.Placed placed = replace
                     ? restore.replace(file, asked, () -> stop(layout, progress), formerDatabase)
                     : restore.place(file, asked);
             progress.done("backup", "whole, from " + placed.header().created());
-            Start start = new Start(settings, Distribution.current(), progress);
+            ClusterStarter start = new ClusterStarter(settings, Distribution.current(), progress);
             start.run();
             progress.close();
             System.out.print(summary(placed, layout));
@@ -75,8 +75,8 @@ final class RestoreCommand extends ClusterCommand {
         return 0;
     }
 
-    private static void stop(DataDirectoryLayout layout, Progress progress) throws Exception {
-        List<String> troubles = new Stop(layout, Distribution.current(), progress).run(false);
+    private static void stop(DataDirectoryLayout layout, ProgressReporter progress) throws Exception {
+        List<String> troubles = new ClusterStopper(layout, Distribution.current(), progress).run(false);
         if (!troubles.isEmpty()) {
             throw new UserErrorException(
                     "nothing was restored, because the cluster did not stop:\n" + String.join("\n", troubles));
@@ -102,7 +102,7 @@ final class RestoreCommand extends ClusterCommand {
         }
     }
 
-    private static String summary(Restore.Placed placed, DataDirectoryLayout layout) {
+    private static String summary(RestoreOperation.Placed placed, DataDirectoryLayout layout) {
         return """
 
                 The state is as of revision %s. %s

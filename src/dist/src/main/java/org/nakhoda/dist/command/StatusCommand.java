@@ -1,6 +1,6 @@
 package org.nakhoda.dist.command;
 
-import org.nakhoda.dist.cluster.Status;
+import org.nakhoda.dist.cluster.ClusterStatus;
 import picocli.CommandLine.Command;
 
 @Command(
@@ -11,7 +11,7 @@ import picocli.CommandLine.Command;
 final class StatusCommand extends ClusterCommand {
     @Override
     public Integer call() throws Exception {
-        Status status = Status.of(layout());
+        ClusterStatus status = ClusterStatus.of(layout());
         System.out.print(status.render());
         return status.healthy() ? 0 : 1;
     }

@@ -11,9 +11,9 @@ import org.nakhoda.client.host.DataDirectoryLayout;
 import org.nakhoda.client.join.BootstrapToken;
 import org.nakhoda.client.join.BootstrapToken.Joiner;
 import org.nakhoda.client.join.CaCertHash;
-import org.nakhoda.dist.cluster.ApiProbe;
-import org.nakhoda.dist.cluster.StartedMaster;
-import org.nakhoda.dist.masters.Tokens;
+import org.nakhoda.dist.cluster.LauncherApiClient;
+import org.nakhoda.dist.cluster.LocalMaster;
+import org.nakhoda.dist.masters.JoinTokens;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -78,7 +78,7 @@ final class TokenCommand extends ClusterCommand {
         @Override
         public Integer call() throws Exception {
             DataDirectoryLayout layout = layout();
-            System.out.print(tokens(layout, StartedMaster.settings(layout)).table());
+            System.out.print(tokens(layout, LocalMaster.settings(layout)).table());
             return 0;
         }
     }
@@ -95,7 +95,7 @@ final class TokenCommand extends ClusterCommand {
         @Override
         public Integer call() throws Exception {
             DataDirectoryLayout layout = layout();
-            tokens(layout, StartedMaster.settings(layout)).delete(id);
+            tokens(layout, LocalMaster.settings(layout)).delete(id);
             System.out.println("The token is deleted.");
             return 0;
         }
@@ -104,8 +104,8 @@ final class TokenCommand extends ClusterCommand {
     private static Integer create(
             DataDirectoryLayout layout, boolean worker, Optional<String> nodeName, String ttl, String description)
             throws Exception {
-        Duration lifetime = Tokens.lifetime(ttl);
-        Settings settings = StartedMaster.settings(layout);
+        Duration lifetime = JoinTokens.lifetime(ttl);
+        Settings settings = LocalMaster.settings(layout);
         Joiner joiner = worker ? Joiner.WORKER : Joiner.MASTER;
         CaCertHash hash =
                 CaCertHash.of(Pem.certificate(Files.readString(layout.pki().resolve("ca.crt"))));
@@ -118,8 +118,8 @@ final class TokenCommand extends ClusterCommand {
         return 0;
     }
 
-    private static Tokens tokens(DataDirectoryLayout layout, Settings settings) throws Exception {
-        URI server = ApiProbe.localServer(settings.apiAddress(), settings.apiPort());
-        return new Tokens(server, layout.pki(), Clock.systemUTC());
+    private static JoinTokens tokens(DataDirectoryLayout layout, Settings settings) throws Exception {
+        URI server = LauncherApiClient.localServer(settings.apiAddress(), settings.apiPort());
+        return new JoinTokens(server, layout.pki(), Clock.systemUTC());
     }
 }

@@ -3,9 +3,9 @@ package org.nakhoda.dist.command;
 import java.net.URI;
 import org.nakhoda.api.settings.Settings;
 import org.nakhoda.client.host.DataDirectoryLayout;
+import org.nakhoda.dist.cluster.ClusterStarter;
 import org.nakhoda.dist.cluster.Distribution;
-import org.nakhoda.dist.cluster.Start;
-import org.nakhoda.dist.progress.Progress;
+import org.nakhoda.dist.progress.ProgressReporter;
 import picocli.CommandLine.Command;
 
 @Command(
@@ -17,8 +17,8 @@ final class UpCommand extends ClusterCommand {
     @Override
     public Integer call() throws Exception {
         Settings settings = settings();
-        try (Progress progress = Progress.onStandardOutput()) {
-            Start start = new Start(settings, Distribution.current(), progress);
+        try (ProgressReporter progress = ProgressReporter.onStandardOutput()) {
+            ClusterStarter start = new ClusterStarter(settings, Distribution.current(), progress);
             boolean fresh = start.run();
             progress.close();
             System.out.print(summary(settings, start.server(), fresh));

@@ -6,7 +6,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.nakhoda.api.json.Json;
 import org.nakhoda.client.host.UserErrorException;
-import org.nakhoda.dist.why.Questions;
+import org.nakhoda.dist.why.SchedulerQueries;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -37,7 +37,7 @@ final class WhatIfCommand extends ClusterCommand {
     @Override
     public Integer call() throws Exception {
         ObjectNode spec = spec();
-        System.out.print(Questions.of(layout()).whatIf(spec));
+        System.out.print(SchedulerQueries.of(layout()).whatIf(spec));
         return 0;
     }
 

@@ -1,6 +1,6 @@
 package org.nakhoda.dist.command;
 
-import org.nakhoda.dist.why.Questions;
+import org.nakhoda.dist.why.SchedulerQueries;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -25,7 +25,7 @@ final class WhyCommand extends ClusterCommand {
 
     @Override
     public Integer call() throws Exception {
-        System.out.print(Questions.of(layout()).why(namespace, pod.replaceFirst("^pods?/", ""), wide));
+        System.out.print(SchedulerQueries.of(layout()).why(namespace, pod.replaceFirst("^pods?/", ""), wide));
         return 0;
     }
 }

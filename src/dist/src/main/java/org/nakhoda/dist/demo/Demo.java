@@ -23,7 +23,7 @@ import java.util.TreeMap;
 import org.nakhoda.client.connect.ClientConfiguration;
 import org.nakhoda.client.connect.ClientSerialization;
 import org.nakhoda.client.host.UserErrorException;
-import org.nakhoda.dist.progress.Progress;
+import org.nakhoda.dist.progress.ProgressReporter;
 
 /** Applies the demo and shows it answering. Can be run again at any time. */
 public final class Demo {
@@ -33,9 +33,9 @@ public final class Demo {
     private static final int REQUESTS = 30;
 
     private final Path kubeconfig;
-    private final Progress progress;
+    private final ProgressReporter progress;
 
-    public Demo(Path kubeconfig, Progress progress) {
+    public Demo(Path kubeconfig, ProgressReporter progress) {
         this.kubeconfig = kubeconfig;
         this.progress = progress;
     }

@@ -18,14 +18,14 @@ import org.nakhoda.client.host.PortCheck;
 import org.nakhoda.client.settings.HostAddress;
 import org.nakhoda.client.settings.SettingsFile;
 import org.nakhoda.dist.cluster.ClusterProcesses;
-import org.nakhoda.dist.cluster.DatabaseTrial;
+import org.nakhoda.dist.cluster.DatabasePreflightRunner;
 import org.nakhoda.dist.cluster.Distribution;
-import org.nakhoda.dist.host.HostName;
+import org.nakhoda.dist.host.HostNameWorkaround;
 import org.nakhoda.dist.host.HostPackages;
-import org.nakhoda.dist.host.Kernel;
+import org.nakhoda.dist.host.KernelFeatures;
 import org.nakhoda.dist.host.Processes;
 import org.nakhoda.dist.runtime.Containerd;
-import org.nakhoda.dist.runtime.RuntimeSocket;
+import org.nakhoda.dist.runtime.CriSocketCheck;
 
 /** What a start with some settings needs of this machine. What still runs of the same cluster holds its ports by right. */
 public final class HostChecks {
@@ -47,10 +47,10 @@ public final class HostChecks {
      *
      * @param several whether the ports of several masters must be free, too
      */
-    public List<Check> atOnce(boolean several) {
-        List<Check> checks = new ArrayList<>();
+    public List<PreflightCheck> atOnce(boolean several) {
+        List<PreflightCheck> checks = new ArrayList<>();
         if (!settings.controlPlaneOnly()) {
-            checks.add(Check.one("user", this::userFault));
+            checks.add(PreflightCheck.one("user", this::userFault));
         }
         List<String> hosted = Setting.HOSTED.stream()
                 .filter(setting -> !SettingsFile.value(setting, settings).isEmpty())
@@ -59,42 +59,43 @@ public final class HostChecks {
                                 + ": is for the WAR in an application server of your own; take it out of the environment and of nakhoda.properties (the launcher has database-url and `nakhoda join`)")
                 .toList();
         if (!hosted.isEmpty()) {
-            checks.add(new Check("settings", () -> hosted));
+            checks.add(new PreflightCheck("settings", () -> hosted));
         }
         if (settings.schedulerConfig().isPresent()) {
-            checks.add(new Check("scheduler", this::schedulerFaults));
+            checks.add(new PreflightCheck("scheduler", this::schedulerFaults));
         }
         checks.add(dataFolder());
-        checks.add(new Check("ports", () -> portFaults(several)));
+        checks.add(new PreflightCheck("ports", () -> portFaults(several)));
         if (!settings.worker()) {
-            checks.add(Check.one("host name", HostName::fault));
+            checks.add(PreflightCheck.one("host name", HostNameWorkaround::fault));
         }
         if (!settings.controlPlaneOnly()) {
-            checks.add(new Check("networks", this::networkFaults));
+            checks.add(new PreflightCheck("networks", this::networkFaults));
         }
         if (!settings.controlPlaneOnly() && settings.containerdConfigDir().isPresent()) {
-            checks.add(
-                    Check.one("containerd configuration", () -> new Containerd(layout).configurationFault(settings)));
+            checks.add(PreflightCheck.one(
+                    "containerd configuration", () -> new Containerd(layout).configurationFault(settings)));
         }
         settings.criSocket()
                 .filter(socket -> !settings.controlPlaneOnly())
-                .ifPresent(socket -> checks.add(Check.one("container runtime", () -> RuntimeSocket.fault(socket))));
+                .ifPresent(socket ->
+                        checks.add(PreflightCheck.one("container runtime", () -> CriSocketCheck.fault(socket))));
         settings.externalDatabase()
                 .filter(database -> !settings.worker() && !masterRuns())
-                .ifPresent(database ->
-                        checks.add(Check.one("database", () -> DatabaseTrial.fault(database, distribution))));
+                .ifPresent(database -> checks.add(
+                        PreflightCheck.one("database", () -> DatabasePreflightRunner.fault(database, distribution))));
         return List.copyOf(checks);
     }
 
     private List<String> networkFaults() throws IOException {
         boolean fresh = !Files.exists(layout.settingsFile());
-        List<String> faults =
-                new ArrayList<>(HostNetworks.faults(settings, HostNetworks.here(settings, HostAddress.all(), fresh)));
-        HostNetworks.loopbackFault(settings).ifPresent(faults::add);
+        List<String> faults = new ArrayList<>(
+                NetworkOverlapCheck.faults(settings, NetworkOverlapCheck.here(settings, HostAddress.all(), fresh)));
+        NetworkOverlapCheck.loopbackFault(settings).ifPresent(faults::add);
         for (Path file : RESOLVER_FILES) {
             if (fresh && Files.isReadable(file)) {
-                faults.addAll(
-                        HostNetworks.nameServerFaults(settings, Files.readAllLines(file, StandardCharsets.ISO_8859_1)));
+                faults.addAll(NetworkOverlapCheck.nameServerFaults(
+                        settings, Files.readAllLines(file, StandardCharsets.ISO_8859_1)));
             }
         }
         return faults.stream().distinct().toList();
@@ -110,8 +111,8 @@ public final class HostChecks {
     }
 
     /** Whether the data folder can hold a cluster. */
-    public Check dataFolder() {
-        return new Check("data folder", () -> {
+    public PreflightCheck dataFolder() {
+        return new PreflightCheck("data folder", () -> {
             List<String> faults = new ArrayList<>(new DataDirectoryCheck(settings).faults());
             if (!settings.controlPlaneOnly() && settings.criSocket().isEmpty()) {
                 new Containerd(layout).socketFault().ifPresent(faults::add);
@@ -121,16 +122,16 @@ public final class HostChecks {
     }
 
     /** What a node needs besides, and can be looked at when the host's packages are there. */
-    public List<Check> ofNode() {
-        return settings.controlPlaneOnly() ? List.of() : List.of(new Check("kernel", this::kernelFaults));
+    public List<PreflightCheck> ofNode() {
+        return settings.controlPlaneOnly() ? List.of() : List.of(new PreflightCheck("kernel", this::kernelFaults));
     }
 
     private List<String> kernelFaults() throws IOException, InterruptedException {
         boolean ownRuntime = settings.criSocket().isEmpty();
-        List<String> faults = Kernel.lacks(ownRuntime);
+        List<String> faults = KernelFeatures.lacks(ownRuntime);
         Path root = layout.containerd().resolve("root");
         return faults.isEmpty() && ownRuntime && !Files.exists(root)
-                ? Kernel.layersFault(root).stream().toList()
+                ? KernelFeatures.layersFault(root).stream().toList()
                 : faults;
     }
 

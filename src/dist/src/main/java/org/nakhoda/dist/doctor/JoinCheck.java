@@ -15,8 +15,8 @@ import org.nakhoda.client.join.CaCertHash;
 import org.nakhoda.client.join.ClusterCaDiscovery;
 import org.nakhoda.client.join.JoinApiClient;
 import org.nakhoda.client.join.VersionCheck;
-import org.nakhoda.dist.progress.Progress;
-import org.nakhoda.dist.worker.WorkerJoin;
+import org.nakhoda.dist.progress.ProgressReporter;
+import org.nakhoda.dist.worker.WorkerJoiner;
 
 /**
  * Whether a cluster would let this machine join: address, certificate, version, clock, token and the node's name, in the
@@ -29,8 +29,9 @@ public final class JoinCheck {
     private JoinCheck() {}
 
     /** @param settings with the master's URL if this is to be a worker */
-    public static Check of(URI server, Settings settings, BootstrapToken token, CaCertHash hash, InstantSource clock) {
-        return Check.one("joining " + server, () -> {
+    public static PreflightCheck of(
+            URI server, Settings settings, BootstrapToken token, CaCertHash hash, InstantSource clock) {
+        return PreflightCheck.one("joining " + server, () -> {
             SSLContext trusting = ClusterCaDiscovery.trusting(new ClusterCaDiscovery(server, clock).authority(hash));
             VersionCheck.require(
                     new JoinApiClient(server, trusting, Optional.empty()), "all machines of a cluster have", clock);
@@ -48,8 +49,8 @@ public final class JoinCheck {
     private static void admitted(Settings settings, JoinApiClient api, InstantSource clock)
             throws UserErrorException, InterruptedException {
         PrintStream nowhere = new PrintStream(OutputStream.nullOutputStream(), false, StandardCharsets.UTF_8);
-        try (Progress unseen = new Progress(nowhere, false)) {
-            new WorkerJoin(settings, unseen, clock).admitted(api);
+        try (ProgressReporter unseen = new ProgressReporter(nowhere, false)) {
+            new WorkerJoiner(settings, unseen, clock).admitted(api);
         }
     }
 }

@@ -23,8 +23,8 @@ import org.nakhoda.client.host.UserErrorException;
 import org.nakhoda.client.join.JoinApiClient;
 import org.nakhoda.client.join.MasterGroupFile;
 import org.nakhoda.client.join.MasterJoiner;
-import org.nakhoda.dist.cluster.ApiProbe;
-import org.nakhoda.dist.cluster.StartedMaster;
+import org.nakhoda.dist.cluster.LauncherApiClient;
+import org.nakhoda.dist.cluster.LocalMaster;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import tools.jackson.databind.JsonNode;
@@ -63,9 +63,9 @@ public final class MastersApi {
      */
     public static MastersApi of(DataDirectoryLayout layout)
             throws UserErrorException, IOException, GeneralSecurityException {
-        Settings settings = StartedMaster.settings(layout);
+        Settings settings = LocalMaster.settings(layout);
         List<URI> servers = new ArrayList<>();
-        servers.add(ApiProbe.localServer(settings.apiAddress(), settings.apiPort()));
+        servers.add(LauncherApiClient.localServer(settings.apiAddress(), settings.apiPort()));
         MasterGroupFile group = MasterGroupFile.of(layout);
         group.apiServers().forEach((name, server) -> {
             if (!name.equals(settings.nodeName())) {

@@ -46,7 +46,8 @@ record DebianPackage(Architecture architecture) {
         Path root = work.resolve("debian");
         lay(content, root);
         Path made = target.resolve(fileName());
-        Packaging.run(List.of("dpkg-deb", "--root-owner-group", "-Zgzip", "--build", root.toString(), made.toString()));
+        PackageBuilder.run(
+                List.of("dpkg-deb", "--root-owner-group", "-Zgzip", "--build", root.toString(), made.toString()));
         return made;
     }
 
@@ -55,11 +56,11 @@ record DebianPackage(Architecture architecture) {
         Path home = root.resolve(HOME);
         Files.createDirectories(home.getParent());
         // the same files under two names: there are some hundred megabytes of them, and their dates matter
-        Packaging.run(List.of("cp", "--archive", "--link", content.toString(), home.toString()));
+        PackageBuilder.run(List.of("cp", "--archive", "--link", content.toString(), home.toString()));
         link(home.resolve("images"), "../../../var/cache/nakhoda");
         Files.createDirectories(root.resolve("var/cache/nakhoda"));
         link(root.resolve("usr/bin/nakhoda"), "../lib/nakhoda/nakhoda");
-        link(root.resolve("usr/bin").resolve(Packaging.PLUGIN), "../lib/nakhoda/" + Packaging.PLUGIN);
+        link(root.resolve("usr/bin").resolve(PackageBuilder.PLUGIN), "../lib/nakhoda/" + PackageBuilder.PLUGIN);
         write(root.resolve(UNIT), resource("nakhoda.service"), "rw-r--r--");
         for (String runtime : RUNTIMES) {
             write(

@@ -13,7 +13,7 @@ import java.util.zip.ZipEntry;
 import java.util.zip.ZipFile;
 import java.util.zip.ZipOutputStream;
 import org.nakhoda.client.host.FileTree;
-import org.nakhoda.dist.host.Jars;
+import org.nakhoda.dist.host.JarEditor;
 
 /**
  * The web application, unpacked so that the server starts it sooner: it needs no scratch copy at each start, and sees the few
@@ -58,8 +58,8 @@ public record WebApplication(Path archive, Path directory) {
         FileTree.delete(incoming);
         extract(incoming);
         for (Path library : libraries(incoming)) {
-            Jars.unsign(library);
-            Jars.dateByContent(library);
+            JarEditor.unsign(library);
+            JarEditor.dateByContent(library);
             if (library.getFileName().toString().startsWith(OURS)) {
                 showManaged(library, incoming.resolve(CLASSES));
             }

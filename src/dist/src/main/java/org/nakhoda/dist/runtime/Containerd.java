@@ -19,7 +19,7 @@ import org.nakhoda.client.host.FileTree;
 import org.nakhoda.client.host.HostCommand;
 import org.nakhoda.client.host.PrivateFiles;
 import org.nakhoda.client.host.ProcessRef;
-import org.nakhoda.dist.host.Capabilities;
+import org.nakhoda.dist.host.ProcessCapabilities;
 import org.nakhoda.dist.host.Processes;
 import org.nakhoda.dist.image.BundledImages;
 
@@ -34,11 +34,11 @@ public final class Containerd {
     private static final Pattern IMPORTED = Pattern.compile("(?m)^unpacking (\\S+) \\(");
 
     private final DataDirectoryLayout layout;
-    private final RegistryAccess registries;
+    private final RegistryHostsConfig registries;
 
     public Containerd(DataDirectoryLayout layout) {
         this.layout = layout;
-        this.registries = new RegistryAccess(layout.containerd().resolve("registries"));
+        this.registries = new RegistryHostsConfig(layout.containerd().resolve("registries"));
     }
 
     public Path socket() {
@@ -79,7 +79,7 @@ public final class Containerd {
             throw new IOException(fault.get());
         }
         PrivateFiles.createDirectory(layout.containerd());
-        NetworkFolders network = NetworkFolders.of(settings);
+        CniDirectories network = CniDirectories.of(settings);
         Files.createDirectories(network.configuration());
         if (!settings.ownNetwork()) {
             network.offer(settings.cniBinDir());
@@ -115,8 +115,8 @@ public final class Containerd {
 
     private Map<Path, String> files(Settings settings) throws IOException {
         Map<Path, String> files = registries.files(settings.node().images());
-        String own =
-                render(settings, Files.isDirectory(Path.of("/run/systemd/system")), Capabilities.mayLowerOomScore());
+        String own = render(
+                settings, Files.isDirectory(Path.of("/run/systemd/system")), ProcessCapabilities.mayLowerOomScore());
         Optional<Path> dropIns = settings.containerdConfigDir();
         files.put(configFile(), dropIns.isPresent() ? new ContainerdDropIns().merge(own, dropIns.get()) : own);
         return files;
@@ -135,7 +135,7 @@ public final class Containerd {
     }
 
     String render(Settings settings, boolean systemd, boolean mayLowerOomScore) {
-        NetworkFolders network = NetworkFolders.of(settings);
+        CniDirectories network = CniDirectories.of(settings);
         return """
             version = 2
             root = "%1$s/root"
@@ -184,7 +184,7 @@ public final class Containerd {
             """.formatted(
                                 toml(layout.containerd()),
                                 BundledImages.PAUSE,
-                                !Capabilities.appArmor(),
+                                !ProcessCapabilities.appArmor(),
                                 !mayLowerOomScore,
                                 toml(network.plugins()),
                                 toml(network.configuration()),

@@ -19,13 +19,13 @@ import org.nakhoda.client.host.PrivateFiles;
 import org.nakhoda.client.host.ProcessRef;
 import org.nakhoda.client.pki.CertificateRenewal;
 import org.nakhoda.client.settings.SettingsFile;
-import org.nakhoda.dist.cluster.ApiProbe;
 import org.nakhoda.dist.cluster.ClusterProcesses;
 import org.nakhoda.dist.cluster.Distribution;
-import org.nakhoda.dist.cluster.Predecessor;
+import org.nakhoda.dist.cluster.InPlaceUpgrade;
+import org.nakhoda.dist.cluster.LauncherApiClient;
 import org.nakhoda.dist.output.LogFormatter;
 import org.nakhoda.dist.runtime.Containerd;
-import org.nakhoda.dist.runtime.Strays;
+import org.nakhoda.dist.runtime.ContainerdLeakCleaner;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -55,17 +55,17 @@ public final class Supervisor {
             ProcessRef self = ProcessRef.of(ProcessHandle.current().pid()).orElseThrow();
             pidFile.write(self);
             begin("pid file", () -> keep(pidFile, self));
-            Predecessor.succeed(layout, Distribution.current());
-            List<ChildSpec> children = ClusterProcesses.of(settings, Distribution.current());
-            for (ChildSpec child : children) {
-                begin(child.name(), new Child(child, layout.run(), Backoff.DEFAULT));
+            InPlaceUpgrade.succeed(layout, Distribution.current());
+            List<ProcessSpec> children = ClusterProcesses.of(settings, Distribution.current());
+            for (ProcessSpec child : children) {
+                begin(child.name(), new SupervisedProcess(child, layout.run(), ProcessRestartBackoff.DEFAULT));
             }
             if (!settings.worker()) {
                 startMasterWatch(layout, settings);
             }
             if (children.stream().anyMatch(child -> child.name().equals(ClusterProcesses.CONTAINERD))) {
                 PidFile containerd = new PidFile(layout.run(), ClusterProcesses.CONTAINERD);
-                begin("strays", new Strays(new Containerd(layout), containerd, Clock.systemUTC()));
+                begin("strays", new ContainerdLeakCleaner(new Containerd(layout), containerd, Clock.systemUTC()));
             }
             rotateLogs(layout);
         } catch (GeneralSecurityException e) {
@@ -105,10 +105,10 @@ public final class Supervisor {
 
     private static void startMasterWatch(DataDirectoryLayout layout, Settings settings)
             throws IOException, GeneralSecurityException {
-        AtomicReference<ApiProbe> probe = new AtomicReference<>(ApiProbe.of(settings, layout));
+        AtomicReference<LauncherApiClient> probe = new AtomicReference<>(LauncherApiClient.of(settings, layout));
         Runnable reload = () -> {
             try {
-                probe.set(ApiProbe.of(settings, layout));
+                probe.set(LauncherApiClient.of(settings, layout));
             } catch (IOException | GeneralSecurityException e) {
                 throw new IllegalStateException("the administrator's new certificate cannot be read", e);
             }
@@ -117,7 +117,7 @@ public final class Supervisor {
         boolean root = "root".equals(System.getProperty("user.name"));
         begin(
                 "master watch",
-                new MasterWatch(
+                new MasterLivenessCheck(
                         new PidFile(layout.run(), ClusterProcesses.MASTER),
                         probe::get,
                         reload,

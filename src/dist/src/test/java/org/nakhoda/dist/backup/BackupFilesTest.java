@@ -88,8 +88,8 @@ class BackupFilesTest {
         return new KeyFile(name, text.getBytes(StandardCharsets.UTF_8));
     }
 
-    private Restore restore() {
-        return new Restore(layout, EncryptionConfiguration.NONE);
+    private RestoreOperation restore() {
+        return new RestoreOperation(layout, EncryptionConfiguration.NONE);
     }
 
     private String unpacked() throws IOException {
@@ -133,7 +133,7 @@ class BackupFilesTest {
     void a_backup_is_put_where_the_first_start_finds_it() throws Exception {
         write(sent());
 
-        Restore.Placed placed = restore().place(file, new RestoreTarget.Newest());
+        RestoreOperation.Placed placed = restore().place(file, new RestoreTarget.Newest());
 
         assertThat(placed.asOf()).isEqualTo(new Revision(7));
         assertThat(placed.withKeys()).isFalse();

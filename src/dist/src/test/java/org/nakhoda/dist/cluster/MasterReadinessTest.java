@@ -8,7 +8,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
-import org.nakhoda.dist.cluster.Waiting.Sight;
+import org.nakhoda.dist.cluster.ReadinessWaiter.Sight;
 import org.nakhoda.dist.masters.SpeakingServer;
 
 @Timeout(60)
@@ -35,7 +35,7 @@ class MasterReadinessTest {
         server.says(READY, 503, SpeakingServer.status("the API server is starting"))
                 .says(READY, 500, "[+]ping ok\n[-]store failed: reason withheld\nreadyz check failed\n")
                 .says(READY, 200, "ok");
-        MasterReadiness master = new MasterReadiness(new ApiProbe(server.uri(), server.pki()), false);
+        MasterReadiness master = new MasterReadiness(new LauncherApiClient(server.uri(), server.pki()), false);
 
         assertThat(master.now()).isEqualTo(Sight.waiting("the API server is starting"));
         assertThat(master.now()).isEqualTo(Sight.waiting("not passed yet: store"));
@@ -46,17 +46,18 @@ class MasterReadinessTest {
     void statusAndDoctorShowWhyAMasterIsNotReady() {
         String report = "[+]ping ok\n[-]store failed: FATAL: password authentication failed\nreadyz check failed\n";
 
-        assertThat(MasterReadiness.health(new ApiProbe.Answer(500, report)))
+        assertThat(MasterReadiness.health(new LauncherApiClient.Answer(500, report)))
                 .isEqualTo("not ready: store failed: FATAL: password authentication failed");
-        assertThat(MasterReadiness.health(new ApiProbe.Answer(0, ""))).isEqualTo("not ready");
-        assertThat(MasterReadiness.health(new ApiProbe.Answer(200, "ok"))).isEqualTo("ok");
+        assertThat(MasterReadiness.health(new LauncherApiClient.Answer(0, ""))).isEqualTo("not ready");
+        assertThat(MasterReadiness.health(new LauncherApiClient.Answer(200, "ok")))
+                .isEqualTo("ok");
     }
 
     @Test
     void oneOfSeveralRemindsOfTheOthers() throws Exception {
         server.says(READY, 503, SpeakingServer.status("the API server is starting"));
 
-        assertThat(new MasterReadiness(new ApiProbe(server.uri(), server.pki()), true).now())
+        assertThat(new MasterReadiness(new LauncherApiClient(server.uri(), server.pki()), true).now())
                 .satisfies(sight -> assertThat(sight.lacks()).contains("a majority of the masters"));
     }
 
@@ -66,7 +67,7 @@ class MasterReadinessTest {
             {"kind": "Status", "message": "the key is empty", "details": {"causes": [{"reason": "NeedsRepair"}]}}\
             """);
 
-        assertThat(new MasterReadiness(new ApiProbe(server.uri(), server.pki()), false).now())
+        assertThat(new MasterReadiness(new LauncherApiClient(server.uri(), server.pki()), false).now())
                 .isEqualTo(Sight.broken("the key is empty"));
     }
 }

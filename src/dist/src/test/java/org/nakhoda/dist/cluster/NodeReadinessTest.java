@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.nakhoda.api.settings.Settings;
 import org.nakhoda.client.host.DataDirectoryLayout;
-import org.nakhoda.dist.cluster.Waiting.Sight;
+import org.nakhoda.dist.cluster.ReadinessWaiter.Sight;
 import org.nakhoda.dist.masters.SpeakingServer;
 
 /** A worker that waits for its node asks a master with real certificates, which says what it is told to. */
@@ -115,7 +115,7 @@ class NodeReadinessTest {
                 "127.0.0.1",
                 "master-url",
                 server.uri().toString()));
-        ApiProbe api = ApiProbe.of(settings, new DataDirectoryLayout(folder));
+        LauncherApiClient api = LauncherApiClient.of(settings, new DataDirectoryLayout(folder));
         return new NodeReadiness(settings, api, api, begin);
     }
 

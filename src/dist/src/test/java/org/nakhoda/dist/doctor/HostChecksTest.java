@@ -27,7 +27,7 @@ class HostChecksTest {
 
     @Test
     void whatOnlyAnApplicationServerCanFollowIsRefused() throws InterruptedException {
-        Check first = of(Map.of("control-plane-only", "true", "data-source", "jdbc/state"))
+        PreflightCheck first = of(Map.of("control-plane-only", "true", "data-source", "jdbc/state"))
                 .atOnce(false)
                 .get(0);
 

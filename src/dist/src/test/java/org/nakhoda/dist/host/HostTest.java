@@ -18,7 +18,9 @@ class HostTest {
 
     @Test
     void capabilitiesAreReadFromTheKernelsMask() {
-        assertThat(Capabilities.has(List.of("CapEff:\t000001fffeffffff"), 24)).isFalse();
-        assertThat(Capabilities.has(List.of("CapEff:\t000001ffffffffff"), 24)).isTrue();
+        assertThat(ProcessCapabilities.has(List.of("CapEff:\t000001fffeffffff"), 24))
+                .isFalse();
+        assertThat(ProcessCapabilities.has(List.of("CapEff:\t000001ffffffffff"), 24))
+                .isTrue();
     }
 }

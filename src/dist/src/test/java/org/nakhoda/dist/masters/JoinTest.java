@@ -35,9 +35,9 @@ import org.nakhoda.client.join.VersionCheck;
 import org.nakhoda.client.pki.ClusterPki;
 import org.nakhoda.client.settings.HostDefaults;
 import org.nakhoda.client.settings.SettingsResolver;
+import org.nakhoda.dist.cluster.ClusterStarter;
 import org.nakhoda.dist.cluster.Distribution;
-import org.nakhoda.dist.cluster.Start;
-import org.nakhoda.dist.progress.Progress;
+import org.nakhoda.dist.progress.ProgressReporter;
 import tools.jackson.databind.node.ObjectNode;
 
 class JoinTest {
@@ -48,7 +48,8 @@ class JoinTest {
     Path directory;
 
     private final ByteArrayOutputStream said = new ByteArrayOutputStream();
-    private final Progress progress = new Progress(new PrintStream(said, true, StandardCharsets.UTF_8), false);
+    private final ProgressReporter progress =
+            new ProgressReporter(new PrintStream(said, true, StandardCharsets.UTF_8), false);
     private SpeakingServer server;
     private Path data;
 
@@ -290,7 +291,8 @@ class JoinTest {
         server.says(JOIN, 200, halfAnswer.toString());
         assertThatThrownBy(() -> join(server.uri(), server.hash())).hasMessageContaining("lacks pki/sa.key");
 
-        assertThatThrownBy(() -> new Start(settings(Map.of()), new Distribution(directory, directory), progress).run())
+        assertThatThrownBy(() ->
+                        new ClusterStarter(settings(Map.of()), new Distribution(directory, directory), progress).run())
                 .isInstanceOf(UserErrorException.class)
                 .hasMessageContaining("has not finished joining");
 
@@ -333,7 +335,7 @@ class JoinTest {
             Settings settings = settings(Map.of(
                     "api-port", Integer.toString(FreePorts.on("127.0.0.1")),
                     "peer-port", Integer.toString(peer.getLocalPort())));
-            Start start = new Start(settings, new Distribution(directory, directory), progress);
+            ClusterStarter start = new ClusterStarter(settings, new Distribution(directory, directory), progress);
 
             assertThatThrownBy(() -> start.checkHost(true))
                     .isInstanceOf(UserErrorException.class)

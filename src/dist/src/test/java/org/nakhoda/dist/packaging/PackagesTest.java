@@ -36,10 +36,10 @@ class PackagesTest {
 
     @BeforeEach
     void makeSmallPackage() throws IOException {
-        content = folder.resolve(Packaging.name(Architecture.AMD64));
+        content = folder.resolve(PackageBuilder.name(Architecture.AMD64));
         Files.createDirectories(content.resolve("lib"));
         Files.copy(LAUNCHER, content.resolve("nakhoda"));
-        Packaging.addPlugin(content);
+        PackageBuilder.addPlugin(content);
         Files.writeString(content.resolve("lib/launcher.jar"), "");
         Files.createDirectories(content.resolve("cds"));
         Files.writeString(content.resolve("cds/launcher-25.0.3+9-LTS.jsa"), "");
@@ -71,7 +71,7 @@ class PackagesTest {
     void the_archive_holds_one_folder_of_roots_files_with_their_permissions() throws Exception {
         Path archive = folder.resolve("archive.tar.gz");
 
-        Packaging.pack(content, archive);
+        PackageBuilder.pack(content, archive);
 
         Map<String, TarArchiveEntry> entries = new TreeMap<>();
         try (InputStream in = Files.newInputStream(archive);

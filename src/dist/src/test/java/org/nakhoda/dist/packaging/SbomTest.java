@@ -35,9 +35,9 @@ class SbomTest {
                 "META-INF/maven/com.example/outer/pom.properties", coordinates("outer", "1.0"),
                 "META-INF/maven/com.example/shaded/pom.properties", coordinates("shaded", "2.0")));
         Path built = Files.write(sources.resolve("built.war"), zip(Map.of("WEB-INF/lib/outer-1.0.jar", library)));
-        Path war = sources.resolve(SmallWar.NAME);
+        Path war = sources.resolve(StandaloneWar.NAME);
 
-        new SmallWar(Architecture.AMD64).make(built, Sbom.ofWar(sources, built), war);
+        new StandaloneWar(Architecture.AMD64).make(built, Sbom.ofWar(sources, built), war);
 
         try (ZipFile packaged = new ZipFile(war.toFile())) {
             JsonNode sbom = Json.parse(packaged.getInputStream(packaged.getEntry("META-INF/sbom.cdx.json"))

@@ -100,7 +100,7 @@ class ContainerdTest {
         }
         Files.writeString(plugins.resolve("portmap"), "the network's");
         Files.createSymbolicLink(plugins.resolve("bridge"), folder.resolve("removed"));
-        NetworkFolders network = new NetworkFolders(folder.resolve("net.d"), plugins);
+        CniDirectories network = new CniDirectories(folder.resolve("net.d"), plugins);
 
         network.offer(host);
         network.offer(host);

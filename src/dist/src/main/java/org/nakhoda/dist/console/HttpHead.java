@@ -1,0 +1,93 @@
+package org.nakhoda.dist.console;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.function.UnaryOperator;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+
+/** The first line and the headers of a request or an answer of HTTP/1.1 (RFC 9112). */
+record HttpHead(String line, List<Map.Entry<String, String>> headers) {
+    /** As much as the API's port takes. */
+    private static final int LARGEST = 256 * 1024;
+
+    private static final Pattern NAME = Pattern.compile("[\\w!#$%&'*+.^`|~-]+");
+
+    /** @throws IOException also if the stream ends, and for what is no head */
+    static HttpHead read(InputStream in) throws IOException {
+        String first = line(in, LARGEST);
+        List<Map.Entry<String, String>> headers = new ArrayList<>();
+        int room = LARGEST;
+        for (String line = line(in, room); !line.isEmpty(); line = line(in, room)) {
+            room -= line.length();
+            String[] parts = line.split(":", 2);
+            if (parts.length < 2 || !NAME.matcher(parts[0]).matches()) {
+                throw new IOException("a header has no name");
+            }
+            headers.add(Map.entry(parts[0], parts[1].strip()));
+        }
+        return new HttpHead(first, headers);
+    }
+
+    /** Without its end. */
+    static String line(InputStream in, int longest) throws IOException {
+        StringBuilder line = new StringBuilder();
+        for (int octet = in.read(); octet != '\n'; octet = in.read()) {
+            if (octet < 0 || line.length() >= longest) {
+                throw new IOException(octet < 0 ? "the connection has ended" : "a head is too long");
+            }
+            if (octet != '\r') {
+                line.append((char) octet);
+            }
+        }
+        return line.toString();
+    }
+
+    /** Of the first line; empty if it has not so many. */
+    String word(int index) {
+        String[] words = line.split(" ", -1);
+        return index < words.length ? words[index] : "";
+    }
+
+    /** All its values, with commas between them; empty if there is none. */
+    String header(String name) {
+        return headers.stream()
+                .filter(header -> header.getKey().equalsIgnoreCase(name))
+                .map(Map.Entry::getValue)
+                .collect(Collectors.joining(","));
+    }
+
+    /** What Content-Length says; -1 if there is none. */
+    long length() throws IOException {
+        String length = header("content-length");
+        if (!length.matches("\\d{0,18}")) {
+            throw new IOException("a body's length is no number");
+        }
+        return length.isEmpty() ? -1 : Long.parseLong(length);
+    }
+
+    /** With each value of one header changed. */
+    HttpHead changing(String name, UnaryOperator<String> change) {
+        return new HttpHead(
+                line,
+                headers.stream()
+                        .map(header -> header.getKey().equalsIgnoreCase(name)
+                                ? Map.entry(header.getKey(), change.apply(header.getValue()))
+                                : header)
+                        .toList());
+    }
+
+    void write(OutputStream out) throws IOException {
+        StringBuilder text = new StringBuilder(line).append("\r\n");
+        headers.forEach(header -> text.append(header.getKey())
+                .append(": ")
+                .append(header.getValue())
+                .append("\r\n"));
+        out.write(text.append("\r\n").toString().getBytes(StandardCharsets.ISO_8859_1));
+    }
+}

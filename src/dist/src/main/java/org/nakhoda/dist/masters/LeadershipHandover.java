@@ -1,0 +1,82 @@
+package org.nakhoda.dist.masters;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.security.GeneralSecurityException;
+import java.time.Duration;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import org.nakhoda.client.host.DataDirectoryLayout;
+import org.nakhoda.client.host.UserErrorException;
+import org.nakhoda.dist.progress.ProgressReporter;
+
+/**
+ * Hands leadership to another master before this one stops, so that nobody has to wait for an election. It is a courtesy: if
+ * it does not succeed soon, the others elect one of them by themselves.
+ */
+public final class LeadershipHandover {
+    private static final Duration LIMIT = Duration.ofSeconds(15);
+
+    private final DataDirectoryLayout layout;
+    private final ProgressReporter progress;
+
+    public LeadershipHandover(DataDirectoryLayout layout, ProgressReporter progress) {
+        this.layout = layout;
+        this.progress = progress;
+    }
+
+    /** @param self this master's name */
+    public void run(String self) throws InterruptedException {
+        if (!Files.isDirectory(layout.masters())) {
+            return;
+        }
+        try {
+            run(self, MastersApi.of(layout));
+        } catch (UserErrorException | IOException | GeneralSecurityException e) {
+            progress.say("  leadership is not handed over: " + e.getMessage());
+        }
+    }
+
+    void run(String self, MastersApi api) throws UserErrorException, InterruptedException {
+        List<MasterEntry> masters = api.list();
+        if (tooFewWithout(self, masters)) {
+            progress.say(
+                    "  the other masters are too few to go on without this one: nothing is written, and no leader is"
+                            + " elected, until it is back");
+            return;
+        }
+        boolean leads = masters.stream().anyMatch(master -> master.name().equals(self) && master.leads());
+        Optional<MasterEntry> successor = successor(self, masters);
+        if (!leads || successor.isEmpty()) {
+            return;
+        }
+        progress.begin("handing leadership to " + successor.get().name());
+        api.transfer(successor.get().name(), LIMIT);
+        progress.done("leadership", "handed to " + successor.get().name());
+    }
+
+    /** Whether the voters that are left are no majority; not said of the only one, which leaves nobody waiting. */
+    static boolean tooFewWithout(String self, List<MasterEntry> masters) {
+        long voters = masters.stream().filter(MasterEntry::votes).count();
+        long left = masters.stream()
+                .filter(master -> master.votes()
+                        && !master.name().equals(self)
+                        && master.trouble().isEmpty())
+                .count();
+        boolean one = masters.stream()
+                .anyMatch(master -> master.votes() && master.name().equals(self));
+        return one && voters > 1 && left <= voters / 2;
+    }
+
+    /** Of those that vote, one without trouble that confirms commits and lacks least. */
+    static Optional<MasterEntry> successor(String self, List<MasterEntry> masters) {
+        return masters.stream()
+                .filter(master -> !master.name().equals(self) && master.votes())
+                .min(Comparator.comparing(
+                                (MasterEntry master) -> !master.trouble().isEmpty())
+                        .thenComparing(master -> !master.synchronous())
+                        .thenComparing(master -> master.lagBytes().orElse(Long.MAX_VALUE))
+                        .thenComparing(MasterEntry::name));
+    }
+}

@@ -1,0 +1,48 @@
+package org.nakhoda.dist.masters;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import org.nakhoda.client.host.CommandLock;
+import org.nakhoda.client.host.DataDirectoryLayout;
+import org.nakhoda.client.host.FileTree;
+import org.nakhoda.client.host.PidFile;
+import org.nakhoda.client.host.UserErrorException;
+import org.nakhoda.client.join.MasterGroupFile;
+import org.nakhoda.dist.supervise.Supervisor;
+
+/**
+ * Lets a master continue alone after half of the masters or more are lost permanently, which only an administrator can know. It leaves its
+ * group for a new one that it is the first of, with its database as it is. What only the others had is lost.
+ */
+public final class QuorumRecovery {
+    private final DataDirectoryLayout layout;
+
+    private QuorumRecovery(DataDirectoryLayout layout) {
+        this.layout = layout;
+    }
+
+    /** @throws UserErrorException if this machine has no such master, or it runs */
+    public static QuorumRecovery in(DataDirectoryLayout layout) throws UserErrorException {
+        if (!MasterGroupFile.of(layout).exists()) {
+            throw new UserErrorException("no master in " + layout.data() + " is one of several");
+        }
+        if (Files.exists(layout.joining()) || Files.exists(layout.masters().resolve("incomplete"))) {
+            throw new UserErrorException("the copy of the database in " + layout.data()
+                    + " is not complete: use another master that is left, or `nakhoda restore` a backup");
+        }
+        if (new PidFile(layout.run(), Supervisor.COMPONENT).running().isPresent()) {
+            throw new UserErrorException("this master runs: stop it first with `nakhoda down`");
+        }
+        return new QuorumRecovery(layout);
+    }
+
+    /** May be repeated if it breaks off. */
+    public void leaveTheLost() throws UserErrorException, IOException {
+        try (CommandLock lock = CommandLock.take(layout)) {
+            // what belongs to the group before is refused by a master of another one, until it is gone
+            MasterGroupFile.of(layout).writeSurvivor();
+            FileTree.delete(layout.masters().resolve("raft"));
+            Files.deleteIfExists(layout.masters().resolve("promise"));
+        }
+    }
+}

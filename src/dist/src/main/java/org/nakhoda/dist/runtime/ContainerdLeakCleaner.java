@@ -1,0 +1,47 @@
+package org.nakhoda.dist.runtime;
+
+import java.io.IOException;
+import java.time.Duration;
+import java.time.InstantSource;
+import org.nakhoda.client.host.PidFile;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Removes what the cluster's own containerd leaves on the machine when it dies in the wrong moment, and which CRI does not tell of. */
+public final class ContainerdLeakCleaner implements Runnable {
+    private static final Logger LOG = LoggerFactory.getLogger(ContainerdLeakCleaner.class);
+
+    /** Longer than the start of a sandbox takes between two of its steps. */
+    private static final Duration BETWEEN_LOOKS = Duration.ofSeconds(30);
+
+    private final LeakedShims shims;
+    private final LeakedNetworkNamespaces networks;
+    private final InstantSource clock;
+
+    public ContainerdLeakCleaner(Containerd containerd, PidFile process, InstantSource clock) {
+        this.shims = new LeakedShims(containerd);
+        this.networks = new LeakedNetworkNamespaces(process);
+        this.clock = clock;
+    }
+
+    @Override
+    public void run() {
+        try {
+            while (true) {
+                look();
+                Thread.sleep(BETWEEN_LOOKS.toMillis());
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    private void look() throws InterruptedException {
+        try {
+            networks.look(clock.instant());
+            shims.look();
+        } catch (IOException e) {
+            LOG.warn("what containerd may have left behind is looked for later: {}", e.getMessage());
+        }
+    }
+}

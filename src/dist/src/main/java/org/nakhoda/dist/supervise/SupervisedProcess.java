@@ -1,0 +1,122 @@
+package org.nakhoda.dist.supervise;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Optional;
+import org.nakhoda.api.text.Printable;
+import org.nakhoda.client.host.PidFile;
+import org.nakhoda.client.host.ProcessRef;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Keeps one process running, on a thread of its own.
+ *
+ * <pre>
+ *  [adopt] --alive--> RUNNING --ends--> WAITING (back-off) --> RUNNING ...
+ *     \--none--> RUNNING
+ * </pre>
+ *
+ * <p>A process that a former supervisor started is taken over if its pid file says so; the kernel gives no exit code for
+ * it, only its end.
+ */
+final class SupervisedProcess implements Runnable {
+    private static final Logger LOG = LoggerFactory.getLogger(SupervisedProcess.class);
+    private static final Duration POLL = Duration.ofMillis(200);
+
+    private final ProcessSpec spec;
+    private final PidFile pidFile;
+    private final ExitHistory ends;
+    private final ProcessRestartBackoff backoff;
+
+    /** @param directory for what is noted about the process */
+    SupervisedProcess(ProcessSpec spec, Path directory, ProcessRestartBackoff backoff) {
+        this.spec = spec;
+        this.pidFile = new PidFile(directory, spec.name());
+        this.ends = new ExitHistory(directory, spec.name());
+        this.backoff = backoff;
+    }
+
+    @Override
+    public void run() {
+        int attempts = 0;
+        try {
+            while (true) {
+                long started = System.nanoTime();
+                attend();
+                Duration ran = Duration.ofNanos(System.nanoTime() - started);
+                Duration delay = backoff.delay(attempts);
+                attempts = backoff.attemptsAfter(attempts, ran);
+                LOG.warn(
+                        "{} ended after {} s; starting it again in {} ms",
+                        spec.name(),
+                        ran.toSeconds(),
+                        delay.toMillis());
+                Thread.sleep(delay.toMillis());
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    /** Returns when the process has ended, whoever started it. */
+    private void attend() throws InterruptedException {
+        Optional<ProcessRef> present = pidFile.running();
+        if (present.isPresent() && spec.ifRunning() == ProcessSpec.IfRunning.ADOPT) {
+            LOG.info(
+                    "{} runs already as process {}; taking it over",
+                    spec.name(),
+                    present.get().pid());
+            while (present.get().alive()) {
+                Thread.sleep(POLL.toMillis());
+            }
+            return;
+        }
+        Instant begin = Instant.now();
+        try {
+            spec.beforeStart().run();
+            Process process = start();
+            ProcessRef reference = ProcessRef.of(process.pid()).orElse(new ProcessRef(process.pid(), 0));
+            pidFile.write(reference);
+            LOG.info("{} started as process {}", spec.name(), process.pid());
+            int exitCode = process.waitFor();
+            LOG.warn("{} (process {}) exited with code {}; see {}", spec.name(), process.pid(), exitCode, spec.log());
+            Instant end = Instant.now();
+            note(new ExitHistory.End(end, Duration.between(begin, end), exitCode));
+        } catch (IOException e) {
+            LOG.error("{} cannot be started: {}", spec.name(), e.getMessage(), e);
+            sayInLog(spec.name() + " cannot be started: " + e.getMessage());
+            note(ExitHistory.neverStarted(Instant.now()));
+        }
+    }
+
+    /** Where one looks for what a process has to say about its end. */
+    private void sayInLog(String line) {
+        try {
+            Files.writeString(
+                    spec.log(), Printable.line(line) + "\n", StandardOpenOption.CREATE, StandardOpenOption.APPEND);
+        } catch (IOException e) {
+            LOG.warn("{} cannot be written: {}", spec.log(), e.getMessage());
+        }
+    }
+
+    private void note(ExitHistory.End end) {
+        try {
+            ends.add(end);
+        } catch (IOException e) {
+            LOG.warn("that {} has ended cannot be noted: {}", spec.name(), e.getMessage());
+        }
+    }
+
+    private Process start() throws IOException {
+        ProcessBuilder builder = new ProcessBuilder(spec.command())
+                .redirectErrorStream(true)
+                .redirectInput(ProcessBuilder.Redirect.from(new java.io.File("/dev/null")))
+                .redirectOutput(ProcessBuilder.Redirect.appendTo(spec.log().toFile()));
+        return builder.start();
+    }
+}

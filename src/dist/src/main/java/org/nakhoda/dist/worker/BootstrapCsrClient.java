@@ -1,0 +1,49 @@
+package org.nakhoda.dist.worker;
+
+import java.io.IOException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Optional;
+import org.nakhoda.client.certificate.CertificateRequestWithKey;
+import org.nakhoda.client.join.JoinApiClient;
+import org.nakhoda.client.meta.Timestamps;
+import tools.jackson.databind.JsonNode;
+
+/** Asks for a certificate with a bootstrap token, and learns from the answer what time it is in the cluster. */
+final class BootstrapCsrClient implements CertificateRequestWithKey.Requests {
+    private static final Duration LIMIT = Duration.ofSeconds(30);
+    private static final int NOT_FOUND = 404;
+
+    private final JoinApiClient api;
+    private Optional<Instant> made = Optional.empty();
+
+    BootstrapCsrClient(JoinApiClient api) {
+        this.api = api;
+    }
+
+    /** When the cluster made the request, by its own clock. */
+    Optional<Instant> made() {
+        return made;
+    }
+
+    @Override
+    public JsonNode create(JsonNode request) throws IOException, InterruptedException {
+        JsonNode present = read(api.callAgain("POST", CertificateRequestWithKey.PATH, Optional.of(request), LIMIT));
+        made = Timestamps.parse(present.at("/metadata/creationTimestamp").asString(""));
+        return present;
+    }
+
+    @Override
+    public Optional<JsonNode> get(String name) throws IOException, InterruptedException {
+        JoinApiClient.Answer answer =
+                api.callAgain("GET", CertificateRequestWithKey.PATH + "/" + name, Optional.empty(), LIMIT);
+        return answer.code() == NOT_FOUND ? Optional.empty() : Optional.of(read(answer));
+    }
+
+    private static JsonNode read(JoinApiClient.Answer answer) throws IOException {
+        if (!answer.ok()) {
+            throw new IOException(answer.message());
+        }
+        return answer.json().orElseThrow(() -> new IOException("the answer is no JSON"));
+    }
+}

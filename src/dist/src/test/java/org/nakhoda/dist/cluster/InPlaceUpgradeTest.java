@@ -1,0 +1,81 @@
+package org.nakhoda.dist.cluster;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.nakhoda.client.host.DataDirectoryLayout;
+import org.nakhoda.client.host.PidFile;
+import org.nakhoda.client.host.ProcessRef;
+import org.nakhoda.dist.progress.ProgressReporter;
+import org.nakhoda.dist.supervise.Supervisor;
+
+class InPlaceUpgradeTest {
+    @TempDir
+    private Path folder;
+
+    private final List<Process> processes = new ArrayList<>();
+    private final ProgressReporter progress = new ProgressReporter(System.err, false);
+    private DataDirectoryLayout layout;
+    private Process supervisor;
+    private Process master;
+    private Process containerd;
+
+    @BeforeEach
+    void startProcesses() throws IOException {
+        layout = new DataDirectoryLayout(folder.resolve("data"));
+        Files.createDirectories(layout.run());
+        supervisor = start(Supervisor.COMPONENT);
+        master = start(ClusterProcesses.MASTER);
+        containerd = start(ClusterProcesses.CONTAINERD);
+    }
+
+    @AfterEach
+    void endProcesses() {
+        processes.forEach(Process::destroyForcibly);
+        progress.close();
+    }
+
+    @Test
+    void another_build_ends_the_processes_of_the_one_before_and_leaves_the_runtime_with_its_pods() throws Exception {
+        InPlaceUpgrade.succeed(layout, build("old"));
+
+        assertThat(new InPlaceUpgrade(layout, build("new"), progress).retire()).isTrue();
+
+        assertThat(supervisor.isAlive()).isFalse();
+        assertThat(master.isAlive()).isFalse();
+        assertThat(containerd.isAlive()).isTrue();
+    }
+
+    @Test
+    void the_same_build_leaves_all_as_it_is() throws Exception {
+        Distribution build = build("only");
+        InPlaceUpgrade.succeed(layout, build);
+
+        assertThat(new InPlaceUpgrade(layout, build, progress).retire()).isFalse();
+
+        assertThat(supervisor.isAlive()).isTrue();
+        assertThat(master.isAlive()).isTrue();
+    }
+
+    private Process start(String component) throws IOException {
+        Process process = new ProcessBuilder("sleep", "600").start();
+        processes.add(process);
+        new PidFile(layout.run(), component).write(ProcessRef.of(process.pid()).orElseThrow());
+        return process;
+    }
+
+    private Distribution build(String name) throws IOException {
+        Path root = folder.resolve(name);
+        Files.createDirectories(root.resolve("lib"));
+        Files.createDirectories(root.resolve("apiserver"));
+        return new Distribution(root, root);
+    }
+}

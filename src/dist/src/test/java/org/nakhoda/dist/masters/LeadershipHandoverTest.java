@@ -1,0 +1,189 @@
+package org.nakhoda.dist.masters;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.ByteArrayOutputStream;
+import java.io.PrintStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.nakhoda.api.settings.Settings;
+import org.nakhoda.client.host.DataDirectoryLayout;
+import org.nakhoda.client.host.PidFile;
+import org.nakhoda.client.host.ProcessRef;
+import org.nakhoda.client.settings.SettingsFile;
+import org.nakhoda.dist.cluster.ClusterProcesses;
+import org.nakhoda.dist.cluster.ClusterStopper;
+import org.nakhoda.dist.cluster.Distribution;
+import org.nakhoda.dist.progress.ProgressReporter;
+
+class LeadershipHandoverTest {
+    private static final String MASTERS = "/apis/nakhoda.org/v1/masters";
+    /** Three that vote, of which the first leads. */
+    private static final String LIST = MastersApiTest.LIST
+            .replace("\"role\":\"Learner\"", "\"role\":\"Follower\"")
+            .replace(",\"trouble\":\"its database is new\"", "");
+
+    private static final String TRANSFER = "POST " + MASTERS + "/two/transfer";
+
+    @TempDir
+    Path directory;
+
+    private final ByteArrayOutputStream said = new ByteArrayOutputStream();
+    private final ProgressReporter progress =
+            new ProgressReporter(new PrintStream(said, true, StandardCharsets.UTF_8), false);
+    private SpeakingServer server;
+    private DataDirectoryLayout layout;
+    private Process master;
+
+    @BeforeEach
+    void start() throws Exception {
+        server = new SpeakingServer(directory);
+        layout = new DataDirectoryLayout(directory);
+        master = new ProcessBuilder("sleep", "600").start();
+    }
+
+    @AfterEach
+    void stop() {
+        server.close();
+        progress.close();
+        master.destroyForcibly();
+    }
+
+    @Test
+    void whoLeadsHandsOverBeforeItStops() throws Exception {
+        server.says("GET " + MASTERS, 200, LIST).says(TRANSFER, 200, "{}");
+        running("one");
+        Files.createDirectory(layout.masters());
+
+        assertThat(down(false)).isEmpty();
+
+        assertThat(server.askedFor()).containsExactly("GET " + MASTERS, TRANSFER);
+        assertThat(said.toString(StandardCharsets.UTF_8)).contains("leadership: handed to two");
+        assertThat(master.waitFor()).isNotZero();
+    }
+
+    @Test
+    void whoFollowsJustStops() throws Exception {
+        server.says("GET " + MASTERS, 200, LIST);
+        running("two");
+        Files.createDirectory(layout.masters());
+
+        assertThat(down(false)).isEmpty();
+
+        assertThat(server.askedFor()).containsExactly("GET " + MASTERS);
+    }
+
+    @Test
+    void whoIsAloneAsksNobody() throws Exception {
+        running("one");
+
+        assertThat(down(false)).isEmpty();
+
+        assertThat(server.asked()).isEmpty();
+    }
+
+    @Test
+    void aHandOverThatIsRefusedDoesNotKeepItFromStopping() throws Exception {
+        server.says("GET " + MASTERS, 200, LIST).says(TRANSFER, 409, SpeakingServer.status("two is not up to date"));
+        running("one");
+        Files.createDirectory(layout.masters());
+
+        assertThat(down(false)).isEmpty();
+
+        assertThat(said.toString(StandardCharsets.UTF_8))
+                .contains("leadership is not handed over: two is not up to date");
+        assertThat(master.waitFor()).isNotZero();
+    }
+
+    @Test
+    void whoseAbsenceStopsTheOthersIsTold() throws Exception {
+        server.says("GET " + MASTERS, 200, MastersApiTest.LIST);
+        running("one");
+        Files.createDirectory(layout.masters());
+
+        assertThat(down(false)).isEmpty();
+
+        assertThat(said.toString(StandardCharsets.UTF_8)).contains("too few to go on without this one");
+        assertThat(server.askedFor()).containsExactly("GET " + MASTERS);
+    }
+
+    @Test
+    void aLearnersAbsenceIsNoLoss() {
+        MasterEntry voter = entry("voter", true, 0, "");
+
+        assertThat(LeadershipHandover.tooFewWithout("learner", List.of(voter))).isFalse();
+        assertThat(LeadershipHandover.tooFewWithout("voter", List.of(voter))).isFalse();
+        assertThat(LeadershipHandover.tooFewWithout("voter", List.of(voter, entry("other", true, 0, ""))))
+                .isTrue();
+    }
+
+    @Test
+    void whoForgetsItsDataIsToldThatTheOthersDoNot() throws Exception {
+        server.says("GET " + MASTERS, 200, LIST);
+        running("two");
+        Files.createDirectory(layout.masters());
+
+        assertThat(down(true)).isEmpty();
+
+        assertThat(directory).doesNotExist();
+        assertThat(said.toString(StandardCharsets.UTF_8)).contains("nakhoda masters remove two");
+    }
+
+    @Test
+    void theSuccessorIsWhoConfirmsCommitsAndLacksLeast() {
+        MasterEntry far = entry("far", true, 500, "");
+        MasterEntry near = entry("near", true, 0, "");
+        MasterEntry asynchronous = entry("asynchronous", false, 0, "");
+        MasterEntry troubled = entry("troubled", true, 0, "cannot be reached");
+
+        assertThat(LeadershipHandover.successor("one", List.of(far, troubled, asynchronous, near)))
+                .contains(near);
+        assertThat(LeadershipHandover.successor("near", List.of(near))).isEmpty();
+    }
+
+    private static MasterEntry entry(String name, boolean synchronous, long lag, String trouble) {
+        return new MasterEntry(
+                name,
+                "10.0.0.1",
+                6443,
+                "Follower",
+                false,
+                synchronous,
+                1,
+                java.util.OptionalLong.of(lag),
+                java.util.Optional.empty(),
+                trouble);
+    }
+
+    private void running(String name) throws Exception {
+        Files.createDirectories(layout.run());
+        SettingsFile.write(
+                layout.settingsFile(),
+                Settings.of(Map.of(
+                        "data-dir",
+                        directory.toString(),
+                        "node-name",
+                        name,
+                        "node-address",
+                        "127.0.0.1",
+                        "api-address",
+                        "127.0.0.1",
+                        "api-port",
+                        Integer.toString(server.uri().getPort()),
+                        "control-plane-only",
+                        "true")));
+        new PidFile(layout.run(), ClusterProcesses.MASTER)
+                .write(ProcessRef.of(master.pid()).orElseThrow());
+    }
+
+    private List<String> down(boolean purge) throws Exception {
+        return new ClusterStopper(layout, new Distribution(directory, directory), progress).run(purge);
+    }
+}

@@ -2,234 +2,404 @@ package org.nakhoda.api.settings;
 
 import java.util.List;
 import java.util.Locale;
+import java.util.stream.Stream;
 
 /**
- * Every setting, once: its name, its default and what it is for. In a properties file the name stands as it is, in the
+ * Every setting, once: its name, its default and its description. In a properties file the name stands as it is, in the
  * environment as {@code NAKHODA_API_PORT}, on the command line as {@code --api-port}, as a system property as {@code nakhoda.api-port}.
  */
 public enum Setting {
-    DATA_DIR("data-dir", "", "where everything is kept; /var/lib/nakhoda for root, ~/.nakhoda for others"),
-    NODE_NAME("node-name", "", "this machine's node; its host name unless set"),
+    DATA_DIR(
+            "data-dir",
+            "",
+            Group.GENERAL,
+            "Directory for all data. Default: /var/lib/nakhoda for root, ~/.nakhoda for other users."),
+    NODE_NAME("node-name", "", Group.NODE, "Name of this machine's node. Default: the host name."),
     NODE_ADDRESS(
             "node-address",
             "",
-            "the address under which other nodes and pods reach this machine, and an IPv6 one after a comma; found"
-                    + " unless set"),
-    NODE_LABELS("node-labels", "", "labels of this machine's node, as KEY=VALUE, separated by commas"),
+            Group.NODE,
+            "IP address at which other nodes and pods reach this machine, optionally followed by a comma and an IPv6 address. Default: detected."),
+    NODE_LABELS("node-labels", "", Group.NODE, "Labels of this machine's node, as comma-separated KEY=VALUE pairs."),
     NODE_TAINTS(
             "node-taints",
             "",
-            "taints with which the node is first registered, as KEY=VALUE:EFFECT or KEY:EFFECT, separated by commas"),
-    TLS_SAN("tls-san", "", "further DNS names and IP addresses for this master's API certificate, separated by commas"),
-    API_ADDRESS("api-address", "0.0.0.0", "the address on which the API server listens"),
-    API_PORT("api-port", "6443", "the API server's port"),
-    KUBELET_PORT("kubelet-port", "10250", "the node agent's port"),
-    PEER_PORT("peer-port", "", "the port on which masters talk to each other; the one after api-port unless set"),
-    RAFT_PORT("raft-port", "", "the port of the masters' election; the second after api-port unless set"),
+            Group.NODE,
+            "Taints with which the node is first registered, as comma-separated KEY=VALUE:EFFECT or KEY:EFFECT."),
+    TLS_SAN(
+            "tls-san",
+            "",
+            Group.CONTROL_PLANE,
+            "Additional DNS names and IP addresses for this master's API certificate, comma-separated."),
+    API_ADDRESS("api-address", "0.0.0.0", Group.CONTROL_PLANE, "Address on which the API server listens."),
+    API_PORT("api-port", "6443", Group.CONTROL_PLANE, "Port of the API server."),
+    KUBELET_PORT("kubelet-port", "10250", Group.NODE, "Port of the node agent."),
+    PEER_PORT("peer-port", "", Group.CONTROL_PLANE, "Port for traffic between masters. Default: api-port + 1."),
+    RAFT_PORT("raft-port", "", Group.CONTROL_PLANE, "Port for leader election. Default: api-port + 2."),
     DATABASE_PORT(
             "database-port",
             "",
-            "the port of the embedded database, open to other masters only; the third after api-port unless set"),
+            Group.DATABASE,
+            "Port of the embedded database, open to other masters only. Default: api-port + 3."),
     CLUSTER_CIDR(
             "cluster-cidr",
             "10.244.0.0/16",
-            "the addresses of pods: an IPv4 network, and an IPv6 one after a comma for pods with both"),
-    NODE_CIDR_MASK("node-cidr-mask", "24", "the prefix length of the part of cluster-cidr that each node gets"),
-    NODE_CIDR_MASK_IPV6("node-cidr-mask-ipv6", "64", "the same for the IPv6 network of cluster-cidr"),
+            Group.NETWORK,
+            "Pod network: an IPv4 CIDR, optionally followed by a comma and an IPv6 CIDR for dual-stack pods."),
+    NODE_CIDR_MASK("node-cidr-mask", "24", Group.NETWORK, "Prefix length of each node's part of the IPv4 pod network."),
+    NODE_CIDR_MASK_IPV6(
+            "node-cidr-mask-ipv6", "64", Group.NETWORK, "Prefix length of each node's part of the IPv6 pod network."),
     SERVICE_CIDR(
             "service-cidr",
             "10.96.0.0/16",
-            "the addresses of services: an IPv4 network, and an IPv6 one after a comma for dual-stack services"),
+            Group.NETWORK,
+            "Service network: an IPv4 CIDR, optionally followed by a comma and an IPv6 CIDR for dual-stack Services."),
     NETWORK(
             "network",
             "nakhoda",
-            "who connects pods: nakhoda, or none for a network that is installed with manifests of its own"),
-    NETWORK_POLICIES("network-policies", "true", "enforce NetworkPolicies; false for a network that does it itself"),
+            Group.NETWORK,
+            "Pod network implementation: nakhoda, or none to install another CNI plugin."),
+    NETWORK_POLICIES(
+            "network-policies",
+            "true",
+            Group.NETWORK,
+            "Enforce NetworkPolicies. Set it to false if another CNI plugin enforces them."),
     DNS_EGRESS_POLICY(
             "dns-egress-policy",
             "",
-            "whether egress NetworkPolicies apply to cluster DNS: enforce or exempt; the cluster's last choice unless set"),
+            Group.DNS,
+            "Whether egress NetworkPolicies apply to cluster DNS: enforce or exempt. Default: the cluster's current mode."),
     DNS_UPSTREAMS(
             "dns-upstreams",
             "",
-            "the servers for names outside the cluster, separated by commas, or the path of a resolv.conf; the host's unless set"),
+            Group.DNS,
+            "Upstream DNS servers, comma-separated, or the path of a resolv.conf. Default: the host's."),
     DNS_STUB_DOMAINS(
-            "dns-stub-domains", "", "domains that have servers of their own, as DOMAIN=SERVER, separated by commas"),
-    DNS_HOSTS("dns-hosts", "", "names that cluster DNS answers itself, as NAME=ADDRESS, separated by commas"),
-    NODE_PORT_RANGE("node-port-range", "30000-32767", "the ports of NodePort services"),
+            "dns-stub-domains",
+            "",
+            Group.DNS,
+            "Domains with their own DNS servers, as comma-separated DOMAIN=SERVER pairs."),
+    DNS_HOSTS("dns-hosts", "", Group.DNS, "Static host entries, as comma-separated NAME=ADDRESS pairs."),
+    NODE_PORT_RANGE("node-port-range", "30000-32767", Group.NETWORK, "Port range for NodePort Services."),
     NODE_PORT_ADDRESSES(
             "node-port-addresses",
             "",
-            "the networks whose addresses on this machine take node ports, or primary for node-address; all unless set"),
+            Group.NETWORK,
+            "CIDRs of the local addresses that accept node ports, or primary for node-address. Default: all."),
     LOAD_BALANCER(
             "load-balancer",
             "nodes",
-            "where LoadBalancer services get their addresses: nodes, none, or networks such as 192.0.2.240/28"),
-    CLUSTER_DOMAIN("cluster-domain", "cluster.local", "the DNS domain of the cluster"),
-    DATABASE_URL("database-url", "", "jdbc:postgresql: URL of an external PostgreSQL 15+; embedded unless set"),
-    DATABASE_USER("database-user", "", "user of the external database"),
-    DATABASE_PASSWORD("database-password", "", "password of the external database"),
-    CRI_SOCKET("cri-socket", "", "unix socket of a running CRI runtime; its own containerd unless set"),
+            Group.NETWORK,
+            "Source of LoadBalancer addresses: nodes, none, or CIDRs such as 192.0.2.240/28."),
+    CLUSTER_DOMAIN("cluster-domain", "cluster.local", Group.DNS, "DNS domain of the cluster."),
+    DATABASE_URL(
+            "database-url",
+            "",
+            Group.DATABASE,
+            "JDBC URL of an external PostgreSQL 15 or later. Default: the embedded database."),
+    DATABASE_USER("database-user", "", Group.DATABASE, "User of the external database."),
+    DATABASE_PASSWORD("database-password", "", Group.DATABASE, "Password of the external database."),
+    CRI_SOCKET(
+            "cri-socket", "", Group.RUNTIME, "Unix socket of a running CRI runtime. Default: the embedded containerd."),
     CONTAINERD_CONFIG_DIR(
             "containerd-config-dir",
             "",
-            "directory with *.toml files that are merged into the configuration of its own containerd"),
+            Group.RUNTIME,
+            "Directory of *.toml drop-in files for the embedded containerd."),
     CNI_BIN_DIR(
             "cni-bin-dir",
             "/usr/lib/cni",
-            "where the CNI plugins are; /usr/libexec/cni and /opt/cni/bin are also tried unless set"),
+            Group.RUNTIME,
+            "Directory of the CNI plugins. If it is not set, /usr/libexec/cni and /opt/cni/bin are tried too."),
     CGROUP_ROOT(
             "cgroup-root",
             "",
-            "the control group below which those of pods are; each of several nodes on one machine needs its own"),
+            Group.NODE,
+            "Parent cgroup of all pods. Each of several nodes on one machine needs its own."),
     EVICTION_HARD(
             "eviction-hard",
             "memory.available<100Mi,nodefs.available<10%,nodefs.inodesFree<5%,imagefs.available<15%,imagefs.inodesFree<5%",
-            "below what a node evicts pods, as the kubelet's flag; or none"),
-    EVICTION_SOFT("eviction-soft", "", "the same for shortages that have to last, such as memory.available<500Mi"),
+            Group.RESOURCES,
+            "Hard eviction thresholds, as the kubelet's flag, or none."),
+    EVICTION_SOFT("eviction-soft", "", Group.RESOURCES, "Soft eviction thresholds, such as memory.available<500Mi."),
     EVICTION_SOFT_GRACE_PERIOD(
-            "eviction-soft-grace-period", "", "how long each of them has to last, such as memory.available=1m30s"),
+            "eviction-soft-grace-period",
+            "",
+            Group.RESOURCES,
+            "Grace period of each soft eviction threshold, such as memory.available=1m30s."),
     EVICTION_MAX_POD_GRACE_PERIOD(
             "eviction-max-pod-grace-period",
             "0",
-            "how many seconds of its own grace a pod gets that is evicted for them"),
+            Group.RESOURCES,
+            "Longest termination grace period after a soft eviction, in seconds."),
     MAX_PODS(
             "max-pods",
             "110",
-            "how many pods a node takes; more than 250 need a shorter node-cidr-mask for their addresses"),
+            Group.NODE,
+            "Maximum number of pods on the node. More than 250 need a shorter node-cidr-mask."),
     MAX_RESTART_BACKOFF(
-            "max-restart-backoff", "5m", "how long a container that ends again and again waits at most; from 1s to 5m"),
-    RESERVED("reserved", "", "what of a node pods cannot have, such as cpu=500m,memory=1Gi,ephemeral-storage=5Gi"),
+            "max-restart-backoff",
+            "5m",
+            Group.NODE,
+            "Longest restart delay of a container in CrashLoopBackOff, from 1s to 5m."),
+    RESERVED(
+            "reserved",
+            "",
+            Group.RESOURCES,
+            "Resources reserved for the system, such as cpu=500m,memory=1Gi,ephemeral-storage=5Gi."),
     IMAGE_GC_HIGH(
             "image-gc-high",
             "85",
-            "from how many percent of the images' disk on unused images are removed; 100 for never"),
-    IMAGE_GC_LOW("image-gc-low", "80", "down to how many percent"),
-    MANIFEST_URL("manifest-url", "", "URL of static pods for this node"),
+            Group.IMAGES,
+            "Disk usage, in percent, at which image garbage collection starts. 100 disables it."),
+    IMAGE_GC_LOW(
+            "image-gc-low", "80", Group.IMAGES, "Disk usage, in percent, at which image garbage collection stops."),
+    MANIFEST_URL("manifest-url", "", Group.NODE, "URL of static pod manifests for this node."),
     KUBELET_DIR(
             "kubelet-dir",
             "",
-            "where drivers look for the kubelet; /var/lib/kubelet with the data-dir /var/lib/nakhoda, else node/kubelet in it"),
+            Group.NODE,
+            "Kubelet root directory, where drivers expect it. Default: /var/lib/kubelet if data-dir is /var/lib/nakhoda, otherwise DATA_DIR/node/kubelet."),
     POD_LOG_DIR(
             "pod-log-dir",
             "",
-            "where the folders pods and containers have the containers' logs; logs in the data-dir, or /var/log for log collectors"),
-    CPU_MANAGER("cpu-manager", "none", "static gives Guaranteed pods with whole CPUs processors of their own; or none"),
+            Group.NODE,
+            "Parent of the container log directories pods and containers. Use /var/log for log collectors. Default: DATA_DIR/logs."),
+    CPU_MANAGER(
+            "cpu-manager",
+            "none",
+            Group.RESOURCES,
+            "CPU manager policy: none, or static to give exclusive CPUs to Guaranteed pods that request whole CPUs."),
     CPU_MANAGER_OPTIONS(
             "cpu-manager-options",
             "",
-            "some of full-pcpus-only, strict-cpu-reservation, distribute-cpus-across-numa, prefer-align-cpus-by-uncorecache"),
-    RESERVED_CPUS("reserved-cpus", "", "the processors that no pod gets for itself, such as 0,2-3"),
+            Group.RESOURCES,
+            "CPU manager policy options: any of full-pcpus-only, strict-cpu-reservation, distribute-cpus-across-numa, prefer-align-cpus-by-uncorecache."),
+    RESERVED_CPUS("reserved-cpus", "", Group.RESOURCES, "CPUs that no pod gets exclusively, such as 0,2-3."),
     MEMORY_MANAGER(
             "memory-manager",
             "none",
-            "static gives Guaranteed pods their memory from as few NUMA nodes as can be; or none"),
+            Group.RESOURCES,
+            "Memory manager policy: none, or static to give Guaranteed pods memory from as few NUMA nodes as possible."),
     TOPOLOGY_MANAGER(
             "topology-manager",
             "none",
-            "how processors, memory and devices must lie: none, best-effort, restricted or single-numa-node"),
-    TOPOLOGY_SCOPE("topology-scope", "container", "what is aligned as one: each container, or the pod"),
-    SHUTDOWN_GRACE("shutdown-grace", "0s", "how long pods have to end when the machine shuts down; 4m at most"),
-    SHUTDOWN_GRACE_CRITICAL("shutdown-grace-critical", "0s", "the last part of that time, which is for critical pods"),
-    SYSTEM_LOGS("system-logs", "false", "let the node's /logs/ answer queries for the machine's logs"),
+            Group.RESOURCES,
+            "Topology manager policy: none, best-effort, restricted or single-numa-node."),
+    TOPOLOGY_SCOPE("topology-scope", "container", Group.RESOURCES, "Topology manager scope: container or pod."),
+    SHUTDOWN_GRACE(
+            "shutdown-grace",
+            "0s",
+            Group.NODE,
+            "Time that pods get to terminate when the machine shuts down, 4m at most."),
+    SHUTDOWN_GRACE_CRITICAL(
+            "shutdown-grace-critical",
+            "0s",
+            Group.NODE,
+            "The last part of shutdown-grace, which is reserved for critical pods."),
+    SYSTEM_LOGS(
+            "system-logs",
+            "false",
+            Group.NODE,
+            "Allow queries of the machine's logs through the node's /logs/ endpoint."),
     SWAP_BEHAVIOR(
             "swap-behavior",
             "NoSwap",
-            "NoSwap, or LimitedSwap for Burstable pods to swap by their share of the memory"),
+            Group.RESOURCES,
+            "NoSwap, or LimitedSwap to let Burstable pods swap in proportion to their memory requests."),
     ALLOWED_UNSAFE_SYSCTLS(
             "allowed-unsafe-sysctls",
             "",
-            "sysctls that pods may set beside the safe ones, such as net.core.somaxconn,kernel.msg*"),
+            Group.RUNTIME,
+            "Unsafe sysctls that pods may set, such as net.core.somaxconn,kernel.msg*."),
     SECCOMP_DEFAULT(
-            "seccomp-default", "false", "give containers that name no seccomp profile the runtime's default one"),
+            "seccomp-default",
+            "false",
+            Group.RUNTIME,
+            "Use the runtime's default seccomp profile for containers that name none."),
     REGISTRY_MIRRORS(
             "registry-mirrors",
             "",
-            "what is asked before a registry, as REGISTRY=URL, separated by commas; * for all registries"),
-    REGISTRY_CA_FILE("registry-ca-file", "", "file with authorities of registries and mirrors, beside the machine's"),
-    REGISTRY_PROXY("registry-proxy", "", "URL of the HTTP proxy through which images are pulled"),
+            Group.IMAGES,
+            "Registry mirrors, as comma-separated REGISTRY=URL pairs. * matches all registries."),
+    REGISTRY_CA_FILE(
+            "registry-ca-file", "", Group.IMAGES, "File with additional CA certificates for registries and mirrors."),
+    REGISTRY_PROXY("registry-proxy", "", Group.IMAGES, "URL of the HTTP proxy for image pulls."),
     REGISTRY_NO_PROXY(
-            "registry-no-proxy", "", "hosts, domains and networks that are reached without it, separated by commas"),
-    IMAGE_ARCHIVES("image-archives", "", "folder with archives of images, which are imported and kept"),
-    IMAGE_PULLS("image-pulls", "5", "how many images a node pulls at once"),
-    IMAGE_CREDENTIAL_PROVIDER_CONFIG(
-            "image-credential-provider-config",
+            "registry-no-proxy",
             "",
-            "file or folder with a CredentialProviderConfig: programs that know the passwords of registries"),
-    IMAGE_CREDENTIAL_PROVIDER_BIN_DIR("image-credential-provider-bin-dir", "", "where those programs are"),
+            Group.IMAGES,
+            "Hosts, domains and CIDRs that bypass registry-proxy, comma-separated."),
+    IMAGE_ARCHIVES(
+            "image-archives",
+            "",
+            Group.IMAGES,
+            "Directory of image archives, which are imported and never garbage collected."),
+    IMAGE_PULLS("image-pulls", "5", Group.IMAGES, "Maximum number of parallel image pulls."),
+    IMAGE_CREDENTIAL_PROVIDER_CONFIG(
+            "image-credential-provider-config", "", Group.IMAGES, "File or directory with a CredentialProviderConfig."),
+    IMAGE_CREDENTIAL_PROVIDER_BIN_DIR(
+            "image-credential-provider-bin-dir", "", Group.IMAGES, "Directory of the credential provider plugins."),
     IMAGE_VERIFICATION(
             "image-verification",
             "NeverVerifyPreloadedImages",
-            "which images on a node a pod may use without credentials; also NeverVerify, NeverVerifyAllowlistedImages, AlwaysVerify"),
+            Group.IMAGES,
+            "Which images on the node a pod may use without credentials: NeverVerify, NeverVerifyPreloadedImages, NeverVerifyAllowlistedImages or AlwaysVerify."),
     IMAGE_VERIFICATION_ALLOWLIST(
             "image-verification-allowlist",
             "",
-            "the images of NeverVerifyAllowlistedImages, such as example.com/team/*"),
+            Group.IMAGES,
+            "Images for NeverVerifyAllowlistedImages, such as example.com/team/*."),
     MASTER_URL(
             "master-url",
             "",
-            "the master whose worker this machine is, such as https://10.0.0.5:6443; a master itself unless set"),
-    CONTROL_PLANE_ONLY("control-plane-only", "false", "start no node agent on this machine"),
+            Group.GENERAL,
+            "URL of the master that this worker connects to, such as https://10.0.0.5:6443. Without it the machine is a master."),
+    CONTROL_PLANE_ONLY("control-plane-only", "false", Group.GENERAL, "Do not start a node agent on this machine."),
     EMBEDDED_COMPONENTS(
-            "embedded-components", "true", "run the scheduler and the controllers inside the master, not elsewhere"),
+            "embedded-components",
+            "true",
+            Group.CONTROL_PLANE,
+            "Run the scheduler and the controllers inside the master."),
     MASTER_HEAP(
-            "master-heap", "auto", "the master's maximum Java heap; auto is a 22nd of the memory, and 768m at least"),
-    MASTER_JAVA_OPTIONS("master-java-options", "", "further options of the master's Java, separated by spaces"),
-    SCHEDULER_CONFIG("scheduler-config", "", "file with a KubeSchedulerConfiguration: profiles, weights, extenders"),
+            "master-heap",
+            "auto",
+            Group.CONTROL_PLANE,
+            "Maximum Java heap of the master. auto is 1/22 of the memory, and at least 768m."),
+    MASTER_JAVA_OPTIONS(
+            "master-java-options",
+            "",
+            Group.CONTROL_PLANE,
+            "Additional JVM options for the master, separated by spaces."),
+    SCHEDULER_CONFIG("scheduler-config", "", Group.CONTROL_PLANE, "File with a KubeSchedulerConfiguration."),
     ENCRYPTION_PROVIDER_CONFIG(
-            "encryption-provider-config", "", "file with an EncryptionConfiguration: what is encrypted at rest"),
-    AUDIT_POLICY_FILE("audit-policy-file", "", "file with the audit Policy; nothing is audited unless set"),
-    AUDIT_LOG_PATH("audit-log-path", "", "file that audit events are written to; - for the master's own log"),
-    AUDIT_LOG_MODE("audit-log-mode", "blocking", "whether requests wait for it: batch, blocking or blocking-strict"),
-    AUDIT_LOG_MAXSIZE("audit-log-maxsize", "100", "megabytes at which the audit log is rotated; 0 for never"),
-    AUDIT_LOG_MAXAGE("audit-log-maxage", "366", "days for which rotated audit logs are kept; 0 for ever"),
-    AUDIT_LOG_MAXBACKUP("audit-log-maxbackup", "100", "how many rotated audit logs are kept; 0 for all"),
-    AUDIT_LOG_COMPRESS("audit-log-compress", "false", "compress rotated audit logs with gzip"),
-    AUDIT_WEBHOOK_CONFIG_FILE("audit-webhook-config-file", "", "kubeconfig of a server that is sent audit events"),
+            "encryption-provider-config",
+            "",
+            Group.CONTROL_PLANE,
+            "File with an EncryptionConfiguration, for encryption at rest."),
+    AUDIT_POLICY_FILE(
+            "audit-policy-file", "", Group.AUDIT, "File with the audit Policy. Without it nothing is audited."),
+    AUDIT_LOG_PATH("audit-log-path", "", Group.AUDIT, "File for audit events, or - for the master's log."),
+    AUDIT_LOG_MODE(
+            "audit-log-mode",
+            "blocking",
+            Group.AUDIT,
+            "Whether requests wait for the audit log: batch, blocking or blocking-strict."),
+    AUDIT_LOG_MAXSIZE(
+            "audit-log-maxsize",
+            "100",
+            Group.AUDIT,
+            "Size in megabytes at which the audit log is rotated. 0 disables rotation."),
+    AUDIT_LOG_MAXAGE("audit-log-maxage", "366", Group.AUDIT, "Days to keep rotated audit logs. 0 keeps them forever."),
+    AUDIT_LOG_MAXBACKUP(
+            "audit-log-maxbackup", "100", Group.AUDIT, "Number of rotated audit logs to keep. 0 keeps all."),
+    AUDIT_LOG_COMPRESS("audit-log-compress", "false", Group.AUDIT, "Compress rotated audit logs with gzip."),
+    AUDIT_WEBHOOK_CONFIG_FILE("audit-webhook-config-file", "", Group.AUDIT, "Kubeconfig of the audit webhook."),
     AUDIT_WEBHOOK_BATCH_BUFFER_SIZE(
-            "audit-webhook-batch-buffer-size", "10000", "how many events may wait for the audit webhook"),
-    AUDIT_WEBHOOK_BATCH_MAX_SIZE("audit-webhook-batch-max-size", "400", "how many audit events are sent at once"),
-    AUDIT_WEBHOOK_BATCH_MAX_WAIT("audit-webhook-batch-max-wait", "30s", "how long an audit event waits for others"),
+            "audit-webhook-batch-buffer-size",
+            "10000",
+            Group.AUDIT,
+            "Maximum number of events that wait for the audit webhook."),
+    AUDIT_WEBHOOK_BATCH_MAX_SIZE(
+            "audit-webhook-batch-max-size", "400", Group.AUDIT, "Maximum number of audit events in a batch."),
+    AUDIT_WEBHOOK_BATCH_MAX_WAIT(
+            "audit-webhook-batch-max-wait", "30s", Group.AUDIT, "Longest wait before an incomplete batch is sent."),
     AUDIT_WEBHOOK_INITIAL_BACKOFF(
-            "audit-webhook-initial-backoff", "10s", "the first pause before audit events are sent again"),
-    HISTORY_AGE("history-age", "168h", "how long the cluster's history is kept"),
+            "audit-webhook-initial-backoff", "10s", Group.AUDIT, "Delay before the first retry of a batch."),
+    HISTORY_AGE("history-age", "168h", Group.DATABASE, "Retention period of the cluster's history."),
     HISTORY_SIZE(
             "history-size",
             "2Gi",
-            "how much room the history may take; the namespaces that write most lose theirs first"),
-    SESSION_IDLE("session-idle", "12h", "after how long without use a session of the console ends"),
-    SESSION_LIFETIME("session-lifetime", "168h", "after how long a session of the console ends even if it is used"),
-    OIDC_ISSUER_URL("oidc-issuer-url", "", "https URL of the OpenID Connect provider whose ID tokens are taken"),
-    OIDC_CLIENT_ID("oidc-client-id", "", "the client for which those tokens are issued"),
-    OIDC_CLIENT_SECRET_FILE("oidc-client-secret-file", "", "file with that client's secret, for the console's login"),
-    OIDC_CA_FILE("oidc-ca-file", "", "file with the authorities of the provider's certificate; Java's unless set"),
-    OIDC_USERNAME_CLAIM("oidc-username-claim", "sub", "the claim that is the user's name"),
+            Group.DATABASE,
+            "Maximum size of the history. The namespaces that write most lose theirs first."),
+    SESSION_IDLE("session-idle", "12h", Group.LOGIN, "Idle timeout of a console session."),
+    SESSION_LIFETIME("session-lifetime", "168h", Group.LOGIN, "Maximum lifetime of a console session."),
+    OIDC_ISSUER_URL(
+            "oidc-issuer-url",
+            "",
+            Group.LOGIN,
+            "HTTPS URL of the OpenID Connect provider whose ID tokens are accepted."),
+    OIDC_CLIENT_ID("oidc-client-id", "", Group.LOGIN, "Client ID for which the ID tokens are issued."),
+    OIDC_CLIENT_SECRET_FILE(
+            "oidc-client-secret-file", "", Group.LOGIN, "File with the client secret, for the console's login."),
+    OIDC_CA_FILE(
+            "oidc-ca-file",
+            "",
+            Group.LOGIN,
+            "File with the CA certificates of the provider. Default: Java's trust store."),
+    OIDC_USERNAME_CLAIM("oidc-username-claim", "sub", Group.LOGIN, "Claim that holds the user name."),
     OIDC_USERNAME_PREFIX(
-            "oidc-username-prefix", "", "put before names, - for nothing; unless set ISSUER#, but nothing for email"),
-    OIDC_GROUPS_CLAIM("oidc-groups-claim", "", "the claim that has the user's groups"),
-    OIDC_GROUPS_PREFIX("oidc-groups-prefix", "", "put before the names of groups"),
-    OIDC_REQUIRED_CLAIM("oidc-required-claim", "", "claims that a token must have, as NAME=VALUE, separated by commas"),
-    OIDC_SIGNING_ALGS("oidc-signing-algs", "RS256", "the signatures that are taken, separated by commas"),
-    OIDC_SCOPES("oidc-scopes", "openid,email,profile,offline_access", "what the console asks for, separated by commas"),
+            "oidc-username-prefix",
+            "",
+            Group.LOGIN,
+            "Prefix of user names, or - for none. Default: ISSUER#, and none for the claim email."),
+    OIDC_GROUPS_CLAIM("oidc-groups-claim", "", Group.LOGIN, "Claim that holds the user's groups."),
+    OIDC_GROUPS_PREFIX("oidc-groups-prefix", "", Group.LOGIN, "Prefix of group names."),
+    OIDC_REQUIRED_CLAIM(
+            "oidc-required-claim",
+            "",
+            Group.LOGIN,
+            "Claims that a token must have, as comma-separated NAME=VALUE pairs."),
+    OIDC_SIGNING_ALGS("oidc-signing-algs", "RS256", Group.LOGIN, "Accepted signing algorithms, comma-separated."),
+    OIDC_SCOPES(
+            "oidc-scopes",
+            "openid,email,profile,offline_access",
+            Group.LOGIN,
+            "Scopes that the console requests, comma-separated."),
     OIDC_AUTH_PARAMETERS(
             "oidc-auth-parameters",
             "",
-            "more parameters of the console's authorization request, as NAME=VALUE, separated by commas"),
-    LOG_LEVEL("log-level", "INFO", "DEBUG, INFO, WARN or ERROR"),
-    DATA_SOURCE("data-source", "", "JNDI name of the application server's data source that holds the state"),
-    JOIN("join", "", "the line that `nakhoda token` has printed on a master of the cluster that this one joins"),
-    SCHEDULER_KUBECONFIG("scheduler-kubeconfig", "", "kubeconfig with which a scheduler runs here, and no master"),
+            Group.LOGIN,
+            "Additional parameters of the console's authorization request, as comma-separated NAME=VALUE pairs."),
+    LOG_LEVEL("log-level", "INFO", Group.GENERAL, "Log level: DEBUG, INFO, WARN or ERROR."),
+    DATA_SOURCE(
+            "data-source",
+            "",
+            Group.HOSTED,
+            "JNDI name of the application server's data source for the cluster's state."),
+    JOIN("join", "", Group.HOSTED, "The command that `nakhoda token` printed on a master of the cluster to join."),
+    SCHEDULER_KUBECONFIG(
+            "scheduler-kubeconfig", "", Group.HOSTED, "Kubeconfig for running only the scheduler in this server."),
     CONTROLLERS_KUBECONFIG(
-            "controllers-kubeconfig", "", "kubeconfig with which the controllers run here, and no master");
+            "controllers-kubeconfig", "", Group.HOSTED, "Kubeconfig for running only the controllers in this server.");
 
     /** Those that only the WAR in an application server of one's own can follow; the launcher has no flags for them. */
-    public static final List<Setting> HOSTED = List.of(DATA_SOURCE, JOIN, SCHEDULER_KUBECONFIG, CONTROLLERS_KUBECONFIG);
+    public static final List<Setting> HOSTED =
+            Stream.of(values()).filter(setting -> setting.group == Group.HOSTED).toList();
 
+    /** The sections of the help text, in their order. */
+    public enum Group {
+        GENERAL("General"),
+        CONTROL_PLANE("Control plane"),
+        DATABASE("Database and history"),
+        NETWORK("Networking"),
+        DNS("DNS"),
+        NODE("Node"),
+        RUNTIME("Container runtime"),
+        IMAGES("Images"),
+        RESOURCES("Resource management"),
+        LOGIN("Console sessions and OpenID Connect"),
+        AUDIT("Audit log"),
+        HOSTED("Application server");
+
+        private final String title;
+
+        Group(String title) {
+            this.title = title;
+        }
+
+        public String title() {
+            return title;
+        }
+    }
+
+    private final Group group;
     private final String key;
     private final String defaultValue;
     private final String description;
 
-    Setting(String key, String defaultValue, String description) {
+    Setting(String key, String defaultValue, Group group, String description) {
+        this.group = group;
         this.key = key;
         this.defaultValue = defaultValue;
         this.description = description;
@@ -242,6 +412,10 @@ public enum Setting {
     /** Empty if the default depends on the machine. */
     public String defaultValue() {
         return defaultValue;
+    }
+
+    public Group group() {
+        return group;
     }
 
     public String description() {

@@ -11,15 +11,18 @@ import picocli.CommandLine.Parameters;
 
 @Command(
         name = "backup",
+        footerHeading = "%nExamples:%n",
+        footer = {"  nakhoda backup --with-keys cluster.backup.gz"},
         mixinStandardHelpOptions = true,
         sortOptions = false,
-        description =
-                "Writes the running cluster's state and history to a file, from which `nakhoda restore` makes it anew.")
+        description = "Back up the running cluster's state and history to a file.")
 final class BackupCommand extends ClusterCommand {
-    @Parameters(paramLabel = "FILE", description = "such as cluster.backup.gz; replaced when the new one is whole")
+    @Parameters(
+            paramLabel = "FILE",
+            description = "The file to write. An existing one is replaced only when the backup is complete.")
     private Path file;
 
-    @Option(names = "--with-keys", description = "also the keys and certificates of this machine (DATA/pki)")
+    @Option(names = "--with-keys", description = "Include this machine's keys and certificates (DATA_DIR/pki).")
     private boolean withKeys;
 
     @Override

@@ -14,9 +14,11 @@ import picocli.CommandLine.Option;
 
 @Command(
         name = "certificate",
+        footerHeading = "%nExamples:%n",
+        footer = {"  nakhoda certificate list", "  nakhoda certificate revoke --kubeconfig leaked.kubeconfig"},
         mixinStandardHelpOptions = true,
         sortOptions = false,
-        description = "Lists and revokes the client certificates that the cluster issued.",
+        description = "List, revoke and renew client certificates.",
         subcommands = {
             CertificateCommand.ListAll.class,
             CertificateCommand.Revoke.class,
@@ -41,7 +43,7 @@ final class CertificateCommand extends ClusterCommand {
             name = "list",
             mixinStandardHelpOptions = true,
             sortOptions = false,
-            description = "Lists issued certificates and revocations.")
+            description = "List issued certificates and revocations.")
     static final class ListAll extends ClusterCommand {
         @Override
         public Integer call() throws Exception {
@@ -89,7 +91,7 @@ final class CertificateCommand extends ClusterCommand {
             mixinStandardHelpOptions = true,
             sortOptions = false,
             description =
-                    "Revokes certificates on all masters and node agents. One that this master uses is replaced first.")
+                    "Revoke certificates on all masters and node agents. One that this master uses is replaced first.")
     static final class Revoke extends ClusterCommand {
         @ArgGroup(multiplicity = "1")
         private RevokeSelection selected;
@@ -125,7 +127,7 @@ final class CertificateCommand extends ClusterCommand {
             name = "unrevoke",
             mixinStandardHelpOptions = true,
             sortOptions = false,
-            description = "Deletes a revocation, so that its certificates are valid again.")
+            description = "Delete a revocation, so that its certificates are valid again.")
     static final class Unrevoke extends ClusterCommand {
         @ArgGroup(multiplicity = "1")
         private Selection selected;
@@ -150,7 +152,7 @@ final class CertificateCommand extends ClusterCommand {
             mixinStandardHelpOptions = true,
             sortOptions = false,
             description =
-                    "Replaces this master's client certificates, including the administrator's, without revoking the old ones. Works without the API server.")
+                    "Replace this master's client certificates, including the administrator's, without revoking the old ones. Works without the API server.")
     static final class Renew extends ClusterCommand {
         @Override
         public Integer call() throws Exception {

@@ -9,10 +9,14 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.ParseResult;
 import picocli.CommandLine.Spec;
 
-/** A command about one cluster: it takes every setting as an option. */
+/** A command about one cluster: it accepts every setting as an option, and its help shows those that apply. */
 abstract class ClusterCommand implements Callable<Integer> {
     @Spec
     private CommandSpec spec;
+
+    SettingsHelp.Scope settingsInHelp() {
+        return SettingsHelp.Scope.DATA_DIRECTORY;
+    }
 
     /** All settings, checked. */
     final Settings settings() {

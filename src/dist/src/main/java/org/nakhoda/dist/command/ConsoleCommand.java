@@ -16,26 +16,29 @@ import picocli.CommandLine.Option;
 
 @Command(
         name = "console",
+        footerHeading = "%nExamples:%n",
+        footer = {"  nakhoda console", "  nakhoda console --kubeconfig ~/.kube/config"},
         mixinStandardHelpOptions = true,
         sortOptions = false,
-        description = "Serves the console on localhost, and prints a link that logs in once.")
+        description = "Serve the web console on localhost and print a one-time login link.")
 final class ConsoleCommand extends ClusterCommand {
     private static final String BEFORE_LINK = "Console: ";
 
-    @Option(names = "--link", description = "only print a link to the master's own port, and end")
+    @Option(names = "--link", description = "Only print a login link to the master's own port.")
     private boolean link;
 
     @Option(
             names = "--port",
             paramLabel = "PORT",
-            description =
-                    "on localhost; " + LocalConsoleProxy.USUAL_PORT + " if it is free, and any other if not or with 0")
+            description = "Port on localhost, or 0 for any free one. Default: " + LocalConsoleProxy.USUAL_PORT
+                    + " if it is free.")
     private Integer port;
 
     @Option(
             names = "--kubeconfig",
             paramLabel = "FILE",
-            description = "as the user of its current context, from any machine; else as this master's administrator")
+            description =
+                    "Log in as the user of this kubeconfig's current context, from any machine. Default: this master's administrator.")
     private Path kubeconfig;
 
     @Override

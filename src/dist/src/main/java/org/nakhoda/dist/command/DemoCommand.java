@@ -11,10 +11,17 @@ import picocli.CommandLine.Command;
 
 @Command(
         name = "demo",
+        footerHeading = "%nExamples:%n",
+        footer = {"  nakhoda demo"},
         mixinStandardHelpOptions = true,
         sortOptions = false,
-        description = "Starts the cluster if need be, runs an application in it and shows it answering.")
+        description = "Start the cluster if necessary, deploy a sample application and send it requests.")
 final class DemoCommand extends ClusterCommand {
+    @Override
+    SettingsHelp.Scope settingsInHelp() {
+        return SettingsHelp.Scope.AS_UP;
+    }
+
     @Override
     public Integer call() throws Exception {
         Settings settings = settings();

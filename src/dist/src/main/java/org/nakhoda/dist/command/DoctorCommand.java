@@ -19,26 +19,32 @@ import picocli.CommandLine.Parameters;
 
 @Command(
         name = "doctor",
+        footerHeading = "%nExamples:%n",
+        footer = {"  nakhoda doctor", "  nakhoda doctor --api-port 7443"},
         mixinStandardHelpOptions = true,
         sortOptions = false,
         description = {
-            "Says what would keep a cluster from starting here, or what is wrong with the one that runs, and what to"
-                    + " do.",
-            "With what `nakhoda token` prints after `join`, also what would keep this machine from joining.",
-            "Changes nothing. Exit code 1 if there is a fault."
+            "Check this machine and its cluster for problems, and print how to fix them.",
+            "With the arguments of `nakhoda join`, also check whether this machine can join.",
+            "Changes nothing. Exits with 1 if it finds a problem."
         })
 final class DoctorCommand extends ClusterCommand {
-    @Parameters(paramLabel = "URL", arity = "0..1", description = "a master's API server, to join its cluster")
+    @Parameters(paramLabel = "URL", arity = "0..1", description = "The API server of the cluster to join.")
     private String server;
 
-    @Option(names = "--token", description = "what `nakhoda token` printed")
+    @Option(names = "--token", description = "The join token that `nakhoda token` printed.")
     private String token;
 
-    @Option(names = "--ca-hash", description = "what `nakhoda token` printed")
+    @Option(names = "--ca-hash", description = "The CA hash that `nakhoda token` printed.")
     private String hash;
 
-    @Option(names = "--control-plane", description = "to join as a master")
+    @Option(names = "--control-plane", description = "Check joining as a master.")
     private boolean controlPlane;
+
+    @Override
+    SettingsHelp.Scope settingsInHelp() {
+        return SettingsHelp.Scope.AS_UP;
+    }
 
     @Override
     public Integer call() throws Exception {

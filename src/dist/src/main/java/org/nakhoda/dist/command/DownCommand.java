@@ -13,17 +13,19 @@ import picocli.CommandLine.Option;
 
 @Command(
         name = "down",
+        footerHeading = "%nExamples:%n",
+        footer = {"  nakhoda down", "  nakhoda down --purge --yes"},
         mixinStandardHelpOptions = true,
         sortOptions = false,
-        description = "Stops the cluster and leaves nothing behind on the host but its data.")
+        description = "Stop the cluster on this machine and remove its pods and network. The data is kept.")
 final class DownCommand extends ClusterCommand {
-    @Option(names = "--purge", description = "forget the data too")
+    @Option(names = "--purge", description = "Permanently delete all cluster data, including volumes.")
     private boolean purge;
 
-    @Option(names = "--keep-pods", description = "let the pods run on; the next `up` takes them over")
+    @Option(names = "--keep-pods", description = "Leave pods and DNS running. The next `up` takes them over.")
     private boolean keepPods;
 
-    @Option(names = "--yes", description = "do not ask")
+    @Option(names = "--yes", description = "Do not ask for confirmation.")
     private boolean yes;
 
     @Override

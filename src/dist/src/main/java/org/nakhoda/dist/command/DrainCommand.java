@@ -10,13 +10,14 @@ import picocli.CommandLine.Parameters;
         name = "drain",
         mixinStandardHelpOptions = true,
         sortOptions = false,
-        description = "Moves the pods of a node to others, for instance before work on its machine.",
-        footer = {"", "`kubectl uncordon NAME` lets pods come to it again."})
+        description = "Cordon a node and evict its pods, for example before maintenance.",
+        footerHeading = "%nExamples:%n",
+        footer = {"  nakhoda drain worker-1", "  kubectl uncordon worker-1"})
 final class DrainCommand extends ClusterCommand {
-    @Parameters(paramLabel = "NAME", description = "the node; `nakhoda nodes` shows them")
+    @Parameters(paramLabel = "NAME", description = "The node, as `nakhoda nodes` lists it.")
     private String name;
 
-    @Option(names = "--force", description = "also pods that nothing makes anew")
+    @Option(names = "--force", description = "Also delete pods that have no controller.")
     private boolean force;
 
     @Override

@@ -21,28 +21,35 @@ import picocli.CommandLine.Parameters;
 
 @Command(
         name = "join",
+        footerHeading = "%nExamples:%n",
+        footer = {"  nakhoda join --token TOKEN --ca-hash HASH https://10.0.0.5:6443"},
         mixinStandardHelpOptions = true,
         sortOptions = false,
         description = {
-            "Makes this machine a worker of a cluster, or with --control-plane a further master.",
-            "`nakhoda token --worker` or `nakhoda token` on a master prints the command."
+            "Join this machine to a cluster as a worker, or with --control-plane as a master.",
+            "`nakhoda token --worker` or `nakhoda token` on a master prints the whole command."
         })
 final class JoinCommand extends ClusterCommand {
 
-    @Parameters(paramLabel = "URL", description = "a master's API server, such as https://10.0.0.5:6443")
+    @Parameters(paramLabel = "URL", description = "A master's API server.")
     private String server;
 
-    @Option(names = "--token", required = true, description = "what `nakhoda token` printed")
+    @Option(names = "--token", required = true, description = "The join token that `nakhoda token` printed.")
     private String token;
 
     @Option(
             names = "--ca-hash",
             required = true,
-            description = "by which the cluster is recognized: SHA-256 of its authority's public key")
+            description = "SHA-256 of the public key of the cluster's CA, to verify the server.")
     private String hash;
 
-    @Option(names = "--control-plane", description = "join as a master")
+    @Option(names = "--control-plane", description = "Join as a master.")
     private boolean controlPlane;
+
+    @Override
+    SettingsHelp.Scope settingsInHelp() {
+        return SettingsHelp.Scope.ALL;
+    }
 
     @Override
     public Integer call() throws Exception {

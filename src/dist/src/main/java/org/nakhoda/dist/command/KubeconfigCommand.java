@@ -18,17 +18,20 @@ import picocli.CommandLine.Option;
 
 @Command(
         name = "kubeconfig",
+        footerHeading = "%nExamples:%n",
+        footer = {"  nakhoda kubeconfig > ~/.kube/config"},
         mixinStandardHelpOptions = true,
         sortOptions = false,
-        description = "Prints the administrator's kubeconfig.")
+        description = "Print the administrator's kubeconfig.")
 final class KubeconfigCommand extends ClusterCommand {
-    @Option(names = "--all", description = "with a context for each master")
+    @Option(names = "--all", description = "Include a context for each master.")
     private boolean all;
 
     @Option(
             names = "--for",
             paramLabel = "PART",
-            description = "that of the scheduler or the controllers, for a server of their own")
+            description =
+                    "Print the kubeconfig of `scheduler` or `controllers` instead, to run them in another server.")
     private String part;
 
     @Override

@@ -14,25 +14,27 @@ import picocli.CommandLine.Parameters;
 
 @Command(
         name = "logs",
+        footerHeading = "%nExamples:%n",
+        footer = {"  nakhoda logs -f master"},
         mixinStandardHelpOptions = true,
         sortOptions = false,
-        description = "Shows the end of a component's log; without a component, which there are.")
+        description = "Print the end of a component's log, or list the components.")
 final class LogsCommand extends ClusterCommand {
     @Parameters(
             arity = "0..1",
             paramLabel = "COMPONENT",
-            description = "master, postgres, containerd, node, dns, supervisor")
+            description = "One of master, postgres, containerd, node, dns and supervisor.")
     private String component;
 
     @Option(
             names = {"-f", "--follow"},
-            description = "go on as lines come")
+            description = "Follow the log.")
     private boolean follow;
 
     @Option(
             names = {"-n", "--lines"},
             defaultValue = "50",
-            description = "how many lines (${DEFAULT-VALUE})")
+            description = "Number of lines. Default: ${DEFAULT-VALUE}.")
     private int lines;
 
     @Override

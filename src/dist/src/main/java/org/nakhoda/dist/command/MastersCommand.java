@@ -9,9 +9,11 @@ import picocli.CommandLine.Parameters;
 
 @Command(
         name = "masters",
+        footerHeading = "%nExamples:%n",
+        footer = {"  nakhoda masters", "  nakhoda masters transfer master-2"},
         mixinStandardHelpOptions = true,
         sortOptions = false,
-        description = "Shows the masters: who leads, whose database is written, how far the others are.",
+        description = "List the masters with their roles and replication lag.",
         subcommands = {MastersCommand.Transfer.class, MastersCommand.Remove.class, MastersCommand.Alone.class})
 final class MastersCommand extends ClusterCommand {
     @Override
@@ -24,9 +26,9 @@ final class MastersCommand extends ClusterCommand {
             name = "transfer",
             mixinStandardHelpOptions = true,
             sortOptions = false,
-            description = "Lets another master lead.")
+            description = "Transfer leadership to another master.")
     static final class Transfer extends ClusterCommand {
-        @Parameters(paramLabel = "NAME", description = "who is to lead")
+        @Parameters(paramLabel = "NAME", description = "Name of the new leader.")
         private String name;
 
         @Override
@@ -41,9 +43,9 @@ final class MastersCommand extends ClusterCommand {
             name = "remove",
             mixinStandardHelpOptions = true,
             sortOptions = false,
-            description = "Takes a master out for good, also one that is dead, and revokes its certificates.")
+            description = "Permanently remove a master, running or not, and revoke its certificates.")
     static final class Remove extends ClusterCommand {
-        @Parameters(paramLabel = "NAME", description = "who is no master any more")
+        @Parameters(paramLabel = "NAME", description = "Name of the master to remove.")
         private String name;
 
         @Override
@@ -62,11 +64,11 @@ final class MastersCommand extends ClusterCommand {
             mixinStandardHelpOptions = true,
             sortOptions = false,
             description = {
-                "Lets this master go on alone when so many others are lost for good that nobody can lead.",
-                "The others must never be started again with the data that they have."
+                "Recover from a permanent loss of quorum by making this the only master.",
+                "The others must never be started again with their old data."
             })
     static final class Alone extends ClusterCommand {
-        @Option(names = "--yes", description = "do not ask")
+        @Option(names = "--yes", description = "Do not ask for confirmation.")
         private boolean yes;
 
         @Override

@@ -6,11 +6,13 @@ import picocli.CommandLine.Parameters;
 
 @Command(
         name = "nodes",
+        footerHeading = "%nExamples:%n",
+        footer = {"  nakhoda nodes worker-1"},
         mixinStandardHelpOptions = true,
         sortOptions = false,
-        description = "Shows the machines of the cluster that run pods; with a name, that one's pods.")
+        description = "List the cluster's nodes, or the pods of one node.")
 final class NodesCommand extends ClusterCommand {
-    @Parameters(arity = "0..1", paramLabel = "NAME", description = "whose pods to show")
+    @Parameters(arity = "0..1", paramLabel = "NAME", description = "The node whose pods to list.")
     private String name;
 
     @Override

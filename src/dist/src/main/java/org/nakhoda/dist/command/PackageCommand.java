@@ -13,13 +13,12 @@ import picocli.CommandLine.Option;
         name = "package",
         hidden = true,
         mixinStandardHelpOptions = true,
-        description =
-                "Makes the WAR, and an archive and a Debian package for machines that have no JDK, no Maven and no sources.")
+        description = "Build the WAR, a tar archive and a Debian package, which need neither a JDK nor Maven.")
 final class PackageCommand implements Callable<Integer> {
-    @Option(names = "--to", paramLabel = "FOLDER", description = "where they are written (src/dist/target)")
+    @Option(names = "--to", paramLabel = "FOLDER", description = "Output directory. Default: src/dist/target.")
     private Optional<Path> target;
 
-    @Option(names = "--war", description = "only nakhoda.war, for an application server of your own")
+    @Option(names = "--war", description = "Build only nakhoda.war, for your own application server.")
     private boolean warOnly;
 
     @Override

@@ -16,7 +16,7 @@ import picocli.CommandLine.Option;
 @Command(
         name = "prepare",
         hidden = true,
-        description = "Makes what starts quickly later: unpacked server, images, class archives. The build calls it.")
+        description = "Unpack the server and build the images and class archives. The build runs it.")
 final class PrepareCommand implements Callable<Integer> {
     @Option(
             names = "--warm-up",

@@ -8,15 +8,16 @@ import picocli.CommandLine.Parameters;
 
 @Command(
         name = "remove",
+        footerHeading = "%nExamples:%n",
+        footer = {"  nakhoda remove worker-1"},
         mixinStandardHelpOptions = true,
         sortOptions = false,
-        description =
-                "Takes a worker out of the cluster, also a dead one, after its pods have moved, and revokes its certificates.")
+        description = "Drain a worker, running or not, remove it from the cluster and revoke its certificates.")
 final class RemoveCommand extends ClusterCommand {
-    @Parameters(paramLabel = "NAME", description = "the node; `nakhoda nodes` shows them")
+    @Parameters(paramLabel = "NAME", description = "The node, as `nakhoda nodes` lists it.")
     private String name;
 
-    @Option(names = "--force", description = "also if pods are lost that nothing makes anew")
+    @Option(names = "--force", description = "Also delete pods that have no controller.")
     private boolean force;
 
     @Override

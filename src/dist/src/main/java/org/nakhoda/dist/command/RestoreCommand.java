@@ -21,23 +21,30 @@ import picocli.CommandLine.Parameters;
 
 @Command(
         name = "restore",
+        footerHeading = "%nExamples:%n",
+        footer = {"  nakhoda restore --replace cluster.backup.gz"},
         mixinStandardHelpOptions = true,
         sortOptions = false,
-        description = "Starts a cluster with the state that a backup holds.")
+        description = "Start a cluster from a backup.")
 final class RestoreCommand extends ClusterCommand {
-    @Parameters(paramLabel = "FILE", description = "written by `nakhoda backup`")
+    @Parameters(paramLabel = "FILE", description = "A file that `nakhoda backup` wrote.")
     private Path file;
 
     @Option(
             names = "--as-of",
             paramLabel = "TIME|REVISION",
-            description = "an earlier state, such as 2026-03-01T12:00:00Z; what the backup's history reaches back to")
+            description = "Restore an earlier state from the backup's history, such as 2026-03-01T12:00:00Z.")
     private String asOf;
 
     @Option(
             names = "--replace",
-            description = "stop the cluster in the data folder and replace its state; volumes are kept")
+            description = "Stop the cluster in the data directory and replace its state. Volumes are kept.")
     private boolean replace;
+
+    @Override
+    SettingsHelp.Scope settingsInHelp() {
+        return SettingsHelp.Scope.AS_UP;
+    }
 
     @Override
     public Integer call() throws Exception {

@@ -15,13 +15,12 @@ import picocli.CommandLine.Command;
         name = "nakhoda",
         mixinStandardHelpOptions = true,
         version = "nakhoda " + VersionCheck.OURS,
-        description = "A Kubernetes cluster on this machine.",
+        description = "Run and manage a Kubernetes cluster on this machine.",
         footer = {
             "",
-            "From a source tree also: `nakhoda build` builds anew, `nakhoda test` runs every test, `nakhoda package` makes",
-            "an archive and a Debian package for machines that have no sources.",
-            "Every setting is an option of each command, an environment variable (NAKHODA_API_PORT) and a line of",
-            "a properties file (api-port=6443); `nakhoda up --help` lists them."
+            "Every setting is a flag (--api-port 6443), an environment variable (NAKHODA_API_PORT) and a key in a properties file (api-port=6443). `nakhoda up --help` lists them.",
+            "",
+            "In a source tree, `nakhoda build` builds, `nakhoda test` runs the tests and `nakhoda package` builds a tar archive and a Debian package."
         },
         subcommands = {
             UpCommand.class,
@@ -43,16 +42,17 @@ import picocli.CommandLine.Command;
             CertificateCommand.class,
             BackupCommand.class,
             RestoreCommand.class,
+            CompletionCommand.class,
             PrepareCommand.class,
             PackageCommand.class
         })
 public final class RootCommand {
     private static final int FAILED = 1;
     private static final int MISUSED = 2;
+    private static final int HELP_WIDTH = 120;
 
     public static int execute(String... arguments) {
-        CommandLine line = new CommandLine(new RootCommand());
-        addSettings(line);
+        CommandLine line = commandLine();
         line.setExecutionExceptionHandler((failure, command, parsed) -> {
             if (failure instanceof InvalidSettingsException invalid) {
                 System.err.println(invalid.getMessage());
@@ -75,10 +75,17 @@ public final class RootCommand {
         return line.execute(arguments);
     }
 
+    static CommandLine commandLine() {
+        CommandLine line = new CommandLine(new RootCommand());
+        addSettings(line);
+        return line.setUsageHelpWidth(HELP_WIDTH);
+    }
+
     private static void addSettings(CommandLine line) {
         line.getSubcommands().values().forEach(sub -> {
-            if (sub.getCommand() instanceof ClusterCommand) {
-                SettingsOptions.addTo(sub.getCommandSpec());
+            if (sub.getCommand() instanceof ClusterCommand command) {
+                SettingsOptions.addTo(sub.getCommandSpec(), command.settingsInHelp());
+                SettingsHelp.install(sub.getCommandSpec(), command.settingsInHelp());
             }
             addSettings(sub);
         });

@@ -25,21 +25,22 @@ final class SettingsOptions {
 
     private SettingsOptions() {}
 
-    static void addTo(CommandSpec command) {
+    static void addTo(CommandSpec command, SettingsHelp.Scope scope) {
         command.addOption(OptionSpec.builder(CONFIG)
                 .type(Path.class)
                 .paramLabel("FILE")
                 .description(
-                        "file of settings; DATA/nakhoda.properties or /etc/nakhoda/nakhoda.properties unless given")
+                        "Settings file. Default: DATA_DIR/nakhoda.properties, or else /etc/nakhoda/nakhoda.properties.")
                 .build());
         for (Setting setting : Setting.values()) {
             if (Setting.HOSTED.contains(setting)) {
                 continue;
             }
             boolean flag = setting.defaultValue().equals("false");
-            String standard = setting.defaultValue().isEmpty() || flag ? "" : " (" + setting.defaultValue() + ")";
+            String standard = setting.defaultValue().isEmpty() || flag ? "" : " Default: " + setting.defaultValue();
             command.addOption(OptionSpec.builder("--" + setting.key())
                     .type(String.class)
+                    .hidden(!scope.shows(setting))
                     .arity(flag ? "0..1" : "1")
                     .fallbackValue(flag ? "true" : "")
                     .paramLabel(flag ? "BOOLEAN" : "VALUE")

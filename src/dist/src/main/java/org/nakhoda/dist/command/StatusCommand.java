@@ -5,9 +5,11 @@ import picocli.CommandLine.Command;
 
 @Command(
         name = "status",
+        footerHeading = "%nExamples:%n",
+        footer = {"  nakhoda status"},
         mixinStandardHelpOptions = true,
         sortOptions = false,
-        description = "Shows the components, nodes and pods. Exit code 1 if something that should run does not.")
+        description = "Show the health of components, nodes and pods. Exits with 1 if a component is unhealthy.")
 final class StatusCommand extends ClusterCommand {
     @Override
     public Integer call() throws Exception {

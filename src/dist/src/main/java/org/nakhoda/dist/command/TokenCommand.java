@@ -20,17 +20,20 @@ import picocli.CommandLine.Parameters;
 
 @Command(
         name = "token",
+        footerHeading = "%nExamples:%n",
+        footer = {"  nakhoda token --worker", "  nakhoda token list"},
         mixinStandardHelpOptions = true,
         sortOptions = false,
-        description = "Prints the command by which another machine joins: as a master, or with --worker as a worker.",
+        description = "Create a join token and print the join command for a master, or with --worker for a worker.",
         subcommands = {TokenCommand.Create.class, TokenCommand.Listing.class, TokenCommand.Delete.class})
 final class TokenCommand extends ClusterCommand {
-    private static final String NODE_NAME_HELP = "only for the worker of this name; needed if its Node already exists";
+    private static final String NODE_NAME_HELP =
+            "Limit the token to the worker of this name. Required if its Node already exists.";
 
-    @Option(names = "--ttl", defaultValue = "1h", description = "for how long it is valid (${DEFAULT-VALUE})")
+    @Option(names = "--ttl", defaultValue = "1h", description = "Lifetime of the token. Default: ${DEFAULT-VALUE}.")
     private String ttl;
 
-    @Option(names = "--worker", description = "for a machine that only runs pods")
+    @Option(names = "--worker", description = "Create a token for a worker.")
     private boolean worker;
 
     @Option(names = "--for-node", paramLabel = "NAME", description = NODE_NAME_HELP)
@@ -45,19 +48,19 @@ final class TokenCommand extends ClusterCommand {
             name = "create",
             mixinStandardHelpOptions = true,
             sortOptions = false,
-            description = "Makes a token and prints the command; what `nakhoda token` alone does.")
+            description = "Create a join token and print the join command, as `nakhoda token` does.")
     static final class Create extends ClusterCommand {
-        @Option(names = "--ttl", defaultValue = "1h", description = "for how long it is valid (${DEFAULT-VALUE})")
+        @Option(names = "--ttl", defaultValue = "1h", description = "Lifetime of the token. Default: ${DEFAULT-VALUE}.")
         private String ttl;
 
         @Option(
                 names = "--description",
                 paramLabel = "TEXT",
                 defaultValue = "made by nakhoda token",
-                description = "what `nakhoda token list` shows")
+                description = "A note that `nakhoda token list` shows.")
         private String description;
 
-        @Option(names = "--worker", description = "for a machine that only runs pods")
+        @Option(names = "--worker", description = "Create a token for a worker.")
         private boolean worker;
 
         @Option(names = "--for-node", paramLabel = "NAME", description = NODE_NAME_HELP)
@@ -73,7 +76,7 @@ final class TokenCommand extends ClusterCommand {
             name = "list",
             mixinStandardHelpOptions = true,
             sortOptions = false,
-            description = "Shows which tokens there are and for how long they are valid.")
+            description = "List join tokens and their expiry.")
     static final class Listing extends ClusterCommand {
         @Override
         public Integer call() throws Exception {
@@ -87,9 +90,9 @@ final class TokenCommand extends ClusterCommand {
             name = "delete",
             mixinStandardHelpOptions = true,
             sortOptions = false,
-            description = "Makes a token worthless.")
+            description = "Revoke a join token.")
     static final class Delete extends ClusterCommand {
-        @Parameters(paramLabel = "ID", description = "the token, or its first six characters")
+        @Parameters(paramLabel = "ID", description = "The token, or its first six characters.")
         private String id;
 
         @Override

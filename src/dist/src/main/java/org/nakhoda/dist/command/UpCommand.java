@@ -10,10 +10,17 @@ import picocli.CommandLine.Command;
 
 @Command(
         name = "up",
+        footerHeading = "%nExamples:%n",
+        footer = {"  nakhoda up", "  nakhoda up --tls-san k8s.example.com --node-labels disk=ssd"},
         mixinStandardHelpOptions = true,
         sortOptions = false,
-        description = "Starts the cluster and waits until it is ready.")
+        description = "Start the cluster on this machine and wait until it is ready.")
 final class UpCommand extends ClusterCommand {
+    @Override
+    SettingsHelp.Scope settingsInHelp() {
+        return SettingsHelp.Scope.ALL;
+    }
+
     @Override
     public Integer call() throws Exception {
         Settings settings = settings();

@@ -14,9 +14,11 @@ import tools.jackson.databind.node.ObjectNode;
 
 @Command(
         name = "what-if",
+        footerHeading = "%nExamples:%n",
+        footer = {"  nakhoda what-if drain worker-1", "  nakhoda what-if -n shop scale deploy/web 20"},
         mixinStandardHelpOptions = true,
         sortOptions = false,
-        description = "Says which pods would move, start, wait or be evicted after a change, and changes nothing.")
+        description = "Simulate a change and show which pods would move, start, stay pending or be evicted.")
 final class WhatIfCommand extends ClusterCommand {
     private static final String CHANGES =
             "drain NODE, add-node LIKE-NODE, scale deploy/NAME REPLICAS, or remove-zone ZONE";
@@ -31,7 +33,7 @@ final class WhatIfCommand extends ClusterCommand {
     @Option(
             names = {"-n", "--namespace"},
             defaultValue = "default",
-            description = "of what is scaled; default unless named")
+            description = "Namespace of the workload to scale. Default: default.")
     private String namespace;
 
     @Override

@@ -7,20 +7,22 @@ import picocli.CommandLine.Parameters;
 
 @Command(
         name = "why",
+        footerHeading = "%nExamples:%n",
+        footer = {"  nakhoda why -n shop web-0"},
         mixinStandardHelpOptions = true,
         sortOptions = false,
-        description = "Says why a pod waits, or why it is on its node.")
+        description = "Explain why a pod is pending, or why it was scheduled to its node.")
 final class WhyCommand extends ClusterCommand {
-    @Parameters(paramLabel = "POD", description = "its name")
+    @Parameters(paramLabel = "POD", description = "Name of the pod.")
     private String pod;
 
     @Option(
             names = {"-n", "--namespace"},
             defaultValue = "default",
-            description = "the pod's namespace; default unless named")
+            description = "Namespace of the pod. Default: default.")
     private String namespace;
 
-    @Option(names = "--wide", description = "a line for each node")
+    @Option(names = "--wide", description = "Show a line for each node.")
     private boolean wide;
 
     @Override

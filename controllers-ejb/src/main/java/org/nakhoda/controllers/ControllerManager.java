@@ -19,6 +19,8 @@ import org.nakhoda.controllers.certificates.CsrCleanerController;
 import org.nakhoda.controllers.certificates.CsrSigningController;
 import org.nakhoda.controllers.certificates.NodeClientCsrApprover;
 import org.nakhoda.controllers.certificates.NodeServingCsrApprover;
+import org.nakhoda.controllers.context.ControllerContext;
+import org.nakhoda.controllers.context.ControllerManagerConfig;
 import org.nakhoda.controllers.cronjob.CronJobController;
 import org.nakhoda.controllers.customresource.CrdFinalizerController;
 import org.nakhoda.controllers.daemonset.DaemonSetController;

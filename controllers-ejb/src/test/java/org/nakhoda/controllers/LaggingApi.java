@@ -25,6 +25,8 @@ import org.nakhoda.client.reconcile.ControllerRunner;
 import org.nakhoda.client.reconcile.ReconcileObserver;
 import org.nakhoda.client.write.ObjectPath;
 import org.nakhoda.controllers.Loopback.Answer;
+import org.nakhoda.controllers.context.ControllerContext;
+import org.nakhoda.controllers.context.ControllerManagerConfig;
 import org.nakhoda.controllers.pod.Some;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ArrayNode;

@@ -1,6 +1,6 @@
 package org.nakhoda.db;
 
-import org.nakhoda.db.ha.MasterAdministration;
+import org.nakhoda.db.membership.MasterAdministration;
 
 /** What the store asks of the masters that it is one of. */
 interface MasterAccess extends AutoCloseable {

@@ -25,7 +25,7 @@ import org.nakhoda.api.encryption.EncryptionException;
 import org.nakhoda.db.encryption.DocumentEncryption;
 import org.nakhoda.db.encryption.MasterKeys;
 import org.nakhoda.db.encryption.ReencryptionTask;
-import org.nakhoda.db.ha.MasterStatus;
+import org.nakhoda.db.membership.MasterStatus;
 import org.nakhoda.db.store.EncryptionKeyUsage;
 import org.nakhoda.db.store.HistoryEntry;
 import org.nakhoda.db.store.HistoryFilter;

@@ -14,7 +14,7 @@ import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.nakhoda.api.apiextensions.CustomResourceDefinitionKind;
-import org.nakhoda.api.catalogue.BuiltinCatalogue;
+import org.nakhoda.api.builtin.BuiltinCatalogue;
 import org.nakhoda.api.catalogue.Catalogue;
 import org.nakhoda.apiserver.aggregation.LocalApiServices.Change;
 import org.nakhoda.apiserver.background.BackgroundLoop;

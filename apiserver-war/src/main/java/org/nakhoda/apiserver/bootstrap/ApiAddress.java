@@ -8,7 +8,7 @@ import java.util.Collection;
 import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeSet;
-import org.nakhoda.db.ha.MasterStatus;
+import org.nakhoda.db.membership.MasterStatus;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 

@@ -16,7 +16,7 @@ import org.nakhoda.api.meta.ResourceKey;
 import org.nakhoda.api.settings.Settings;
 import org.nakhoda.apiserver.background.BackgroundLoop;
 import org.nakhoda.client.queue.Backoff;
-import org.nakhoda.db.ha.MasterAdministration;
+import org.nakhoda.db.membership.MasterAdministration;
 import org.nakhoda.db.store.ClusterStore;
 import org.nakhoda.db.store.StoredObject;
 import tools.jackson.databind.node.ArrayNode;

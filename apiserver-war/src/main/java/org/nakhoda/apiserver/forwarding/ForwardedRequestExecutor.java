@@ -8,7 +8,7 @@ import org.nakhoda.apiserver.request.ApiHandler;
 import org.nakhoda.apiserver.request.ApiRequest;
 import org.nakhoda.apiserver.request.ApiResponse;
 import org.nakhoda.apiserver.request.AuditTrail;
-import org.nakhoda.db.ha.ForwardedRequestHandler;
+import org.nakhoda.db.membership.ForwardedRequestHandler;
 
 /** The leading master's side of {@link LeaderForwarder}. */
 public final class ForwardedRequestExecutor implements ForwardedRequestHandler {

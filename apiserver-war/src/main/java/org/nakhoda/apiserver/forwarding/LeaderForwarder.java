@@ -19,9 +19,9 @@ import org.nakhoda.apiserver.request.ErrorResponseWriter;
 import org.nakhoda.apiserver.request.FlowControl;
 import org.nakhoda.apiserver.request.LeaderForwarding;
 import org.nakhoda.apiserver.request.RequestInfo;
-import org.nakhoda.db.ha.ForwardingResult;
-import org.nakhoda.db.ha.MasterAdministration;
-import org.nakhoda.db.ha.Member;
+import org.nakhoda.db.membership.ForwardingResult;
+import org.nakhoda.db.membership.MasterAdministration;
+import org.nakhoda.db.membership.Member;
 import org.nakhoda.db.store.ClusterStore;
 import org.nakhoda.db.store.StoreException;
 

@@ -3,7 +3,7 @@ package org.nakhoda.apiserver.masters;
 import org.nakhoda.api.masters.MasterKind;
 import org.nakhoda.api.status.ApiException;
 import org.nakhoda.api.status.Reason;
-import org.nakhoda.db.ha.MastersException;
+import org.nakhoda.db.membership.MastersException;
 
 /** Translates a rejected change of the masters into an API error. */
 public final class MasterErrors {

@@ -20,8 +20,8 @@ import org.nakhoda.api.meta.ResourceKey;
 import org.nakhoda.apiserver.background.BackgroundLoop;
 import org.nakhoda.apiserver.bootstrap.LoopbackClient;
 import org.nakhoda.client.queue.Backoff;
-import org.nakhoda.db.ha.MasterAdministration;
-import org.nakhoda.db.ha.MasterAdministration.Happening;
+import org.nakhoda.db.membership.MasterAdministration;
+import org.nakhoda.db.membership.MasterAdministration.Happening;
 import org.nakhoda.db.store.ClusterStore;
 import tools.jackson.databind.node.ObjectNode;
 

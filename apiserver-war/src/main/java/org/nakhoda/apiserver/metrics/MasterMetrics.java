@@ -11,9 +11,9 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import org.nakhoda.apiserver.forwarding.ForwardingOutcome;
-import org.nakhoda.db.ha.MasterAdministration;
-import org.nakhoda.db.ha.MasterStatus;
-import org.nakhoda.db.ha.MasterStatus.Role;
+import org.nakhoda.db.membership.MasterAdministration;
+import org.nakhoda.db.membership.MasterStatus;
+import org.nakhoda.db.membership.MasterStatus.Role;
 import org.nakhoda.db.store.ClusterStore;
 
 /** What this master is among the others, and how far the others are, as far as it knows: the leader knows most. */

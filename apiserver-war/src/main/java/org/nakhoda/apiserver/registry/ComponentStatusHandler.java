@@ -13,7 +13,7 @@ import org.nakhoda.apiserver.request.ApiResponse;
 import org.nakhoda.apiserver.request.RequestInfo;
 import org.nakhoda.apiserver.request.SubresourceHandler;
 import org.nakhoda.apiserver.watch.RequestSelectors;
-import org.nakhoda.db.ha.MasterAdministration;
+import org.nakhoda.db.membership.MasterAdministration;
 import org.nakhoda.db.store.ClusterStore;
 import tools.jackson.databind.node.ObjectNode;
 

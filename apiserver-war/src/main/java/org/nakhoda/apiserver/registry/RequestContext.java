@@ -3,7 +3,7 @@ package org.nakhoda.apiserver.registry;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
-import org.nakhoda.api.catalogue.BuiltinCatalogue;
+import org.nakhoda.api.builtin.BuiltinCatalogue;
 import org.nakhoda.api.catalogue.Catalogue;
 import org.nakhoda.api.catalogue.ResourceType;
 import org.nakhoda.api.meta.GroupResource;

@@ -2,7 +2,7 @@ package org.nakhoda.apiserver.representation;
 
 import java.util.Map;
 import java.util.Set;
-import org.nakhoda.api.catalogue.BuiltinCatalogue;
+import org.nakhoda.api.builtin.BuiltinCatalogue;
 import org.nakhoda.api.json.DecodedSize;
 import org.nakhoda.api.json.Json;
 import org.nakhoda.api.meta.GroupResource;

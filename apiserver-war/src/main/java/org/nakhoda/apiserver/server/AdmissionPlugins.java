@@ -3,7 +3,7 @@ package org.nakhoda.apiserver.server;
 import java.time.Clock;
 import java.util.List;
 import java.util.concurrent.ExecutorService;
-import org.nakhoda.api.catalogue.BuiltinCatalogue;
+import org.nakhoda.api.builtin.BuiltinCatalogue;
 import org.nakhoda.api.catalogue.Catalogue;
 import org.nakhoda.api.settings.Settings;
 import org.nakhoda.apiserver.admission.AdmissionObserver;

@@ -14,7 +14,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.function.Function;
 import java.util.stream.Stream;
-import org.nakhoda.api.catalogue.BuiltinCatalogue;
+import org.nakhoda.api.builtin.BuiltinCatalogue;
 import org.nakhoda.api.catalogue.Catalogue;
 import org.nakhoda.api.cel.CrdCelEnvironment;
 import org.nakhoda.api.net.IpAddress;

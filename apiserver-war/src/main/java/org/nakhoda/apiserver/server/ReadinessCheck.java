@@ -7,8 +7,8 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import org.nakhoda.apiserver.health.HealthCheck;
-import org.nakhoda.db.ha.MasterAdministration;
-import org.nakhoda.db.ha.MasterStatus;
+import org.nakhoda.db.membership.MasterAdministration;
+import org.nakhoda.db.membership.MasterStatus;
 import org.nakhoda.db.store.ClusterStore;
 
 /**

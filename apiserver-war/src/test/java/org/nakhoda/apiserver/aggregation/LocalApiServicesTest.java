@@ -10,7 +10,7 @@ import org.nakhoda.api.apiextensions.CelValidationRules;
 import org.nakhoda.api.apiextensions.CrdGeneration;
 import org.nakhoda.api.apiextensions.CustomResources;
 import org.nakhoda.api.apiextensions.VersionConverter;
-import org.nakhoda.api.catalogue.BuiltinCatalogue;
+import org.nakhoda.api.builtin.BuiltinCatalogue;
 import org.nakhoda.api.catalogue.ResourceType;
 import org.nakhoda.api.json.Yaml;
 import org.nakhoda.api.meta.Revision;

@@ -20,12 +20,12 @@ import org.nakhoda.api.settings.Settings;
 import org.nakhoda.apiserver.memory.MemoryStore;
 import org.nakhoda.apiserver.request.ApiRequest;
 import org.nakhoda.apiserver.request.ApiResponse;
-import org.nakhoda.db.ha.ForwardedRequestHandler;
-import org.nakhoda.db.ha.ForwardingResult;
-import org.nakhoda.db.ha.MasterAdministration;
-import org.nakhoda.db.ha.MasterStatus;
-import org.nakhoda.db.ha.MasterStatus.Role;
-import org.nakhoda.db.ha.Member;
+import org.nakhoda.db.membership.ForwardedRequestHandler;
+import org.nakhoda.db.membership.ForwardingResult;
+import org.nakhoda.db.membership.MasterAdministration;
+import org.nakhoda.db.membership.MasterStatus;
+import org.nakhoda.db.membership.MasterStatus.Role;
+import org.nakhoda.db.membership.Member;
 import tools.jackson.databind.JsonNode;
 
 /** Where the kubernetes service leads. */

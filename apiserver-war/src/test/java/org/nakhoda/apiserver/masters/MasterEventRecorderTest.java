@@ -17,7 +17,7 @@ import org.nakhoda.apiserver.bootstrap.LoopbackClient;
 import org.nakhoda.apiserver.memory.MemoryStore;
 import org.nakhoda.apiserver.request.ApiRequest;
 import org.nakhoda.apiserver.request.ApiResponse;
-import org.nakhoda.db.ha.MasterAdministration.Happening;
+import org.nakhoda.db.membership.MasterAdministration.Happening;
 
 @Timeout(30)
 class MasterEventRecorderTest {

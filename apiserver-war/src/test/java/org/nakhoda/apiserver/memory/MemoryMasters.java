@@ -12,13 +12,13 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import org.nakhoda.api.masters.MasterKind;
-import org.nakhoda.db.ha.ForwardedRequestHandler;
-import org.nakhoda.db.ha.ForwardingResult;
-import org.nakhoda.db.ha.MasterAdministration;
-import org.nakhoda.db.ha.MasterStatus;
-import org.nakhoda.db.ha.MasterStatus.Role;
-import org.nakhoda.db.ha.MastersException;
-import org.nakhoda.db.ha.Member;
+import org.nakhoda.db.membership.ForwardedRequestHandler;
+import org.nakhoda.db.membership.ForwardingResult;
+import org.nakhoda.db.membership.MasterAdministration;
+import org.nakhoda.db.membership.MasterStatus;
+import org.nakhoda.db.membership.MasterStatus.Role;
+import org.nakhoda.db.membership.MastersException;
+import org.nakhoda.db.membership.Member;
 import org.nakhoda.db.peer.RequestForwarder;
 
 /** Masters who agree on whatever a test says. One object is shared by all; each has its own {@link #seenBy view}. */

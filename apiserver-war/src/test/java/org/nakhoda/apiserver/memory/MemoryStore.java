@@ -16,7 +16,7 @@ import org.nakhoda.api.json.Json;
 import org.nakhoda.api.meta.GroupResource;
 import org.nakhoda.api.meta.ResourceKey;
 import org.nakhoda.api.meta.Revision;
-import org.nakhoda.db.ha.MasterAdministration;
+import org.nakhoda.db.membership.MasterAdministration;
 import org.nakhoda.db.store.ClusterStore;
 import org.nakhoda.db.store.CommitObserver;
 import org.nakhoda.db.store.Document;

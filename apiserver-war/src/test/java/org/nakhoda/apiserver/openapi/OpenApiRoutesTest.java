@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
-import org.nakhoda.api.catalogue.BuiltinCatalogue;
+import org.nakhoda.api.builtin.BuiltinCatalogue;
 import org.nakhoda.api.status.ApiException;
 import org.nakhoda.apiserver.discovery.Requests;
 import org.nakhoda.apiserver.discovery.VersionInfo;

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 import org.nakhoda.apiserver.transport.invm.InVmControlPlane;
 import org.nakhoda.client.reconcile.ReconcileObserver;
 import org.nakhoda.controllers.ControllerManager;
-import org.nakhoda.controllers.ControllerManagerConfig;
+import org.nakhoda.controllers.context.ControllerManagerConfig;
 import tools.jackson.databind.JsonNode;
 
 /** What controllers make of Secrets that ask for an account's token, and of Endpoints that somebody wrote. */

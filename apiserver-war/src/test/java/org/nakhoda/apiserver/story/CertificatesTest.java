@@ -45,8 +45,8 @@ import org.nakhoda.client.certificate.NodeCertificate;
 import org.nakhoda.client.certificate.SignedKey;
 import org.nakhoda.client.reconcile.ReconcileObserver;
 import org.nakhoda.controllers.ControllerManager;
-import org.nakhoda.controllers.ControllerManagerConfig;
-import org.nakhoda.controllers.certificates.ClusterCa;
+import org.nakhoda.controllers.context.ClusterCa;
+import org.nakhoda.controllers.context.ControllerManagerConfig;
 import tools.jackson.databind.JsonNode;
 
 class CertificatesTest {

@@ -7,8 +7,8 @@ import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.nakhoda.api.settings.IpRange;
-import org.nakhoda.controllers.ControllerManagerConfig;
-import org.nakhoda.controllers.ControllerManagerConfig.Balancers;
+import org.nakhoda.controllers.context.ControllerManagerConfig;
+import org.nakhoda.controllers.context.ControllerManagerConfig.Balancers;
 
 class LoadBalancersTest {
     private static final String NODE_ADDRESS = "192.0.2.77";

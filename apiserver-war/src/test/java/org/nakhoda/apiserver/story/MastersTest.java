@@ -15,7 +15,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.nakhoda.apiserver.authn.Authenticator.Credentials;
-import org.nakhoda.db.ha.MasterAdministration.Happening;
+import org.nakhoda.db.membership.MasterAdministration.Happening;
 import tools.jackson.databind.JsonNode;
 
 /** The masters as a resource, and how one more comes among them. */

@@ -36,8 +36,8 @@ import org.nakhoda.apiserver.transport.invm.InVmControlPlane;
 import org.nakhoda.client.certificate.NodeNameGroup;
 import org.nakhoda.client.reconcile.ReconcileObserver;
 import org.nakhoda.controllers.ControllerManager;
-import org.nakhoda.controllers.ControllerManagerConfig;
-import org.nakhoda.controllers.certificates.ClusterCa;
+import org.nakhoda.controllers.context.ClusterCa;
+import org.nakhoda.controllers.context.ControllerManagerConfig;
 
 /** What nodes and join tokens can have signed in a cluster with the masters a and b, of which b starts as an older release. */
 class NodeCertificatesTest {

@@ -8,7 +8,7 @@ import java.util.function.BooleanSupplier;
 import org.nakhoda.apiserver.transport.invm.InVmControlPlane;
 import org.nakhoda.client.reconcile.ReconcileObserver;
 import org.nakhoda.controllers.ControllerManager;
-import org.nakhoda.controllers.ControllerManagerConfig;
+import org.nakhoda.controllers.context.ControllerManagerConfig;
 
 /** The controllers of the stories' server, for stories in which they play a part. */
 final class RunningControllers implements AutoCloseable {

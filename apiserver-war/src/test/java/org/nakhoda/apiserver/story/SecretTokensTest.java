@@ -14,8 +14,8 @@ import org.nakhoda.apiserver.transport.invm.InVmControlPlane;
 import org.nakhoda.client.informer.Informers;
 import org.nakhoda.client.reconcile.ControllerRunner;
 import org.nakhoda.client.reconcile.ReconcileObserver;
-import org.nakhoda.controllers.ControllerContext;
-import org.nakhoda.controllers.ControllerManagerConfig;
+import org.nakhoda.controllers.context.ControllerContext;
+import org.nakhoda.controllers.context.ControllerManagerConfig;
 import org.nakhoda.controllers.serviceaccount.LegacyTokenCleaner;
 import tools.jackson.databind.JsonNode;
 

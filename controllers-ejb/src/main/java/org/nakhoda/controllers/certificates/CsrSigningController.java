@@ -22,7 +22,8 @@ import org.nakhoda.client.reconcile.ControllerRunner;
 import org.nakhoda.client.reconcile.KeySource;
 import org.nakhoda.client.reconcile.Reconciler;
 import org.nakhoda.client.reconcile.Result;
-import org.nakhoda.controllers.ControllerContext;
+import org.nakhoda.controllers.context.ClusterCa;
+import org.nakhoda.controllers.context.ControllerContext;
 
 /** Signs approved requests for certificates of Kubernetes' own signers. One that a signer does not sign is marked as failed. */
 public final class CsrSigningController implements Reconciler<ObjectName> {

@@ -18,7 +18,8 @@ import org.nakhoda.client.reconcile.ControllerRunner;
 import org.nakhoda.client.reconcile.KeySource;
 import org.nakhoda.client.reconcile.Reconciler;
 import org.nakhoda.client.reconcile.Result;
-import org.nakhoda.controllers.ControllerContext;
+import org.nakhoda.controllers.context.ClusterCa;
+import org.nakhoda.controllers.context.ControllerContext;
 
 /**
  * Publishes the certificate of the {@link KubeletCa} in a ConfigMap, which tells agents to replace serving certificates of the cluster

@@ -7,7 +7,7 @@ import java.time.Instant;
 import java.time.InstantSource;
 import org.nakhoda.client.event.EventRecorder;
 import org.nakhoda.client.reconcile.Result;
-import org.nakhoda.controllers.ControllerContext;
+import org.nakhoda.controllers.context.ControllerContext;
 
 /** Handles a request that an approver leaves to an administrator: an Event says why, and the request is checked again later. */
 final class PendingCsrHandler {

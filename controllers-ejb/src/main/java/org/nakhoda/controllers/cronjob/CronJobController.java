@@ -31,7 +31,7 @@ import org.nakhoda.client.write.ReferenceLookup;
 import org.nakhoda.client.write.StatusEquality;
 import org.nakhoda.client.write.UidPreconditionDelete;
 import org.nakhoda.client.write.WriteErrors;
-import org.nakhoda.controllers.ControllerContext;
+import org.nakhoda.controllers.context.ControllerContext;
 import org.nakhoda.controllers.job.JobAccessors;
 import org.nakhoda.controllers.job.StatusExpectations;
 import org.nakhoda.controllers.pod.PodControl;

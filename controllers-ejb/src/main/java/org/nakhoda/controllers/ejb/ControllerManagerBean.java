@@ -27,10 +27,10 @@ import org.nakhoda.client.component.ControlPlaneComponent;
 import org.nakhoda.client.connect.ClientConfiguration;
 import org.nakhoda.client.reconcile.ReconcileObserver;
 import org.nakhoda.controllers.ControllerManager;
-import org.nakhoda.controllers.ControllerManagerConfig;
-import org.nakhoda.controllers.ControllerManagerConfig.Balancers;
-import org.nakhoda.controllers.ControllerManagerConfig.NodeCidrs;
-import org.nakhoda.controllers.certificates.ClusterCa;
+import org.nakhoda.controllers.context.ClusterCa;
+import org.nakhoda.controllers.context.ControllerManagerConfig;
+import org.nakhoda.controllers.context.ControllerManagerConfig.Balancers;
+import org.nakhoda.controllers.context.ControllerManagerConfig.NodeCidrs;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 

@@ -22,7 +22,7 @@ import org.nakhoda.client.reconcile.Reconciler;
 import org.nakhoda.client.reconcile.Result;
 import org.nakhoda.client.write.RawObjects;
 import org.nakhoda.client.write.UidPreconditionDelete;
-import org.nakhoda.controllers.ControllerContext;
+import org.nakhoda.controllers.context.ControllerContext;
 import org.nakhoda.controllers.discovery.ServedResource;
 import org.nakhoda.controllers.garbagecollector.GarbageCollectionPlan.OwnerState;
 import org.nakhoda.controllers.garbagecollector.OwnerGraph.Node;

@@ -17,7 +17,7 @@ import org.nakhoda.client.reconcile.KeySource;
 import org.nakhoda.client.reconcile.Reconciler;
 import org.nakhoda.client.reconcile.Result;
 import org.nakhoda.client.write.ReferenceLookup;
-import org.nakhoda.controllers.ControllerContext;
+import org.nakhoda.controllers.context.ControllerContext;
 import org.nakhoda.controllers.pod.PodOwners;
 
 /** Takes the Jobs' finalizer from pods that no Job will count any more: they, and their namespace, could never go. */

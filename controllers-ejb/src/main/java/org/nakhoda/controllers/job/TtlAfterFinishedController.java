@@ -14,7 +14,7 @@ import org.nakhoda.client.reconcile.KeySource;
 import org.nakhoda.client.reconcile.Reconciler;
 import org.nakhoda.client.reconcile.Result;
 import org.nakhoda.client.write.UidPreconditionDelete;
-import org.nakhoda.controllers.ControllerContext;
+import org.nakhoda.controllers.context.ControllerContext;
 
 /** Deletes Jobs that have ended, with their pods, when they have been there for as long as they want. */
 public final class TtlAfterFinishedController implements Reconciler<ObjectName> {

@@ -19,7 +19,7 @@ import java.util.stream.Stream;
 import org.nakhoda.api.net.IpAddress;
 import org.nakhoda.api.settings.IpRange;
 import org.nakhoda.api.settings.IpRange.Family;
-import org.nakhoda.controllers.ControllerManagerConfig.Balancers;
+import org.nakhoda.controllers.context.ControllerManagerConfig.Balancers;
 
 /**
  * Which addresses a service gets. Of nodes: each that is ready and has the service's ports free; with externalTrafficPolicy

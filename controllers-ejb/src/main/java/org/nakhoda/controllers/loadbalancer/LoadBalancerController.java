@@ -24,8 +24,8 @@ import org.nakhoda.client.reconcile.KeySource;
 import org.nakhoda.client.reconcile.Reconciler;
 import org.nakhoda.client.reconcile.Result;
 import org.nakhoda.client.write.MergePatch;
-import org.nakhoda.controllers.ControllerContext;
-import org.nakhoda.controllers.ControllerManagerConfig.Balancers;
+import org.nakhoda.controllers.context.ControllerContext;
+import org.nakhoda.controllers.context.ControllerManagerConfig.Balancers;
 
 /**
  * Writes the addresses of LoadBalancer services into their status. One worker, which remembers what it has given, so that a

@@ -22,7 +22,7 @@ import org.nakhoda.client.reconcile.Reconciler;
 import org.nakhoda.client.reconcile.Result;
 import org.nakhoda.client.write.ObjectPath;
 import org.nakhoda.client.write.RawObjects;
-import org.nakhoda.controllers.ControllerContext;
+import org.nakhoda.controllers.context.ControllerContext;
 import org.nakhoda.controllers.discovery.ResourceDiscovery;
 import org.nakhoda.controllers.discovery.ServedResource;
 import org.nakhoda.controllers.pod.PodControl;

@@ -15,8 +15,8 @@ import org.nakhoda.client.reconcile.KeySource;
 import org.nakhoda.client.reconcile.Reconciler;
 import org.nakhoda.client.reconcile.Result;
 import org.nakhoda.client.write.MergePatch;
-import org.nakhoda.controllers.ControllerContext;
-import org.nakhoda.controllers.ControllerManagerConfig.NodeCidrs;
+import org.nakhoda.controllers.context.ControllerContext;
+import org.nakhoda.controllers.context.ControllerManagerConfig.NodeCidrs;
 
 /**
  * Gives each node its part of the pod network of each family ({@code spec.podCIDRs}). One worker, so that one sees what

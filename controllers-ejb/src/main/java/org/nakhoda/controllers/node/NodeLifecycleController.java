@@ -33,7 +33,7 @@ import org.nakhoda.client.reconcile.ControllerRunner;
 import org.nakhoda.client.reconcile.KeySource;
 import org.nakhoda.client.reconcile.Reconciler;
 import org.nakhoda.client.reconcile.Result;
-import org.nakhoda.controllers.ControllerContext;
+import org.nakhoda.controllers.context.ControllerContext;
 
 /**
  * Notices nodes that have fallen silent, says so in their conditions, and taints nodes as their conditions call for.

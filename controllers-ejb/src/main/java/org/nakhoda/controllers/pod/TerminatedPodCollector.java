@@ -14,7 +14,7 @@ import org.nakhoda.client.reconcile.KeySource;
 import org.nakhoda.client.reconcile.Reconciler;
 import org.nakhoda.client.reconcile.Result;
 import org.nakhoda.client.write.UidPreconditionDelete;
-import org.nakhoda.controllers.ControllerContext;
+import org.nakhoda.controllers.context.ControllerContext;
 
 /** Removes pods that have ended when there are too many of them: the evicted first, then the oldest. One key for all. */
 public final class TerminatedPodCollector implements Reconciler<String> {

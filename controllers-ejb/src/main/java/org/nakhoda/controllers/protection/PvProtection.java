@@ -5,7 +5,7 @@ import org.nakhoda.client.informer.Informer;
 import org.nakhoda.client.queue.ObjectName;
 import org.nakhoda.client.reconcile.ControllerRunner;
 import org.nakhoda.client.reconcile.KeySource;
-import org.nakhoda.controllers.ControllerContext;
+import org.nakhoda.controllers.context.ControllerContext;
 
 /** A volume stays while it is bound to a claim. */
 public final class PvProtection {

@@ -16,7 +16,7 @@ import org.nakhoda.client.reconcile.KeySource;
 import org.nakhoda.client.volume.PodVolumeClaims;
 import org.nakhoda.client.write.ObjectPath;
 import org.nakhoda.client.write.RawObjects;
-import org.nakhoda.controllers.ControllerContext;
+import org.nakhoda.controllers.context.ControllerContext;
 
 /** A claim stays while a pod that has a node names it. Pods without a node cannot come to use a claim that is to go. */
 public final class PvcProtection {

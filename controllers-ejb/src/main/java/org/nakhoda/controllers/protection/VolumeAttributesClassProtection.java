@@ -12,7 +12,7 @@ import org.nakhoda.client.informer.Informer;
 import org.nakhoda.client.queue.ObjectName;
 import org.nakhoda.client.reconcile.ControllerRunner;
 import org.nakhoda.client.reconcile.KeySource;
-import org.nakhoda.controllers.ControllerContext;
+import org.nakhoda.controllers.context.ControllerContext;
 
 /** A class of volumes' attributes stays while a claim has it, had it or wants it, or a volume has it. */
 public final class VolumeAttributesClassProtection {

@@ -19,7 +19,7 @@ import org.nakhoda.client.reconcile.Reconciler;
 import org.nakhoda.client.reconcile.Result;
 import org.nakhoda.client.write.ReferenceLookup;
 import org.nakhoda.client.write.UidPreconditionDelete;
-import org.nakhoda.controllers.ControllerContext;
+import org.nakhoda.controllers.context.ControllerContext;
 
 /**
  * Takes claims to devices back from pods that are gone or over, and deletes those that were made for such a pod. Keys are

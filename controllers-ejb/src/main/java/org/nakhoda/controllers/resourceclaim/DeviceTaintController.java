@@ -18,7 +18,7 @@ import org.nakhoda.client.reconcile.ControllerRunner;
 import org.nakhoda.client.reconcile.KeySource;
 import org.nakhoda.client.reconcile.Reconciler;
 import org.nakhoda.client.reconcile.Result;
-import org.nakhoda.controllers.ControllerContext;
+import org.nakhoda.controllers.context.ControllerContext;
 import org.nakhoda.controllers.pod.PodStatusAccessors;
 import org.nakhoda.controllers.pod.TimedPodEviction;
 

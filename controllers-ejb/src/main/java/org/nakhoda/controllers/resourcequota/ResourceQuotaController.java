@@ -17,7 +17,7 @@ import org.nakhoda.client.queue.ObjectName;
 import org.nakhoda.client.reconcile.ControllerRunner;
 import org.nakhoda.client.reconcile.Reconciler;
 import org.nakhoda.client.reconcile.Result;
-import org.nakhoda.controllers.ControllerContext;
+import org.nakhoda.controllers.context.ControllerContext;
 import org.nakhoda.controllers.discovery.ServedResource;
 import tools.jackson.databind.JsonNode;
 

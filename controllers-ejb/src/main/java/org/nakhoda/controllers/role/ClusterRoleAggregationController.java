@@ -16,7 +16,7 @@ import org.nakhoda.client.reconcile.ControllerRunner;
 import org.nakhoda.client.reconcile.KeySource;
 import org.nakhoda.client.reconcile.Reconciler;
 import org.nakhoda.client.reconcile.Result;
-import org.nakhoda.controllers.ControllerContext;
+import org.nakhoda.controllers.context.ControllerContext;
 
 /** Writes into each ClusterRole with an {@code aggregationRule} the rules of the ClusterRoles that it selects. */
 public final class ClusterRoleAggregationController implements Reconciler<ObjectName> {

@@ -17,7 +17,7 @@ import org.nakhoda.client.reconcile.KeySource;
 import org.nakhoda.client.reconcile.Reconciler;
 import org.nakhoda.client.reconcile.Result;
 import org.nakhoda.client.write.WriteErrors;
-import org.nakhoda.controllers.ControllerContext;
+import org.nakhoda.controllers.context.ControllerContext;
 
 /** Sees to it that every namespace has a service account {@code default}. Keys are namespaces. */
 public final class DefaultServiceAccountController implements Reconciler<ObjectName> {

@@ -21,7 +21,7 @@ import org.nakhoda.client.reconcile.Reconciler;
 import org.nakhoda.client.reconcile.Result;
 import org.nakhoda.client.write.MergePatch;
 import org.nakhoda.client.write.UidPreconditionDelete;
-import org.nakhoda.controllers.ControllerContext;
+import org.nakhoda.controllers.context.ControllerContext;
 
 /**
  * Puts tokens out of use that were made for an account by the cluster, as former releases did, and that nobody needs: neither a

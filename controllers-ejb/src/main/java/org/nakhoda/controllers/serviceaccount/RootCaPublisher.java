@@ -18,7 +18,7 @@ import org.nakhoda.client.reconcile.KeySource;
 import org.nakhoda.client.reconcile.Reconciler;
 import org.nakhoda.client.reconcile.Result;
 import org.nakhoda.client.write.WriteErrors;
-import org.nakhoda.controllers.ControllerContext;
+import org.nakhoda.controllers.context.ControllerContext;
 
 /**
  * Publishes the cluster's CA certificate in every namespace as ConfigMap {@code kube-root-ca.crt}, from which pods get it

@@ -31,7 +31,7 @@ import org.nakhoda.client.write.MergePatch;
 import org.nakhoda.client.write.StatusEquality;
 import org.nakhoda.client.write.UidPreconditionDelete;
 import org.nakhoda.client.write.WriteErrors;
-import org.nakhoda.controllers.ControllerContext;
+import org.nakhoda.controllers.context.ControllerContext;
 import org.nakhoda.controllers.pod.ControllerRefManager;
 import org.nakhoda.controllers.pod.PodControl;
 import org.nakhoda.controllers.pod.PodOwners;

@@ -21,7 +21,7 @@ import org.nakhoda.client.reconcile.KeySource;
 import org.nakhoda.client.reconcile.Reconciler;
 import org.nakhoda.client.reconcile.Result;
 import org.nakhoda.client.volume.PodVolumeClaims;
-import org.nakhoda.controllers.ControllerContext;
+import org.nakhoda.controllers.context.ControllerContext;
 
 /** Makes the claims of pods' generic ephemeral volumes. They belong to the pod and go with it. */
 public final class EphemeralVolumeController implements Reconciler<ObjectName> {

@@ -27,7 +27,7 @@ import org.nakhoda.client.volume.StorageClasses;
 import org.nakhoda.client.volume.VolumeAnnotations;
 import org.nakhoda.client.write.ReferenceLookup;
 import org.nakhoda.client.write.StatusEquality;
-import org.nakhoda.controllers.ControllerContext;
+import org.nakhoda.controllers.context.ControllerContext;
 import org.nakhoda.controllers.pod.PodStatusAccessors;
 
 /** Gives each PersistentVolumeClaim its volume, or says what it waits for. */

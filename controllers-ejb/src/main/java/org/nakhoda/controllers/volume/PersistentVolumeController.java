@@ -26,7 +26,7 @@ import org.nakhoda.client.volume.VolumeAnnotations;
 import org.nakhoda.client.write.MergePatch;
 import org.nakhoda.client.write.ReferenceLookup;
 import org.nakhoda.client.write.StatusEquality;
-import org.nakhoda.controllers.ControllerContext;
+import org.nakhoda.controllers.context.ControllerContext;
 
 /** Keeps the phase of each PersistentVolume, and reclaims those whose claims are gone. */
 public final class PersistentVolumeController implements Reconciler<ObjectName> {

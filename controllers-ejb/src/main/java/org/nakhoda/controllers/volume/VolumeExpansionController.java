@@ -20,7 +20,7 @@ import org.nakhoda.client.volume.VolumeAnnotations;
 import org.nakhoda.client.write.MergePatch;
 import org.nakhoda.client.write.ReferenceLookup;
 import org.nakhoda.client.write.StatusEquality;
-import org.nakhoda.controllers.ControllerContext;
+import org.nakhoda.controllers.context.ControllerContext;
 
 /**
  * Lets volumes grow with their claims. Whether a claim may ask for more is the API server's matter.

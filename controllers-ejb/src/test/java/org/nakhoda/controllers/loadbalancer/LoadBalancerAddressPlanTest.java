@@ -11,7 +11,7 @@ import java.util.Map;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.nakhoda.api.settings.IpRange;
-import org.nakhoda.controllers.ControllerManagerConfig.Balancers;
+import org.nakhoda.controllers.context.ControllerManagerConfig.Balancers;
 
 class LoadBalancerAddressPlanTest {
     private static final List<Node> NODES = List.of(

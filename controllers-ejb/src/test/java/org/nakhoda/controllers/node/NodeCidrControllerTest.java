@@ -10,8 +10,8 @@ import java.util.Map;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 import org.nakhoda.api.settings.IpRange;
-import org.nakhoda.controllers.ControllerManagerConfig.NodeCidrs;
 import org.nakhoda.controllers.LaggingApi;
+import org.nakhoda.controllers.context.ControllerManagerConfig.NodeCidrs;
 
 class NodeCidrControllerTest {
     private static final IpRange IPV4 = IpRange.parse("10.244.0.0/16");

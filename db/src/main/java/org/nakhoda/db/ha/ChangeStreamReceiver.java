@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
 import org.nakhoda.api.meta.Revision;
+import org.nakhoda.db.membership.Member;
 import org.nakhoda.db.memory.ClusterState;
 import org.nakhoda.db.peer.ChangeStreamInput;
 import org.nakhoda.db.peer.ChangeStreamInput.Part;

@@ -5,6 +5,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import org.nakhoda.db.membership.Member;
 
 /**
  * The agreement of the masters: who leads, and the {@link MembershipState}. Not in the way of any read or write of the cluster's

@@ -2,7 +2,8 @@ package org.nakhoda.db.ha;
 
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicBoolean;
-import org.nakhoda.db.ha.MasterAdministration.Happening;
+import org.nakhoda.db.membership.MasterAdministration.Happening;
+import org.nakhoda.db.membership.MastersException;
 import org.nakhoda.db.peer.PeerRequest;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;

@@ -13,6 +13,7 @@ import java.util.TreeSet;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongPredicate;
+import org.nakhoda.db.membership.Member;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 

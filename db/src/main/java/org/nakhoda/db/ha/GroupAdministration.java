@@ -8,7 +8,13 @@ import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import org.nakhoda.api.masters.MasterKind;
-import org.nakhoda.db.ha.MastersException.Reason;
+import org.nakhoda.db.membership.ForwardedRequestHandler;
+import org.nakhoda.db.membership.ForwardingResult;
+import org.nakhoda.db.membership.MasterAdministration;
+import org.nakhoda.db.membership.MasterStatus;
+import org.nakhoda.db.membership.MastersException;
+import org.nakhoda.db.membership.MastersException.Reason;
+import org.nakhoda.db.membership.Member;
 import org.nakhoda.db.peer.PeerRequest;
 import tools.jackson.databind.JsonNode;
 

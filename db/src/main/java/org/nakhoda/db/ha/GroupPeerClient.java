@@ -5,6 +5,7 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
+import org.nakhoda.db.membership.Member;
 import org.nakhoda.db.peer.PeerClient;
 import org.nakhoda.db.peer.PeerException;
 import org.nakhoda.db.peer.PeerRequest;

@@ -14,6 +14,7 @@ import org.nakhoda.api.meta.Revision;
 import org.nakhoda.db.history.CorruptionErrors;
 import org.nakhoda.db.history.ObjectRange;
 import org.nakhoda.db.history.RangeHash;
+import org.nakhoda.db.membership.ForwardedRequestHandler;
 import org.nakhoda.db.peer.ChangeStreamOutput;
 import org.nakhoda.db.peer.PeerException;
 import org.nakhoda.db.peer.PeerRequest;

@@ -6,6 +6,7 @@ import java.time.Duration;
 import java.util.Optional;
 import org.nakhoda.api.meta.Revision;
 import org.nakhoda.db.history.RangeHash;
+import org.nakhoda.db.membership.Member;
 import org.nakhoda.db.peer.PeerClient;
 import org.nakhoda.db.peer.PeerRequest;
 import tools.jackson.databind.node.ObjectNode;

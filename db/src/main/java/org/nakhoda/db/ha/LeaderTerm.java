@@ -14,6 +14,8 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 import org.nakhoda.db.ha.MembershipPlan.Step;
+import org.nakhoda.db.membership.MasterAdministration;
+import org.nakhoda.db.membership.Member;
 import org.nakhoda.db.peer.PeerClient;
 import org.nakhoda.db.peer.PeerRequest;
 import org.slf4j.Logger;

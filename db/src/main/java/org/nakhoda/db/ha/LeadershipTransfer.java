@@ -3,6 +3,7 @@ package org.nakhoda.db.ha;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.function.Supplier;
+import org.nakhoda.db.membership.MastersException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 

@@ -10,6 +10,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Supplier;
 import org.nakhoda.api.meta.Revision;
+import org.nakhoda.db.membership.Member;
 import org.nakhoda.db.peer.PeerClient;
 import org.nakhoda.db.peer.PeerRequest;
 import org.nakhoda.db.store.StoreException;

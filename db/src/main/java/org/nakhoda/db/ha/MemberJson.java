@@ -1,6 +1,7 @@
 package org.nakhoda.db.ha;
 
 import org.nakhoda.api.json.Json;
+import org.nakhoda.db.membership.Member;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 

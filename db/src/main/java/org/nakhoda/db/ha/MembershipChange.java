@@ -3,6 +3,7 @@ package org.nakhoda.db.ha;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import org.nakhoda.db.membership.Member;
 
 /** An entry of the Raft log. It has an effect only on the version of the roster that it was decided on. */
 public sealed interface MembershipChange {

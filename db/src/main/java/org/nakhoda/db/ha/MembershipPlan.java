@@ -6,6 +6,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
+import org.nakhoda.db.membership.Member;
 
 /**
  * What has to be done so that those who vote, and those who confirm commits, are the members of the {@link MembershipState}.

@@ -9,6 +9,7 @@ import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import org.nakhoda.db.membership.Member;
 
 /**
  * The membership that the masters have agreed on: the whole content of the Raft log. Immutable.

@@ -9,6 +9,7 @@ import org.nakhoda.api.meta.ResourceKey;
 import org.nakhoda.db.history.ObjectRange;
 import org.nakhoda.db.history.ObjectRange.Bounds;
 import org.nakhoda.db.history.ObjectRange.Row;
+import org.nakhoda.db.membership.Member;
 import org.nakhoda.db.peer.PeerClient;
 import org.nakhoda.db.peer.PeerRequest;
 

@@ -13,6 +13,7 @@ import java.util.Set;
 import java.util.SortedSet;
 import java.util.function.LongConsumer;
 import javax.sql.DataSource;
+import org.nakhoda.db.membership.Member;
 import org.nakhoda.db.postgres.ReplicatedPostgres;
 import org.nakhoda.db.postgres.ReplicationException;
 import org.nakhoda.db.postgres.ReplicationSource;

@@ -6,6 +6,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.SortedSet;
 import java.util.function.LongConsumer;
+import org.nakhoda.db.membership.Member;
 import org.nakhoda.db.postgres.DatabaseServer;
 
 /** The database of a master, as one of several that hold the same. */

@@ -3,6 +3,7 @@ package org.nakhoda.db.ha;
 import java.io.IOException;
 import java.sql.SQLException;
 import java.util.Optional;
+import org.nakhoda.db.membership.Member;
 
 /**
  * A difference between this member's database and another's.

@@ -17,6 +17,9 @@ import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.TimeUnit;
 import org.nakhoda.api.encryption.EncryptionException;
 import org.nakhoda.db.ha.MasterGroup.Role;
+import org.nakhoda.db.membership.MasterAdministration;
+import org.nakhoda.db.membership.MastersException;
+import org.nakhoda.db.membership.Member;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 

@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.SortedSet;
 import java.util.function.LongConsumer;
 import javax.sql.DataSource;
+import org.nakhoda.db.membership.Member;
 import org.nakhoda.db.postgres.DatabaseServer;
 import org.nakhoda.db.schema.SchemaMigration;
 

@@ -9,6 +9,7 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.ReentrantLock;
+import org.nakhoda.db.membership.Member;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 

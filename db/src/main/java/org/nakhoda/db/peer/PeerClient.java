@@ -10,7 +10,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import javax.net.ssl.SSLContext;
-import org.nakhoda.db.ha.Member;
+import org.nakhoda.db.membership.Member;
 import org.nakhoda.db.store.ObjectIndexer;
 import tools.jackson.databind.node.ObjectNode;
 

@@ -17,8 +17,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;
 import javax.net.ssl.SSLContext;
-import org.nakhoda.db.ha.ForwardingResult;
-import org.nakhoda.db.ha.Member;
+import org.nakhoda.db.membership.ForwardingResult;
+import org.nakhoda.db.membership.Member;
 
 /**
  * Work that goes to other masters, a connection for each piece that is under way: behind one that a dead master does not answer,

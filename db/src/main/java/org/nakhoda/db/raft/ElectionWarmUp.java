@@ -18,9 +18,9 @@ import java.util.stream.Stream;
 import org.nakhoda.api.settings.FreePorts;
 import org.nakhoda.db.ha.Consensus;
 import org.nakhoda.db.ha.ConsensusException;
-import org.nakhoda.db.ha.Member;
 import org.nakhoda.db.ha.MembershipChange;
 import org.nakhoda.db.ha.MembershipState;
+import org.nakhoda.db.membership.Member;
 
 /**
  * Elections, done for once in a group of two that nobody else is in and that is gone afterwards. In a process that has never

@@ -20,7 +20,7 @@ import org.apache.ratis.protocol.exceptions.ReconfigurationTimeoutException;
 import org.apache.ratis.protocol.exceptions.SetConfigurationException;
 import org.apache.ratis.server.RaftServer;
 import org.nakhoda.db.ha.ConsensusException;
-import org.nakhoda.db.ha.Member;
+import org.nakhoda.db.membership.Member;
 
 /**
  * Who takes part, and with a vote or without. One change at a time; one that was decided on a configuration that is not in force

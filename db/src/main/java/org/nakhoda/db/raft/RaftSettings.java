@@ -14,7 +14,7 @@ import org.apache.ratis.grpc.GrpcConfigKeys;
 import org.apache.ratis.server.RaftServerConfigKeys;
 import org.apache.ratis.util.SizeInBytes;
 import org.apache.ratis.util.TimeDuration;
-import org.nakhoda.db.ha.Member;
+import org.nakhoda.db.membership.Member;
 
 /** How Ratis is set up: for a log of a few entries an hour whose followers have to notice a dead leader soon. */
 final class RaftSettings {

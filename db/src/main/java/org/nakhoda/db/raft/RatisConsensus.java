@@ -30,10 +30,10 @@ import org.apache.ratis.server.storage.RaftStorage;
 import org.apache.ratis.util.ExitUtils;
 import org.nakhoda.db.ha.Consensus;
 import org.nakhoda.db.ha.ConsensusException;
-import org.nakhoda.db.ha.Member;
 import org.nakhoda.db.ha.MembershipChange;
 import org.nakhoda.db.ha.MembershipState;
 import org.nakhoda.db.identity.MasterIdentity;
+import org.nakhoda.db.membership.Member;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 

@@ -7,7 +7,7 @@ import java.util.concurrent.CompletableFuture;
 import org.nakhoda.api.meta.GroupResource;
 import org.nakhoda.api.meta.ResourceKey;
 import org.nakhoda.api.meta.Revision;
-import org.nakhoda.db.ha.MasterAdministration;
+import org.nakhoda.db.membership.MasterAdministration;
 
 /**
  * The cluster's state. Reads are served from memory and never wait for the database. Writes are checked, numbered and

@@ -7,6 +7,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import org.nakhoda.db.membership.Member;
 
 /** Agrees to everything, while the term holds. */
 final class AgreeingConsensus implements Consensus {

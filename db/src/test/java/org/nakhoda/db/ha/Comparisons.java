@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
+import org.nakhoda.db.membership.Member;
 import org.nakhoda.db.peer.PeerClient;
 
 /** A follower's looks at its database, for tests that choose the moment. */

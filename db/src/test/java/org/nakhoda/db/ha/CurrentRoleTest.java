@@ -9,6 +9,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.Test;
 import org.nakhoda.db.ha.MasterGroup.Role;
+import org.nakhoda.db.membership.Member;
 
 class CurrentRoleTest {
     private static final Duration AN_HOUR = Duration.ofHours(1);

@@ -15,6 +15,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
 import org.nakhoda.db.ha.MembershipPlan.Step;
+import org.nakhoda.db.membership.Member;
 
 class MembershipPlanTest {
     private static final long EPOCH = 7;

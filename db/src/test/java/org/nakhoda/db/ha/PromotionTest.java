@@ -22,6 +22,7 @@ import org.nakhoda.api.json.Json;
 import org.nakhoda.db.Eventually;
 import org.nakhoda.db.ha.Promotion.Outcome;
 import org.nakhoda.db.identity.MasterIdentity;
+import org.nakhoda.db.membership.Member;
 import org.nakhoda.db.peer.PeerClient;
 import org.nakhoda.db.peer.PeerRequest;
 import org.nakhoda.db.postgres.Replicas;

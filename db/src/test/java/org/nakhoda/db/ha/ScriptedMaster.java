@@ -10,6 +10,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import org.nakhoda.api.json.Json;
 import org.nakhoda.api.settings.FreePorts;
 import org.nakhoda.db.identity.MasterIdentity;
+import org.nakhoda.db.membership.Member;
 import org.nakhoda.db.peer.ChangeStreamOutput;
 import org.nakhoda.db.peer.PeerException;
 import org.nakhoda.db.peer.PeerRequest;

@@ -15,6 +15,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.nakhoda.db.Eventually;
+import org.nakhoda.db.membership.Member;
 import org.nakhoda.db.postgres.Replicas;
 import org.nakhoda.db.postgres.ReplicatedPostgres;
 

@@ -26,7 +26,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
-import org.nakhoda.db.ha.Member;
+import org.nakhoda.db.membership.Member;
 import org.nakhoda.db.store.ObjectIndexer;
 
 /** What a master makes of the others' answers, and of their silence. */

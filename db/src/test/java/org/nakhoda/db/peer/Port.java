@@ -19,8 +19,8 @@ import javax.net.ssl.SSLSocket;
 import org.nakhoda.api.json.Json;
 import org.nakhoda.api.settings.FreePorts;
 import org.nakhoda.db.MastersAuthority;
-import org.nakhoda.db.ha.Member;
 import org.nakhoda.db.identity.MasterIdentity;
+import org.nakhoda.db.membership.Member;
 import tools.jackson.databind.node.ObjectNode;
 
 /** The port of master "a", which knows "b" at first, and those who call there. */

@@ -23,8 +23,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.nakhoda.api.settings.FreePorts;
-import org.nakhoda.db.ha.ForwardingResult;
-import org.nakhoda.db.ha.Member;
+import org.nakhoda.db.membership.ForwardingResult;
+import org.nakhoda.db.membership.Member;
 
 /** What becomes of work that one master sends to another. */
 @Timeout(120)

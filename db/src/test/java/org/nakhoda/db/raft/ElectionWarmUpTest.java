@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.nakhoda.db.MastersAuthority;
-import org.nakhoda.db.ha.Member;
+import org.nakhoda.db.membership.Member;
 
 @Timeout(120)
 class ElectionWarmUpTest {

@@ -11,9 +11,9 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
 import org.nakhoda.db.ha.EpochFork;
-import org.nakhoda.db.ha.Member;
 import org.nakhoda.db.ha.MembershipChange;
 import org.nakhoda.db.ha.MembershipState;
+import org.nakhoda.db.membership.Member;
 
 class MembershipCodecTest {
     private static final Member MEMBER = new Member("m1", "10.0.0.1", 6443, 6444, 6445, 6446);

@@ -23,9 +23,9 @@ import org.apache.ratis.util.TimeDuration;
 import org.nakhoda.api.settings.FreePorts;
 import org.nakhoda.db.MastersAuthority;
 import org.nakhoda.db.ha.Consensus;
-import org.nakhoda.db.ha.Member;
 import org.nakhoda.db.ha.MembershipChange;
 import org.nakhoda.db.ha.MembershipState;
+import org.nakhoda.db.membership.Member;
 
 /** Masters of one group in this process, each with ports, certificate and directory of its own. */
 final class Voyage implements AutoCloseable {

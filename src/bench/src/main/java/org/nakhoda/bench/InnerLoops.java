@@ -5,7 +5,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
-import org.nakhoda.api.catalogue.BuiltinCatalogue;
+import org.nakhoda.api.builtin.BuiltinCatalogue;
 import org.nakhoda.api.catalogue.ResourceType;
 import org.nakhoda.api.json.Json;
 import org.nakhoda.api.patch.StrategicMergePatch;

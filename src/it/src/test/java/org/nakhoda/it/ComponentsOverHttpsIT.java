@@ -40,7 +40,7 @@ import org.nakhoda.api.settings.IpRange;
 import org.nakhoda.client.connect.HttpsControlPlane;
 import org.nakhoda.client.reconcile.ReconcileObserver;
 import org.nakhoda.controllers.ControllerManager;
-import org.nakhoda.controllers.ControllerManagerConfig;
+import org.nakhoda.controllers.context.ControllerManagerConfig;
 import org.nakhoda.it.cluster.ControlPlaneCluster;
 import org.nakhoda.scheduler.run.SchedulerLoop;
 

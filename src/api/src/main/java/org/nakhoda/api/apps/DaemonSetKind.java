@@ -3,6 +3,7 @@ package org.nakhoda.api.apps;
 import org.nakhoda.api.catalogue.Columns;
 import org.nakhoda.api.catalogue.JsonTree;
 import org.nakhoda.api.catalogue.ResourceType;
+import org.nakhoda.api.core.WorkloadColumns;
 import org.nakhoda.api.schema.BuiltinSchemas;
 
 /** A pod on each node. */

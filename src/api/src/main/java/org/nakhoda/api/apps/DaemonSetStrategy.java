@@ -3,6 +3,7 @@ package org.nakhoda.api.apps;
 import java.time.Instant;
 import java.util.List;
 import org.nakhoda.api.catalogue.JsonTree;
+import org.nakhoda.api.core.ReplicaCountValidation;
 import org.nakhoda.api.json.Json;
 import org.nakhoda.api.validation.FieldErrors;
 import org.nakhoda.api.validation.FieldPath;

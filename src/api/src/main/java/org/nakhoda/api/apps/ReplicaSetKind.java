@@ -4,6 +4,7 @@ import org.nakhoda.api.catalogue.Columns;
 import org.nakhoda.api.catalogue.JsonTree;
 import org.nakhoda.api.catalogue.ResourceType;
 import org.nakhoda.api.catalogue.ScalePaths;
+import org.nakhoda.api.core.WorkloadColumns;
 import org.nakhoda.api.schema.BuiltinSchemas;
 
 /** Keeps a number of pods. */

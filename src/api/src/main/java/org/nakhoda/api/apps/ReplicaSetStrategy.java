@@ -3,6 +3,7 @@ package org.nakhoda.api.apps;
 import java.util.List;
 import org.nakhoda.api.catalogue.JsonTree;
 import org.nakhoda.api.core.PodWarnings;
+import org.nakhoda.api.core.ReplicaCountValidation;
 import org.nakhoda.api.json.Json;
 import org.nakhoda.api.validation.FieldErrors;
 import tools.jackson.databind.JsonNode;

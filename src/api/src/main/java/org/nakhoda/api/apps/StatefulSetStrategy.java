@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.nakhoda.api.catalogue.JsonTree;
 import org.nakhoda.api.core.ClaimSpecValidation;
+import org.nakhoda.api.core.ReplicaCountValidation;
 import org.nakhoda.api.core.VolumeWarnings;
 import org.nakhoda.api.json.Json;
 import org.nakhoda.api.validation.FieldErrors;

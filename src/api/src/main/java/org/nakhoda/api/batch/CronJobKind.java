@@ -1,10 +1,10 @@
 package org.nakhoda.api.batch;
 
 import java.time.Instant;
-import org.nakhoda.api.apps.WorkloadColumns;
 import org.nakhoda.api.catalogue.Columns;
 import org.nakhoda.api.catalogue.JsonTree;
 import org.nakhoda.api.catalogue.ResourceType;
+import org.nakhoda.api.core.WorkloadColumns;
 import org.nakhoda.api.schema.BuiltinSchemas;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;

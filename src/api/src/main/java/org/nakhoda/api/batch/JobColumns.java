@@ -2,11 +2,11 @@ package org.nakhoda.api.batch;
 
 import java.time.Duration;
 import java.time.Instant;
-import org.nakhoda.api.apps.WorkloadColumns;
 import org.nakhoda.api.catalogue.Column;
 import org.nakhoda.api.catalogue.Columns;
 import org.nakhoda.api.catalogue.HumanDuration;
 import org.nakhoda.api.catalogue.JsonTree;
+import org.nakhoda.api.core.WorkloadColumns;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 

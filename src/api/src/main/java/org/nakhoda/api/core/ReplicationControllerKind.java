@@ -1,6 +1,5 @@
 package org.nakhoda.api.core;
 
-import org.nakhoda.api.apps.WorkloadColumns;
 import org.nakhoda.api.catalogue.Columns;
 import org.nakhoda.api.catalogue.JsonTree;
 import org.nakhoda.api.catalogue.ResourceType;

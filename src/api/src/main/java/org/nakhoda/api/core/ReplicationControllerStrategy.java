@@ -1,7 +1,6 @@
 package org.nakhoda.api.core;
 
 import java.util.List;
-import org.nakhoda.api.apps.ReplicaCountValidation;
 import org.nakhoda.api.catalogue.JsonTree;
 import org.nakhoda.api.catalogue.ObjectStrategy;
 import org.nakhoda.api.json.Json;

@@ -7,7 +7,6 @@ import org.nakhoda.api.catalogue.JsonTree;
 import org.nakhoda.api.catalogue.ObjectStrategy;
 import org.nakhoda.api.catalogue.Scope;
 import org.nakhoda.api.json.Json;
-import org.nakhoda.api.networking.LoadBalancerStatus;
 import org.nakhoda.api.validation.AddressValidation;
 import org.nakhoda.api.validation.FieldErrors;
 import org.nakhoda.api.validation.FieldPath;

@@ -5,6 +5,7 @@ import java.util.List;
 import org.nakhoda.api.catalogue.Column;
 import org.nakhoda.api.catalogue.Columns;
 import org.nakhoda.api.catalogue.JsonTree;
+import org.nakhoda.api.core.LoadBalancerStatus;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 

@@ -3,6 +3,7 @@ package org.nakhoda.api.networking;
 import java.util.List;
 import org.nakhoda.api.catalogue.JsonTree;
 import org.nakhoda.api.catalogue.ObjectStrategy;
+import org.nakhoda.api.core.LoadBalancerStatus;
 import org.nakhoda.api.json.Json;
 import org.nakhoda.api.validation.AddressValidation;
 import org.nakhoda.api.validation.FieldErrors;

@@ -17,6 +17,7 @@ import java.util.function.Predicate;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
+import org.nakhoda.api.builtin.BuiltinCatalogue;
 import org.nakhoda.api.json.Yaml;
 import org.nakhoda.api.patch.MergePatch;
 import org.nakhoda.api.schema.SchemaConformance;

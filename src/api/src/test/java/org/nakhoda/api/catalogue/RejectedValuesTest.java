@@ -10,6 +10,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
+import org.nakhoda.api.builtin.BuiltinCatalogue;
 import org.nakhoda.api.flowcontrol.MandatorySpecs;
 import org.nakhoda.api.json.Json;
 import org.nakhoda.api.json.Yaml;

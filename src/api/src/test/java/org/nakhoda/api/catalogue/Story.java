@@ -2,6 +2,7 @@ package org.nakhoda.api.catalogue;
 
 import java.time.Instant;
 import java.util.List;
+import org.nakhoda.api.builtin.BuiltinCatalogue;
 import org.nakhoda.api.json.Json;
 import org.nakhoda.api.status.StatusCause;
 import org.nakhoda.api.validation.FieldErrors;

@@ -21,8 +21,8 @@ import org.nakhoda.api.settings.Settings;
 import org.nakhoda.client.host.DataDirectoryLayout;
 import org.nakhoda.client.host.UserErrorException;
 import org.nakhoda.client.pki.ClientTls;
-import org.nakhoda.dist.cluster.LauncherApiClient;
-import org.nakhoda.dist.cluster.LocalMaster;
+import org.nakhoda.dist.apiclient.LauncherApiClient;
+import org.nakhoda.dist.apiclient.LocalMaster;
 import org.nakhoda.dist.progress.ProgressReporter;
 import tools.jackson.core.JacksonException;
 

@@ -24,7 +24,6 @@ import org.nakhoda.client.host.DataDirectoryLayout;
 import org.nakhoda.client.host.PidFile;
 import org.nakhoda.client.host.PrivateFiles;
 import org.nakhoda.client.host.UserErrorException;
-import org.nakhoda.dist.supervise.Supervisor;
 
 /**
  * Puts a backup where the first start of a master finds it: {@code restore/backup.gz} in the data folder, beside it
@@ -156,7 +155,7 @@ public final class RestoreOperation {
 
     private void refuseIfThereIsACluster() throws UserErrorException {
         boolean running =
-                new PidFile(layout.run(), Supervisor.COMPONENT).running().isPresent();
+                new PidFile(layout.run(), PidFile.SUPERVISOR).running().isPresent();
         if (running
                 || Files.exists(layout.database())
                 || Files.exists(layout.data().resolve("masters"))) {

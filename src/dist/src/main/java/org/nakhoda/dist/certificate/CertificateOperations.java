@@ -26,9 +26,9 @@ import org.nakhoda.client.host.UserErrorException;
 import org.nakhoda.client.join.JoinApiClient;
 import org.nakhoda.client.pki.ClusterPki;
 import org.nakhoda.client.pki.Kubeconfig;
-import org.nakhoda.dist.cluster.ClusterProcesses;
-import org.nakhoda.dist.cluster.LocalMaster;
+import org.nakhoda.dist.apiclient.LocalMaster;
 import org.nakhoda.dist.masters.MastersApi;
+import org.nakhoda.dist.process.ClusterProcesses;
 import tools.jackson.databind.node.ObjectNode;
 
 /** The operations of {@code nakhoda certificate}, on a master. A certificate that this master uses is replaced before it is revoked. */

@@ -16,8 +16,12 @@ import org.nakhoda.client.host.DataDirectoryLayout;
 import org.nakhoda.client.host.PrivateFiles;
 import org.nakhoda.client.pki.ClusterPki;
 import org.nakhoda.client.settings.SettingsFile;
+import org.nakhoda.dist.apiclient.LauncherApiClient;
 import org.nakhoda.dist.host.JarEditor;
 import org.nakhoda.dist.payara.PayaraDomain;
+import org.nakhoda.dist.process.ClusterProcesses;
+import org.nakhoda.dist.process.Distribution;
+import org.nakhoda.dist.process.JavaRuntime;
 import org.nakhoda.dist.progress.ProgressReporter;
 
 /**

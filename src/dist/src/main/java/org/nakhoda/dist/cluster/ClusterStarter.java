@@ -28,15 +28,24 @@ import org.nakhoda.client.host.UserErrorException;
 import org.nakhoda.client.pki.ClusterPki;
 import org.nakhoda.client.pki.Kubeconfig;
 import org.nakhoda.client.settings.SettingsFile;
+import org.nakhoda.dist.apiclient.LauncherApiClient;
 import org.nakhoda.dist.doctor.HostChecks;
 import org.nakhoda.dist.doctor.PreflightCheck;
 import org.nakhoda.dist.host.AddressChangeCheck;
 import org.nakhoda.dist.host.DiskSpaceCheck;
 import org.nakhoda.dist.host.HostFirewall;
 import org.nakhoda.dist.image.BundledImages;
+import org.nakhoda.dist.process.ClusterProcesses;
+import org.nakhoda.dist.process.Distribution;
+import org.nakhoda.dist.process.JavaRuntime;
 import org.nakhoda.dist.progress.ProgressReporter;
 import org.nakhoda.dist.runtime.Containerd;
 import org.nakhoda.dist.runtime.ImageArchives;
+import org.nakhoda.dist.status.DnsReadiness;
+import org.nakhoda.dist.status.LogTail;
+import org.nakhoda.dist.status.MasterReadiness;
+import org.nakhoda.dist.status.NodeReadiness;
+import org.nakhoda.dist.status.ReadinessWaiter;
 import org.nakhoda.dist.supervise.Supervisor;
 
 /**
@@ -163,7 +172,7 @@ public final class ClusterStarter {
 
     private void prepareMaster() throws Exception {
         if (pidFile(ClusterProcesses.MASTER).running().isEmpty()) {
-            DistributionSetup.unpack(distribution);
+            distribution.unpack();
             if (settings.embeddedDatabase()) {
                 FileTree.createPassable(layout.postgres());
             }
@@ -206,7 +215,7 @@ public final class ClusterStarter {
                 distribution.classPath(),
                 Supervisor.class.getName(),
                 layout.data().toString()));
-        Path log = layout.log(Supervisor.COMPONENT);
+        Path log = layout.log(PidFile.SUPERVISOR);
         // where the class path of the master begins
         Process process = new ProcessBuilder(command)
                 .directory(distribution.root().toFile())
@@ -215,7 +224,7 @@ public final class ClusterStarter {
                 .redirectOutput(ProcessBuilder.Redirect.appendTo(log.toFile()))
                 .start();
         long deadline = System.nanoTime() + ReadinessWaiter.PATIENCE.toNanos();
-        while (pidFile(Supervisor.COMPONENT)
+        while (pidFile(PidFile.SUPERVISOR)
                 .running()
                 .filter(reference -> reference.pid() == process.pid())
                 .isEmpty()) {
@@ -316,7 +325,7 @@ public final class ClusterStarter {
     }
 
     private boolean supervised() {
-        return pidFile(Supervisor.COMPONENT).running().isPresent();
+        return pidFile(PidFile.SUPERVISOR).running().isPresent();
     }
 
     private PidFile pidFile(String component) {

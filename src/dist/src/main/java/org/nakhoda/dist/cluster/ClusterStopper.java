@@ -18,9 +18,10 @@ import org.nakhoda.client.host.ProcessRef;
 import org.nakhoda.client.settings.SettingsFile;
 import org.nakhoda.dist.host.Processes;
 import org.nakhoda.dist.masters.LeadershipHandover;
+import org.nakhoda.dist.process.ClusterProcesses;
+import org.nakhoda.dist.process.Distribution;
 import org.nakhoda.dist.progress.ProgressReporter;
 import org.nakhoda.dist.runtime.Containerd;
-import org.nakhoda.dist.supervise.Supervisor;
 
 /**
  * Takes a cluster down in the reverse order of its start: first, of several masters, leadership goes to another; then the supervisor, so that nothing comes back; then the node
@@ -58,7 +59,7 @@ public final class ClusterStopper {
             Optional<Settings> settings = SettingsFile.readIfThere(layout.settingsFile());
             boolean several = settings.isPresent() && Files.isDirectory(layout.masters());
             handLeadershipOver(settings);
-            attempt("supervisor", () -> stop(Supervisor.COMPONENT));
+            attempt("supervisor", () -> stop(PidFile.SUPERVISOR));
             boolean node = settings.isPresent() && !settings.get().controlPlaneOnly();
             if (node) {
                 attempt("node and its pods", () -> stopNode(settings.get()));
@@ -114,7 +115,7 @@ public final class ClusterStopper {
         // while the machine shuts down, the agent ends its pods first
         Duration grace = settings.map(known -> known.node().shutdownGrace()).orElse(Duration.ZERO);
         handLeadershipOver(settings);
-        attempt("supervisor", () -> stop(Supervisor.COMPONENT));
+        attempt("supervisor", () -> stop(PidFile.SUPERVISOR));
         if (settings.isPresent()) {
             try {
                 DnsHandover.ensure(settings.get(), distribution);

@@ -3,6 +3,7 @@ package org.nakhoda.dist.cluster;
 import java.io.IOException;
 import java.util.Optional;
 import org.nakhoda.api.json.Json;
+import org.nakhoda.dist.apiclient.LauncherApiClient;
 import tools.jackson.databind.node.ObjectNode;
 
 /** Labels a master's Node as kubeadm does. The launcher does it as the administrator, because a node may not give itself a role. */

@@ -1,12 +1,9 @@
 package org.nakhoda.dist.cluster;
 
-import java.io.IOException;
-import java.io.RandomAccessFile;
-import java.nio.file.Path;
 import java.util.List;
 import org.nakhoda.dist.image.BundledImages;
-import org.nakhoda.dist.payara.PayaraServer;
-import org.nakhoda.dist.payara.WebApplication;
+import org.nakhoda.dist.process.ClusterProcesses;
+import org.nakhoda.dist.process.Distribution;
 import org.nakhoda.dist.progress.ProgressReporter;
 
 /** Prepares, once for each build, what every start uses. */
@@ -25,7 +22,7 @@ public final class DistributionSetup {
     }
 
     public void run() throws Exception {
-        unpack(distribution);
+        distribution.unpack();
         if (BundledImages.staticBusybox().isPresent()) {
             progress.step("images", () -> {
                 BundledImages.assemble(distribution.images());
@@ -35,26 +32,6 @@ public final class DistributionSetup {
         ClassArchives archives = new ClassArchives(distribution);
         if (!archives.areCurrent()) {
             progress.step("class archives (one warm-up run)", archives::make);
-        }
-    }
-
-    /** Unpacks the application server and the application unless that was done; several starts may ask for it at once. */
-    static void unpack(Distribution distribution) throws IOException, InterruptedException {
-        PayaraServer server = new PayaraServer(distribution.payara());
-        WebApplication application = distribution.application();
-        // whoever finds all there needs no lock, nor the right to write where another user has built
-        if (server.unpacked() && application.unpacked()) {
-            return;
-        }
-        Path lockFile = distribution.root().resolve("prepare.lock");
-        try (RandomAccessFile file = new RandomAccessFile(lockFile.toFile(), "rw");
-                var lock = file.getChannel().lock()) {
-            if (!server.unpacked()) {
-                server.unpack(JavaRuntime.command(), distribution.payaraMicro());
-            }
-            if (!application.unpacked()) {
-                application.unpack();
-            }
         }
     }
 }

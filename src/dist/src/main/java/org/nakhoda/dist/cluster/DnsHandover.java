@@ -12,6 +12,8 @@ import org.nakhoda.client.host.DnsFiles;
 import org.nakhoda.client.host.HostCommand;
 import org.nakhoda.client.host.PidFile;
 import org.nakhoda.client.host.ProcessRef;
+import org.nakhoda.dist.process.ClusterProcesses;
+import org.nakhoda.dist.process.Distribution;
 
 /** Makes sure that a DNS process stays with the pods when the supervisor and the agent stop. */
 final class DnsHandover {

@@ -6,6 +6,8 @@ import java.util.ArrayList;
 import java.util.List;
 import org.nakhoda.api.settings.Settings;
 import org.nakhoda.client.host.DataDirectoryLayout;
+import org.nakhoda.dist.process.Distribution;
+import org.nakhoda.dist.process.JavaRuntime;
 
 /**
  * Makes a new embedded database beside the application server's boot. The master makes by itself what it does not find, and

@@ -14,9 +14,14 @@ import org.nakhoda.client.pki.Kubeconfig;
 import org.nakhoda.client.settings.HostDefaults;
 import org.nakhoda.client.settings.SettingsFile;
 import org.nakhoda.client.settings.SettingsResolver;
+import org.nakhoda.dist.apiclient.LauncherApiClient;
 import org.nakhoda.dist.doctor.HostChecks;
+import org.nakhoda.dist.process.Distribution;
 import org.nakhoda.dist.progress.ProgressReporter;
 import org.nakhoda.dist.runtime.Containerd;
+import org.nakhoda.dist.status.ClusterStatus;
+import org.nakhoda.dist.status.MasterReadiness;
+import org.nakhoda.dist.status.NodeReadiness;
 
 /**
  * Walks through what every command and the supervisor do, in a folder of its own , so

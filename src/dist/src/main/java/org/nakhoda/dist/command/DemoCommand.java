@@ -4,8 +4,8 @@ import org.nakhoda.api.settings.Settings;
 import org.nakhoda.client.host.DataDirectoryLayout;
 import org.nakhoda.client.host.UserErrorException;
 import org.nakhoda.dist.cluster.ClusterStarter;
-import org.nakhoda.dist.cluster.Distribution;
 import org.nakhoda.dist.demo.Demo;
+import org.nakhoda.dist.process.Distribution;
 import org.nakhoda.dist.progress.ProgressReporter;
 import picocli.CommandLine.Command;
 

@@ -6,7 +6,7 @@ import java.util.List;
 import org.nakhoda.client.host.DataDirectoryLayout;
 import org.nakhoda.client.host.UserErrorException;
 import org.nakhoda.dist.cluster.ClusterStopper;
-import org.nakhoda.dist.cluster.Distribution;
+import org.nakhoda.dist.process.Distribution;
 import org.nakhoda.dist.progress.ProgressReporter;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;

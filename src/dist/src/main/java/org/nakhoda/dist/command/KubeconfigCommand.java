@@ -11,7 +11,7 @@ import org.nakhoda.client.host.DataDirectoryLayout;
 import org.nakhoda.client.host.UserErrorException;
 import org.nakhoda.client.pki.Kubeconfig;
 import org.nakhoda.client.settings.SettingsFile;
-import org.nakhoda.dist.cluster.LocalMaster;
+import org.nakhoda.dist.apiclient.LocalMaster;
 import org.nakhoda.dist.masters.MastersApi;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;

@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.nakhoda.client.host.DataDirectoryLayout;
 import org.nakhoda.client.host.UserErrorException;
-import org.nakhoda.dist.cluster.LogTail;
+import org.nakhoda.dist.status.LogTail;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;

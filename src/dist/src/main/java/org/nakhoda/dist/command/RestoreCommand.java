@@ -13,7 +13,7 @@ import org.nakhoda.client.host.UserErrorException;
 import org.nakhoda.dist.backup.RestoreOperation;
 import org.nakhoda.dist.cluster.ClusterStarter;
 import org.nakhoda.dist.cluster.ClusterStopper;
-import org.nakhoda.dist.cluster.Distribution;
+import org.nakhoda.dist.process.Distribution;
 import org.nakhoda.dist.progress.ProgressReporter;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;

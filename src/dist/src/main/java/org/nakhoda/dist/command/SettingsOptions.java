@@ -14,7 +14,6 @@ import org.nakhoda.client.host.PidFile;
 import org.nakhoda.client.settings.HostDefaults;
 import org.nakhoda.client.settings.SettingsFile;
 import org.nakhoda.client.settings.SettingsResolver;
-import org.nakhoda.dist.supervise.Supervisor;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.ParseResult;
@@ -74,7 +73,7 @@ final class SettingsOptions {
     }
 
     private static Optional<Settings> running(DataDirectoryLayout layout) {
-        if (new PidFile(layout.run(), Supervisor.COMPONENT).running().isEmpty()) {
+        if (new PidFile(layout.run(), PidFile.SUPERVISOR).running().isEmpty()) {
             return Optional.empty();
         }
         try {

@@ -1,6 +1,6 @@
 package org.nakhoda.dist.command;
 
-import org.nakhoda.dist.cluster.ClusterStatus;
+import org.nakhoda.dist.status.ClusterStatus;
 import picocli.CommandLine.Command;
 
 @Command(

@@ -4,7 +4,7 @@ import java.net.URI;
 import org.nakhoda.api.settings.Settings;
 import org.nakhoda.client.host.DataDirectoryLayout;
 import org.nakhoda.dist.cluster.ClusterStarter;
-import org.nakhoda.dist.cluster.Distribution;
+import org.nakhoda.dist.process.Distribution;
 import org.nakhoda.dist.progress.ProgressReporter;
 import picocli.CommandLine.Command;
 

@@ -29,7 +29,7 @@ import org.nakhoda.client.host.UserErrorException;
 import org.nakhoda.client.join.JoinApiClient;
 import org.nakhoda.client.join.MasterGroupFile;
 import org.nakhoda.client.pki.ClientTls;
-import org.nakhoda.dist.cluster.LocalMaster;
+import org.nakhoda.dist.apiclient.LocalMaster;
 
 /** Somebody's access to a cluster: where its masters are, how they are recognized, and the credential for which they give tickets. */
 public final class ClusterAccess {

@@ -12,10 +12,9 @@ import org.nakhoda.api.settings.Setting;
 import org.nakhoda.api.settings.Settings;
 import org.nakhoda.client.host.DataDirectoryLayout;
 import org.nakhoda.client.host.PidFile;
-import org.nakhoda.dist.cluster.Distribution;
 import org.nakhoda.dist.host.HostFirewall;
 import org.nakhoda.dist.host.HostPackages;
-import org.nakhoda.dist.supervise.Supervisor;
+import org.nakhoda.dist.process.Distribution;
 
 /** All checks of this machine with some settings, whether or not their cluster runs. */
 public final class DoctorReport {
@@ -42,7 +41,7 @@ public final class DoctorReport {
         if (!settings.controlPlaneOnly()) {
             all.checks.add(new PreflightCheck("firewall", () -> HostFirewall.problems(settings)));
         }
-        if (new PidFile(layout.run(), Supervisor.COMPONENT).running().isPresent()) {
+        if (new PidFile(layout.run(), PidFile.SUPERVISOR).running().isPresent()) {
             all.checks.addAll(RunningClusterChecks.of(settings, InstantSource.system()));
             DnsPolicyNote.of(settings).ifPresent(note -> all.notes.put(Setting.DNS_EGRESS_POLICY.key(), note));
         }

@@ -17,13 +17,12 @@ import org.nakhoda.client.host.PidFile;
 import org.nakhoda.client.host.PortCheck;
 import org.nakhoda.client.settings.HostAddress;
 import org.nakhoda.client.settings.SettingsFile;
-import org.nakhoda.dist.cluster.ClusterProcesses;
-import org.nakhoda.dist.cluster.DatabasePreflightRunner;
-import org.nakhoda.dist.cluster.Distribution;
 import org.nakhoda.dist.host.HostNameWorkaround;
 import org.nakhoda.dist.host.HostPackages;
 import org.nakhoda.dist.host.KernelFeatures;
 import org.nakhoda.dist.host.Processes;
+import org.nakhoda.dist.process.ClusterProcesses;
+import org.nakhoda.dist.process.Distribution;
 import org.nakhoda.dist.runtime.Containerd;
 import org.nakhoda.dist.runtime.CriSocketCheck;
 

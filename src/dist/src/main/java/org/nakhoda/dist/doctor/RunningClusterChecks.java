@@ -15,8 +15,8 @@ import org.nakhoda.api.settings.Settings;
 import org.nakhoda.api.x509.Pem;
 import org.nakhoda.client.host.DataDirectoryLayout;
 import org.nakhoda.client.join.ClockSkewCheck;
-import org.nakhoda.dist.cluster.ClusterStatus;
 import org.nakhoda.dist.host.AddressChangeCheck;
+import org.nakhoda.dist.status.ClusterStatus;
 
 /** The checks of the cluster's components that run on this machine. */
 final class RunningClusterChecks {

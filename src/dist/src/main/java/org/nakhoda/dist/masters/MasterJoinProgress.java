@@ -16,7 +16,7 @@ import org.nakhoda.api.settings.Settings;
 import org.nakhoda.client.host.DataDirectoryLayout;
 import org.nakhoda.client.host.UserErrorException;
 import org.nakhoda.client.join.MasterGroupFile;
-import org.nakhoda.dist.cluster.LauncherApiClient;
+import org.nakhoda.dist.apiclient.LauncherApiClient;
 import org.nakhoda.dist.progress.ProgressReporter;
 
 /**

@@ -8,7 +8,6 @@ import org.nakhoda.client.host.FileTree;
 import org.nakhoda.client.host.PidFile;
 import org.nakhoda.client.host.UserErrorException;
 import org.nakhoda.client.join.MasterGroupFile;
-import org.nakhoda.dist.supervise.Supervisor;
 
 /**
  * Lets a master continue alone after half of the masters or more are lost permanently, which only an administrator can know. It leaves its
@@ -30,7 +29,7 @@ public final class QuorumRecovery {
             throw new UserErrorException("the copy of the database in " + layout.data()
                     + " is not complete: use another master that is left, or `nakhoda restore` a backup");
         }
-        if (new PidFile(layout.run(), Supervisor.COMPONENT).running().isPresent()) {
+        if (new PidFile(layout.run(), PidFile.SUPERVISOR).running().isPresent()) {
             throw new UserErrorException("this master runs: stop it first with `nakhoda down`");
         }
         return new QuorumRecovery(layout);

@@ -9,10 +9,10 @@ import java.util.List;
 import org.nakhoda.client.host.FileTree;
 import org.nakhoda.client.host.HostCommand;
 import org.nakhoda.client.join.VersionCheck;
-import org.nakhoda.dist.cluster.Distribution;
 import org.nakhoda.dist.cluster.DistributionSetup;
 import org.nakhoda.dist.payara.PayaraServer;
 import org.nakhoda.dist.payara.WebApplication;
+import org.nakhoda.dist.process.Distribution;
 import org.nakhoda.dist.progress.ProgressReporter;
 
 /**

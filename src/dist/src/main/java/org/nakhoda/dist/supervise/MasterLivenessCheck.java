@@ -9,7 +9,7 @@ import java.util.Optional;
 import java.util.function.Supplier;
 import org.nakhoda.client.host.PidFile;
 import org.nakhoda.client.host.ProcessRef;
-import org.nakhoda.dist.cluster.LauncherApiClient;
+import org.nakhoda.dist.apiclient.LauncherApiClient;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 

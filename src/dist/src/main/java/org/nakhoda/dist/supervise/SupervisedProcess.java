@@ -10,6 +10,7 @@ import java.util.Optional;
 import org.nakhoda.api.text.Printable;
 import org.nakhoda.client.host.PidFile;
 import org.nakhoda.client.host.ProcessRef;
+import org.nakhoda.dist.process.ProcessSpec;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 

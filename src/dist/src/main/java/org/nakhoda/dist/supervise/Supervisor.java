@@ -19,11 +19,11 @@ import org.nakhoda.client.host.PrivateFiles;
 import org.nakhoda.client.host.ProcessRef;
 import org.nakhoda.client.pki.CertificateRenewal;
 import org.nakhoda.client.settings.SettingsFile;
-import org.nakhoda.dist.cluster.ClusterProcesses;
-import org.nakhoda.dist.cluster.Distribution;
-import org.nakhoda.dist.cluster.InPlaceUpgrade;
-import org.nakhoda.dist.cluster.LauncherApiClient;
+import org.nakhoda.dist.apiclient.LauncherApiClient;
 import org.nakhoda.dist.output.LogFormatter;
+import org.nakhoda.dist.process.ClusterProcesses;
+import org.nakhoda.dist.process.Distribution;
+import org.nakhoda.dist.process.ProcessSpec;
 import org.nakhoda.dist.runtime.Containerd;
 import org.nakhoda.dist.runtime.ContainerdLeakCleaner;
 import org.slf4j.Logger;
@@ -35,7 +35,6 @@ import org.slf4j.LoggerFactory;
  * components.
  */
 public final class Supervisor {
-    public static final String COMPONENT = PidFile.SUPERVISOR;
 
     private static final Logger LOG = LoggerFactory.getLogger(Supervisor.class);
     private static final Duration LOG_CHECK = Duration.ofSeconds(10);
@@ -51,11 +50,11 @@ public final class Supervisor {
         try (Lock lock = Lock.take(layout.run().resolve("supervisor.lock"));
                 Lock node = settings.controlPlaneOnly() ? Lock.none() : Lock.take(nodeLock())) {
             LOG.info("supervising {} with {} and {}", layout.data(), lock, node);
-            PidFile pidFile = new PidFile(layout.run(), COMPONENT);
+            PidFile pidFile = new PidFile(layout.run(), PidFile.SUPERVISOR);
             ProcessRef self = ProcessRef.of(ProcessHandle.current().pid()).orElseThrow();
             pidFile.write(self);
             begin("pid file", () -> keep(pidFile, self));
-            InPlaceUpgrade.succeed(layout, Distribution.current());
+            Distribution.current().markAsRunning(layout);
             List<ProcessSpec> children = ClusterProcesses.of(settings, Distribution.current());
             for (ProcessSpec child : children) {
                 begin(child.name(), new SupervisedProcess(child, layout.run(), ProcessRestartBackoff.DEFAULT));

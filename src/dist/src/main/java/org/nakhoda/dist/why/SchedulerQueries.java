@@ -13,7 +13,7 @@ import org.nakhoda.api.scheduling.WhatIfKind;
 import org.nakhoda.client.host.DataDirectoryLayout;
 import org.nakhoda.client.host.UserErrorException;
 import org.nakhoda.client.join.JoinApiClient;
-import org.nakhoda.dist.cluster.LocalMaster;
+import org.nakhoda.dist.apiclient.LocalMaster;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 

@@ -39,8 +39,8 @@ import org.nakhoda.client.join.JoinApiClient;
 import org.nakhoda.client.join.MasterJoiner;
 import org.nakhoda.client.join.VersionCheck;
 import org.nakhoda.client.settings.SettingsFile;
-import org.nakhoda.dist.cluster.ClusterProcesses;
-import org.nakhoda.dist.cluster.LauncherApiClient;
+import org.nakhoda.dist.apiclient.LauncherApiClient;
+import org.nakhoda.dist.process.ClusterProcesses;
 import org.nakhoda.dist.progress.ProgressReporter;
 import tools.jackson.databind.JsonNode;
 

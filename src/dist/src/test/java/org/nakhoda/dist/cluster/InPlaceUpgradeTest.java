@@ -14,8 +14,9 @@ import org.junit.jupiter.api.io.TempDir;
 import org.nakhoda.client.host.DataDirectoryLayout;
 import org.nakhoda.client.host.PidFile;
 import org.nakhoda.client.host.ProcessRef;
+import org.nakhoda.dist.process.ClusterProcesses;
+import org.nakhoda.dist.process.Distribution;
 import org.nakhoda.dist.progress.ProgressReporter;
-import org.nakhoda.dist.supervise.Supervisor;
 
 class InPlaceUpgradeTest {
     @TempDir
@@ -32,7 +33,7 @@ class InPlaceUpgradeTest {
     void startProcesses() throws IOException {
         layout = new DataDirectoryLayout(folder.resolve("data"));
         Files.createDirectories(layout.run());
-        supervisor = start(Supervisor.COMPONENT);
+        supervisor = start(PidFile.SUPERVISOR);
         master = start(ClusterProcesses.MASTER);
         containerd = start(ClusterProcesses.CONTAINERD);
     }
@@ -45,7 +46,7 @@ class InPlaceUpgradeTest {
 
     @Test
     void another_build_ends_the_processes_of_the_one_before_and_leaves_the_runtime_with_its_pods() throws Exception {
-        InPlaceUpgrade.succeed(layout, build("old"));
+        build("old").markAsRunning(layout);
 
         assertThat(new InPlaceUpgrade(layout, build("new"), progress).retire()).isTrue();
 
@@ -57,7 +58,7 @@ class InPlaceUpgradeTest {
     @Test
     void the_same_build_leaves_all_as_it_is() throws Exception {
         Distribution build = build("only");
-        InPlaceUpgrade.succeed(layout, build);
+        build.markAsRunning(layout);
 
         assertThat(new InPlaceUpgrade(layout, build, progress).retire()).isFalse();
 

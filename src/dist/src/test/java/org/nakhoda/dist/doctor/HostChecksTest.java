@@ -7,7 +7,7 @@ import java.util.HashMap;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.nakhoda.api.settings.Settings;
-import org.nakhoda.dist.cluster.Distribution;
+import org.nakhoda.dist.process.Distribution;
 
 class HostChecksTest {
     private static HostChecks of(Map<String, String> given) {

@@ -36,7 +36,7 @@ import org.nakhoda.client.pki.ClusterPki;
 import org.nakhoda.client.settings.HostDefaults;
 import org.nakhoda.client.settings.SettingsResolver;
 import org.nakhoda.dist.cluster.ClusterStarter;
-import org.nakhoda.dist.cluster.Distribution;
+import org.nakhoda.dist.process.Distribution;
 import org.nakhoda.dist.progress.ProgressReporter;
 import tools.jackson.databind.node.ObjectNode;
 

@@ -18,9 +18,9 @@ import org.nakhoda.client.host.DataDirectoryLayout;
 import org.nakhoda.client.host.PidFile;
 import org.nakhoda.client.host.ProcessRef;
 import org.nakhoda.client.settings.SettingsFile;
-import org.nakhoda.dist.cluster.ClusterProcesses;
 import org.nakhoda.dist.cluster.ClusterStopper;
-import org.nakhoda.dist.cluster.Distribution;
+import org.nakhoda.dist.process.ClusterProcesses;
+import org.nakhoda.dist.process.Distribution;
 import org.nakhoda.dist.progress.ProgressReporter;
 
 class LeadershipHandoverTest {

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.nakhoda.api.settings.Settings;
 import org.nakhoda.client.host.UserErrorException;
-import org.nakhoda.dist.cluster.LauncherApiClient;
+import org.nakhoda.dist.apiclient.LauncherApiClient;
 import org.nakhoda.dist.progress.ProgressReporter;
 
 class MasterJoinProgressTest {

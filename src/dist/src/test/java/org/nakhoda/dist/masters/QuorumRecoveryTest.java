@@ -15,7 +15,6 @@ import org.nakhoda.client.host.ProcessRef;
 import org.nakhoda.client.host.UserErrorException;
 import org.nakhoda.client.join.MasterAddress;
 import org.nakhoda.client.join.MasterGroupFile;
-import org.nakhoda.dist.supervise.Supervisor;
 
 class QuorumRecoveryTest {
     private static final String BEFORE = "11111111-2222-3333-4444-555555555555";
@@ -56,7 +55,7 @@ class QuorumRecoveryTest {
     @Test
     void a_master_that_runs_is_left_alone() throws Exception {
         Files.createDirectories(layout.run());
-        new PidFile(layout.run(), Supervisor.COMPONENT)
+        new PidFile(layout.run(), PidFile.SUPERVISOR)
                 .write(ProcessRef.of(ProcessHandle.current().pid()).orElseThrow());
 
         isRefused("nakhoda down");

@@ -22,7 +22,6 @@ import org.nakhoda.client.host.HostCommand;
 import org.nakhoda.client.host.PidFile;
 import org.nakhoda.client.host.ProcessRef;
 import org.nakhoda.dist.host.HostPackages;
-import org.nakhoda.dist.supervise.Supervisor;
 
 /** The real launcher with a Java beside it that only says how it was called. */
 class PackagesTest {
@@ -129,15 +128,15 @@ class PackagesTest {
         assertThat(unit)
                 .contains(
                         "Type=forking",
-                        "PIDFile=" + run.resolve(Supervisor.COMPONENT + ".pid"),
+                        "PIDFile=" + run.resolve(PidFile.SUPERVISOR + ".pid"),
                         "KillMode=process",
                         "SuccessExitStatus=143",
                         "Delegate=yes")
                 .anyMatch(line -> line.startsWith("ExecStop=-/usr/bin/nakhoda down --keep-pods"));
         // of which systemd reads the first line, and wants a number there
         long self = ProcessHandle.current().pid();
-        new PidFile(folder, Supervisor.COMPONENT).write(ProcessRef.of(self).orElseThrow());
-        assertThat(Files.readAllLines(folder.resolve(Supervisor.COMPONENT + ".pid"))
+        new PidFile(folder, PidFile.SUPERVISOR).write(ProcessRef.of(self).orElseThrow());
+        assertThat(Files.readAllLines(folder.resolve(PidFile.SUPERVISOR + ".pid"))
                         .get(0))
                 .isEqualTo(Long.toString(self));
     }

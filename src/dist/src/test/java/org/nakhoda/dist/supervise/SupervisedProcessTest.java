@@ -17,6 +17,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.nakhoda.client.host.PidFile;
 import org.nakhoda.client.host.ProcessRef;
+import org.nakhoda.dist.process.ProcessSpec;
 
 /** With real processes. */
 @Timeout(60)

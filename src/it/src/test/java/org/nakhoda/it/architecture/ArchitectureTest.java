@@ -75,13 +75,8 @@ class ArchitectureTest {
     }
 
     @Test
-    void the_packages_of_the_api_server_the_scheduler_and_the_agent_have_no_cycles() {
-        for (String module : List.of("apiserver", "scheduler", "node")) {
-            slices().matching("org.nakhoda." + module + ".(**)")
-                    .should()
-                    .beFreeOfCycles()
-                    .check(ALL);
-        }
+    void no_module_has_a_cycle_of_packages_at_any_depth() {
+        slices().matching("org.nakhoda.(**)").should().beFreeOfCycles().check(ALL);
     }
 
     @Test

@@ -2,7 +2,7 @@ package org.nakhoda.it.comparison;
 
 import java.util.ArrayList;
 import java.util.List;
-import org.nakhoda.api.catalogue.BuiltinCatalogue;
+import org.nakhoda.api.builtin.BuiltinCatalogue;
 import org.nakhoda.api.catalogue.ResourceType;
 
 /** What a server tells and holds before anybody has used it. */

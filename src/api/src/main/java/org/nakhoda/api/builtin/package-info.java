@@ -1,0 +1,2 @@
+/** The catalogue of all built-in kinds, which the packages of the API groups declare. */
+package org.nakhoda.api.builtin;

@@ -1,0 +1,25 @@
+package org.nakhoda.dist.apiclient;
+
+import java.io.IOException;
+import org.nakhoda.api.settings.Settings;
+import org.nakhoda.client.host.DataDirectoryLayout;
+import org.nakhoda.client.host.UserErrorException;
+import org.nakhoda.client.settings.SettingsFile;
+
+/** The master of a data folder: who asks the cluster as its administrator needs one, with its keys. */
+public final class LocalMaster {
+    private LocalMaster() {}
+
+    /** @throws UserErrorException if none was started there */
+    public static Settings settings(DataDirectoryLayout layout) throws UserErrorException, IOException {
+        Settings settings = SettingsFile.readIfThere(layout.settingsFile())
+                .orElseThrow(() -> new UserErrorException("no cluster was started in " + layout.data()
+                        + "; start it with `nakhoda up`, or name the folder with --data-dir"));
+        if (settings.worker()) {
+            throw new UserErrorException(
+                    "this machine is a worker, and has no keys for this; run it on a master, such as "
+                            + settings.apiServer().getHost());
+        }
+        return settings;
+    }
+}

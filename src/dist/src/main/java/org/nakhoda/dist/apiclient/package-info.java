@@ -1,0 +1,2 @@
+/** The launcher's access to the API server. */
+package org.nakhoda.dist.apiclient;

@@ -1,0 +1,190 @@
+package org.nakhoda.dist.process;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import org.nakhoda.api.settings.Settings;
+import org.nakhoda.client.host.DataDirectoryLayout;
+import org.nakhoda.client.host.DnsFiles;
+import org.nakhoda.client.host.PrivateFiles;
+import org.nakhoda.dist.host.HostNameWorkaround;
+import org.nakhoda.dist.payara.PayaraDomain;
+import org.nakhoda.dist.payara.PayaraServer;
+import org.nakhoda.dist.runtime.Containerd;
+
+/** Which processes a cluster has on this machine, and how each is started. */
+public final class ClusterProcesses {
+    public static final String MASTER = "master";
+    public static final String CONTAINERD = "containerd";
+    public static final String NODE = "node";
+    public static final String DNS = DnsFiles.COMPONENT;
+    /** Java's option to read more options from a file: nobody else can read a password there. */
+    private static final String ARGUMENT_FILE = "@";
+
+    /** Keys pass through stores in memory, without a password: locking them up well costs a fifth of a second each. */
+    private static final String QUICK_KEY_STORES = "-Dkeystore.pkcs12.keyPbeIterationCount=1";
+
+    private final Settings settings;
+    private final Distribution distribution;
+    private final DataDirectoryLayout layout;
+
+    private ClusterProcesses(Settings settings, Distribution distribution) {
+        this.settings = settings;
+        this.distribution = distribution;
+        this.layout = new DataDirectoryLayout(settings.dataDir());
+    }
+
+    /** In the order in which they start. */
+    public static List<ProcessSpec> of(Settings settings, Distribution distribution) throws IOException {
+        return new ClusterProcesses(settings, distribution).all();
+    }
+
+    private List<ProcessSpec> all() throws IOException {
+        List<ProcessSpec> all = new ArrayList<>();
+        if (!settings.worker()) {
+            List<String> command = new ArrayList<>(HostNameWorkaround.remedy());
+            command.addAll(List.of(JavaRuntime.command(), ARGUMENT_FILE + writeMasterArguments()));
+            all.add(new ProcessSpec(
+                    MASTER,
+                    command,
+                    layout.log(MASTER),
+                    () -> PayaraDomain.prepare(layout.payara(), distribution.payara(), settings)));
+        }
+        if (!settings.controlPlaneOnly()) {
+            if (settings.criSocket().isEmpty()) {
+                all.add(spec(CONTAINERD, new Containerd(layout).command()));
+            }
+            all.add(spec(NODE, inUtf8(agentCommand(settings, distribution, "run"))));
+            all.add(new ProcessSpec(
+                    DNS,
+                    dnsCommand(settings, distribution),
+                    layout.log(DNS),
+                    ProcessSpec.BeforeStart.NOTHING,
+                    ProcessSpec.IfRunning.START_SUCCESSOR));
+        }
+        return List.copyOf(all);
+    }
+
+    private ProcessSpec spec(String name, List<String> command) {
+        return new ProcessSpec(name, command, layout.log(name), ProcessSpec.BeforeStart.NOTHING);
+    }
+
+    /** Java encodes file names by the locale, and pods may use any name in their volumes. */
+    private static List<String> inUtf8(List<String> command) {
+        List<String> all = new ArrayList<>(List.of("env", "LC_ALL=C.UTF-8"));
+        all.addAll(command);
+        return all;
+    }
+
+    public static List<String> dnsCommand(Settings settings, Distribution distribution) throws IOException {
+        return inUtf8(agentCommand(settings, distribution, "dns"));
+    }
+
+    /** @param action one that {@code org.nakhoda.node.Agent} knows */
+    public static List<String> agentCommand(Settings settings, Distribution distribution, String action)
+            throws IOException {
+        DataDirectoryLayout layout = new DataDirectoryLayout(settings.dataDir());
+        Path logging = layout.run().resolve("node-logging.properties");
+        try (InputStream in = ClusterProcesses.class.getResourceAsStream("/org/nakhoda/dist/logging.properties")) {
+            PrivateFiles.write(
+                    logging,
+                    new String(in.readAllBytes(), StandardCharsets.UTF_8)
+                            .replace("@level@", PayaraDomain.julLevel(settings.logLevel())));
+        }
+        List<String> command = new ArrayList<>(List.of(JavaRuntime.command()));
+        command.addAll(AgentJvmOptions.ALL);
+        command.addAll(JavaRuntime.classArchive(distribution.classArchive(NODE)));
+        command.addAll(JavaRuntime.thrifty());
+        command.addAll(List.of(
+                QUICK_KEY_STORES,
+                "-Djava.util.logging.config.file=" + logging,
+                "-D" + Settings.FILE_PROPERTY + "=" + layout.settingsFile(),
+                "-cp",
+                distribution.classPath(),
+                "org.nakhoda.node.Agent",
+                action));
+        return command;
+    }
+
+    private Path writeMasterArguments() throws IOException {
+        Path file = layout.run().resolve("master.args");
+        StringBuilder text = new StringBuilder();
+        for (String argument : masterArguments()) {
+            text.append('"')
+                    .append(argument.replace("\\", "\\\\").replace("\"", "\\\""))
+                    .append("\"\n");
+        }
+        PrivateFiles.write(file, text.toString());
+        return file;
+    }
+
+    private List<String> masterArguments() throws IOException {
+        PayaraServer server = new PayaraServer(distribution.payara());
+        String password =
+                Files.readString(layout.pki().resolve("keystore.password")).strip();
+        List<String> arguments = new ArrayList<>(masterJvmOptions(MasterHeapSize.of(settings.masterHeap())));
+        List<String> archive = JavaRuntime.classArchive(distribution.classArchive(MASTER));
+        arguments.addAll(archive);
+        arguments.addAll(JavaRuntime.thrifty());
+        if (!archive.isEmpty()) {
+            // else it collects the whole heap when there are more classes than it expected, as when it is elected.
+            // Not in the run that makes the archive: Java 25 crashes writing what a process has loaded that never did
+            // so
+            arguments.add("-XX:MetaspaceSize=256m");
+        }
+        arguments.addAll(List.of(
+                "-XX:+ExitOnOutOfMemoryError",
+                "-Djavax.net.ssl.keyStore=" + layout.pki().resolve("apiserver.p12"),
+                "-Djavax.net.ssl.keyStoreType=PKCS12",
+                "-Djavax.net.ssl.keyStorePassword=" + password,
+                "-Djavax.net.ssl.trustStore=" + layout.pki().resolve("truststore.p12"),
+                "-Djavax.net.ssl.trustStoreType=PKCS12",
+                "-Djavax.net.ssl.trustStorePassword=" + password,
+                "-D" + Settings.FILE_PROPERTY + "=" + layout.settingsFile()));
+        arguments.addAll(serverOptions(distribution));
+        arguments.addAll(settings.masterJavaOptions());
+        arguments.addAll(server.mainArguments(layout.payara(), distribution.apiServer()));
+        return arguments;
+    }
+
+    /** Modules and class path of a master. */
+    public static List<String> serverOptions(Distribution distribution) throws IOException {
+        List<Path> libraries = new ArrayList<>(distribution.application().libraries());
+        distribution.libraries().stream()
+                .filter(jar -> jar.getFileName().toString().startsWith("nakhoda-dist-"))
+                .forEach(libraries::add);
+        return new PayaraServer(distribution.payara()).jvmOptions(libraries);
+    }
+
+    /** What a class archive is tied to besides the class path. */
+    static List<String> masterJvmOptions(String heap) {
+        return List.of(
+                "-Xmx" + heap,
+                "-XX:+UseParallelGC",
+                // one for each processor wait for each other wherever PostgreSQL and the containers want processors too
+                "-XX:ParallelGCThreads=" + Math.max(1, Runtime.getRuntime().availableProcessors() / 2),
+                // whenever 15 % of this are newly compiled the whole heap is collected, which takes most of a second
+                "-XX:ReservedCodeCacheSize=1g",
+                // the collector would give a third of the heap to what lives for a moment, at the cost of what stays
+                "-XX:MaxNewSize=" + MasterHeapSize.young(heap),
+                // figures that it keeps in a mapped file stop the whole process for as long as the disk takes to write
+                // that page
+                "-XX:+PerfDisableSharedMem",
+                "-Djava.net.preferIPv4Stack=true",
+                QUICK_KEY_STORES,
+                // the tests look for lost buffers; here it would cost a stack trace for every hundredth
+                "-Dio.netty.leakDetection.level=disabled",
+                // Java's TLS works on the heap
+                "-Dio.netty.noPreferDirect=true",
+                // smaller pieces for the optimizing compiler: a new master reaches its speed several times sooner
+                "-XX:MaxInlineLevel=4",
+                "-XX:FreqInlineSize=60",
+                "-XX:InlineSmallCode=500",
+                // webhooks behind services are dialled at an address and called by their name
+                "-Djdk.httpclient.allowRestrictedHeaders=host");
+    }
+}

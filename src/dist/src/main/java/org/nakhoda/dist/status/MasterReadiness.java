@@ -1,0 +1,59 @@
+package org.nakhoda.dist.status;
+
+import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.nakhoda.api.text.Printable;
+import org.nakhoda.dist.apiclient.LauncherApiClient;
+import org.nakhoda.dist.status.ReadinessWaiter.Sight;
+
+/** How far this machine's API server is, by its own words. */
+public final class MasterReadiness implements ReadinessWaiter.Look {
+    private static final String FAILED_CHECK = "[-]";
+
+    private final LauncherApiClient api;
+    private final boolean several;
+
+    /** @param several whether it is one of several masters, and has to hear of the others */
+    public MasterReadiness(LauncherApiClient api, boolean several) {
+        this.api = api;
+        this.several = several;
+    }
+
+    @Override
+    public Sight now() throws InterruptedException {
+        LauncherApiClient.Answer answer = api.answer("/readyz");
+        if (answer.ok()) {
+            return Sight.READY;
+        }
+        String lacks = answer.message().orElse(failedChecks(answer.body()));
+        if (answer.lasting()) {
+            return Sight.broken(lacks);
+        }
+        boolean alone = several && !lacks.isEmpty();
+        return Sight.waiting(alone ? lacks + " (it needs a majority of the masters: are the others up?)" : lacks);
+    }
+
+    /** {@code ok}, or {@code not ready} with the reasons that the server gives. */
+    static String health(LauncherApiClient.Answer answer) {
+        if (answer.ok()) {
+            return "ok";
+        }
+        String reasons =
+                answer.message().orElseGet(() -> failures(answer.body()).collect(Collectors.joining("; ")));
+        return reasons.isEmpty() ? "not ready" : "not ready: " + Printable.line(reasons);
+    }
+
+    private static Stream<String> failures(String report) {
+        return report.lines()
+                .filter(line -> line.startsWith(FAILED_CHECK))
+                .map(line -> line.substring(FAILED_CHECK.length()));
+    }
+
+    /** @param report a line for each check, such as {@code [-]store failed: reason withheld} */
+    private static String failedChecks(String report) {
+        List<String> failed =
+                failures(report).map(failure -> failure.split(" ")[0]).toList();
+        return failed.isEmpty() ? "" : failed.stream().collect(Collectors.joining(", ", "not passed yet: ", ""));
+    }
+}

@@ -1,0 +1,116 @@
+package org.nakhoda.dist.status;
+
+import java.io.IOException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import org.nakhoda.client.host.DataDirectoryLayout;
+import org.nakhoda.client.host.PidFile;
+import org.nakhoda.client.host.UserErrorException;
+import org.nakhoda.dist.process.ClusterProcesses;
+import org.nakhoda.dist.progress.ProgressReporter;
+import org.nakhoda.dist.runtime.Containerd;
+import org.nakhoda.dist.supervise.ExitHistory;
+
+/**
+ * Waits for a cluster's components to become ready, unless one has failed permanently. Hope ends when the supervisor does, when a process
+ * has ended twice soon after its start, and when a part says for some time that nothing but a repair will help; whatever time may heal is
+ * waited for, and shown.
+ */
+public final class ReadinessWaiter {
+    public static final Duration PATIENCE = Duration.ofMinutes(4);
+
+    /** What a process answers may be from before a repair, until it has tried once more. */
+    private static final Duration LONGEST_PAUSE = Duration.ofSeconds(12);
+
+    private static final Duration SOON = Duration.ofSeconds(3);
+    private static final Duration POLL = Duration.ofMillis(200);
+    private static final int HOPELESS = 2;
+    private static final List<String> COMPONENTS =
+            List.of(ClusterProcesses.MASTER, ClusterProcesses.CONTAINERD, ClusterProcesses.NODE, ClusterProcesses.DNS);
+
+    private final DataDirectoryLayout layout;
+    private final ProgressReporter progress;
+    private final Duration steady;
+    private final Instant begin = Instant.now();
+
+    /** @param fresh whether all was started just now */
+    public ReadinessWaiter(DataDirectoryLayout layout, ProgressReporter progress, boolean fresh) {
+        this(layout, progress, fresh ? SOON : LONGEST_PAUSE);
+    }
+
+    /** @param steady how long a fault has to be said to last before it is believed */
+    ReadinessWaiter(DataDirectoryLayout layout, ProgressReporter progress, Duration steady) {
+        this.layout = layout;
+        this.progress = progress;
+        this.steady = steady;
+    }
+
+    /**
+     * How a part looks at one moment.
+     *
+     * @param lacks what it waits for, or what is wrong, in words; may be empty
+     * @param lasting whether time alone will not mend that
+     */
+    public record Sight(boolean ready, String lacks, boolean lasting) {
+        static final Sight READY = new Sight(true, "", false);
+
+        static Sight waiting(String lacks) {
+            return new Sight(false, lacks, false);
+        }
+
+        static Sight broken(String why) {
+            return new Sight(false, why, true);
+        }
+    }
+
+    public interface Look {
+        Sight now() throws Exception;
+    }
+
+    /** @throws UserErrorException whose last line is the reason */
+    public void await(String what, String component, Look look) throws Exception {
+        progress.begin(what);
+        long started = System.nanoTime();
+        long hopeful = started;
+        while (true) {
+            Sight sight = look.now();
+            if (sight.ready()) {
+                progress.done(what, "ready");
+                return;
+            }
+            requireHope();
+            long now = System.nanoTime();
+            hopeful = sight.lasting() ? hopeful : now;
+            if (now - hopeful > steady.toNanos()) {
+                throw new UserErrorException(
+                        what + " cannot become ready; the log is " + layout.log(component) + "\n" + sight.lacks());
+            }
+            if (now - started > PATIENCE.toNanos()) {
+                throw new UserErrorException(
+                        what + " did not become ready within " + PATIENCE.toMinutes() + " minutes; the log is "
+                                + layout.log(component) + "\n"
+                                + (sight.lacks().isEmpty() ? LogTail.reason(layout.log(component)) : sight.lacks()));
+            }
+            progress.update(sight.lacks().isEmpty() ? what : what + ": " + sight.lacks());
+            Thread.sleep(POLL.toMillis());
+        }
+    }
+
+    /** @throws UserErrorException if a process that is needed does not stay */
+    public void requireHope() throws UserErrorException, IOException {
+        if (new PidFile(layout.run(), PidFile.SUPERVISOR).running().isEmpty()) {
+            throw new UserErrorException("the supervisor ended; its log is " + layout.log(PidFile.SUPERVISOR) + "\n"
+                    + LogTail.reason(layout.log(PidFile.SUPERVISOR)));
+        }
+        for (String component : COMPONENTS) {
+            if (new ExitHistory(layout.run(), component).failuresSince(begin) >= HOPELESS) {
+                String advice = component.equals(ClusterProcesses.CONTAINERD)
+                        ? ". " + new Containerd(layout).resetAdvice()
+                        : "";
+                throw new UserErrorException("the process " + component + " ends as soon as it is started; its log is "
+                        + layout.log(component) + advice + "\n" + LogTail.reason(layout.log(component)));
+            }
+        }
+    }
+}

@@ -101,11 +101,41 @@ class SupervisedProcessTest {
         ProcessRef reference = ProcessRef.of(orphan.pid()).orElseThrow();
         new PidFile(directory, "sleeper").write(reference);
 
-        supervise("sleeper", "touch", directory.resolve("started").toString());
-        assertThat(directory.resolve("started")).doesNotExist();
+        AtomicInteger starts = new AtomicInteger();
+        supervise(
+                "sleeper",
+                starts::incrementAndGet,
+                "touch",
+                directory.resolve("started").toString());
+        // The thread first sleeps either while it watches the orphan, or after it has started a process of its own.
+        while (supervising.get(0).getState() != Thread.State.TIMED_WAITING) {
+            Thread.onSpinWait();
+        }
+        assertThat(starts).hasValue(0);
         orphan.destroyForcibly();
 
         awaitFile(directory.resolve("started"));
+    }
+
+    @Test
+    void aProcessThatHandsOverByItselfGetsASuccessorBesideIt() throws Exception {
+        Process predecessor = new ProcessBuilder("sleep", "1000").start();
+        try {
+            new PidFile(directory, "sleeper")
+                    .write(ProcessRef.of(predecessor.pid()).orElseThrow());
+
+            supervise(new ProcessSpec(
+                    "sleeper",
+                    List.of("sleep", "1000"),
+                    directory.resolve("sleeper.log"),
+                    ProcessSpec.BeforeStart.NOTHING,
+                    ProcessSpec.IfRunning.START_SUCCESSOR));
+
+            awaitRunning("sleeper", process -> process.pid() != predecessor.pid());
+            assertThat(predecessor.isAlive()).isTrue();
+        } finally {
+            predecessor.destroyForcibly();
+        }
     }
 
     @Test
@@ -133,8 +163,11 @@ class SupervisedProcessTest {
     }
 
     private void supervise(String name, ProcessSpec.BeforeStart beforeStart, String... command) {
-        ProcessSpec spec = new ProcessSpec(name, List.of(command), directory.resolve(name + ".log"), beforeStart);
-        Thread thread = new Thread(new SupervisedProcess(spec, directory, QUICK), name);
+        supervise(new ProcessSpec(name, List.of(command), directory.resolve(name + ".log"), beforeStart));
+    }
+
+    private void supervise(ProcessSpec spec) {
+        Thread thread = new Thread(new SupervisedProcess(spec, directory, QUICK), spec.name());
         supervising.add(thread);
         thread.start();
     }

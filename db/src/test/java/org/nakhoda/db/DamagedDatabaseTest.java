@@ -17,6 +17,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.nakhoda.db.history.ObjectRange;
@@ -65,6 +66,7 @@ class DamagedDatabaseTest {
     }
 
     @Test
+    @Tag("long")
     void aFollowerWithAPageThatItsChecksumGivesAwayIsMadeAnew() throws Exception {
         for (String table : TABLES) {
             toldAtFirst.clear();
@@ -76,6 +78,7 @@ class DamagedDatabaseTest {
     }
 
     @Test
+    @Tag("long")
     void aLeaderWithAnotherRowThanBothFollowersIsToldToHandOverAndMadeAnew() throws Exception {
         disk.change(masters.get("m1"), masters.dataDir("m1"), DamagedDisk.OBJECTS, "precious", "perverse");
 
@@ -98,6 +101,7 @@ class DamagedDatabaseTest {
     }
 
     @Test
+    @Tag("long")
     void whileTheThirdMasterIsAwayNobodyIsThrownAway() throws Exception {
         masters.stop("m2");
         disk.change(masters.get("m3"), masters.dataDir("m3"), DamagedDisk.OBJECTS, "precious", "perverse");

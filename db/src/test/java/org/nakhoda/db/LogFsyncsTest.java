@@ -12,6 +12,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Predicate;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.nakhoda.db.postgres.DatabaseServer;
@@ -71,6 +72,7 @@ class LogFsyncsTest {
     }
 
     @Test
+    @Tag("long")
     void anOlderServerCountsThemTooAndSaysHowLongTheyTookOnceItMeasuresThat() throws Exception {
         assumeTrue(Postgres15.available(), "this machine has no PostgreSQL 15 (Debian: postgresql-15)");
         try (Postgres15 postgres = Postgres15.start()) {

@@ -14,6 +14,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletionException;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.nakhoda.db.ha.GroupFiles;
@@ -170,6 +171,7 @@ class SeveralMastersTest {
     }
 
     @Test
+    @Tag("long")
     void aMasterWhoseDiskWasFullTakesPartAgainByItself() throws Exception {
         // given three masters, one of which can write down nothing more of what they agree on
         masters.first();

@@ -13,6 +13,7 @@ import java.sql.Statement;
 import java.time.Duration;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -51,6 +52,7 @@ class PostgresDirectoryTest {
     }
 
     @Test
+    @Tag("long")
     void programs_stay_in_the_cache_and_are_copied_from_there() throws Exception {
         Path cache = folder.resolve("cache");
         assertThat(prepareElsewhere(folder.resolve("first"), cache).waitFor()).isZero();
@@ -65,6 +67,7 @@ class PostgresDirectoryTest {
     }
 
     @Test
+    @Tag("long")
     void a_cache_that_cannot_be_written_is_done_without() throws Exception {
         Path cache = Files.createFile(folder.resolve("a-file"));
 

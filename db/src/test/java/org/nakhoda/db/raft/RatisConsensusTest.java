@@ -22,6 +22,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -263,6 +264,7 @@ class RatisConsensusTest {
     }
 
     @Test
+    @Tag("long")
     void one_that_lost_the_others_for_long_leads_soon_after_one_of_them_is_back() throws Exception {
         voyage.three();
         RatisConsensus leader = voyage.get("a");

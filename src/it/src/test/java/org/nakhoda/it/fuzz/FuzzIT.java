@@ -8,10 +8,12 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A short round of fuzzing, the same one each time; {@code src/it/fuzz} goes on for as long as one likes. */
+@Tag("long")
 class FuzzIT {
     private static final int INPUTS = 25_000;
 

@@ -75,7 +75,8 @@ class ChurnIT {
 
     /**
      * Mounts, unused network namespaces, processes, interfaces, routes, control groups, rules, addresses, files and what the runtime keeps. Not the kubelet's folder
-     * itself, which is a mount from the first driver on until the node goes down.
+     * itself, which is a mount from the first driver on until the node goes down; nor the files inside a projected volume, whose
+     * directory is replaced with each new token.
      */
     private List<String> traces() {
         return cluster.onNode()
@@ -92,7 +93,7 @@ class ChurnIT {
                 nft --stateless list ruleset
                 find $0/cni/addresses -name '*.*.*.*'
                 ls $0/node/pods $0/node/memory $0/logs/pods $0/logs/containers
-                find $0/node/kubelet/pods/* $0/node/kubelet/plugins/kubernetes.io/csi/*/* $2/* 2>/dev/null
+                find $0/node/kubelet/pods/* $0/node/kubelet/plugins/kubernetes.io/csi/*/* $2/* -print -path '*~projected/*' -prune 2>/dev/null
                 losetup --list | grep -F $2/
                 ctr -a $0/containerd/containerd.sock -n k8s.io containers ls -q
                 ctr -a $0/containerd/containerd.sock -n k8s.io snapshots ls | grep -v Committed | cut -d' ' -f1

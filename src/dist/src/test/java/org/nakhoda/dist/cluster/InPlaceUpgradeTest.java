@@ -25,9 +25,11 @@ class InPlaceUpgradeTest {
     private final List<Process> processes = new ArrayList<>();
     private final ProgressReporter progress = new ProgressReporter(System.err, false);
     private DataDirectoryLayout layout;
-    private Process supervisor;
-    private Process master;
-    private Process containerd;
+
+    // Not Process.isAlive(): it stays true until the JDK's reaper thread has collected the exit status.
+    private ProcessRef supervisor;
+    private ProcessRef master;
+    private ProcessRef containerd;
 
     @BeforeEach
     void startProcesses() throws IOException {
@@ -50,9 +52,9 @@ class InPlaceUpgradeTest {
 
         assertThat(new InPlaceUpgrade(layout, build("new"), progress).retire()).isTrue();
 
-        assertThat(supervisor.isAlive()).isFalse();
-        assertThat(master.isAlive()).isFalse();
-        assertThat(containerd.isAlive()).isTrue();
+        assertThat(supervisor.alive()).isFalse();
+        assertThat(master.alive()).isFalse();
+        assertThat(containerd.alive()).isTrue();
     }
 
     @Test
@@ -62,15 +64,16 @@ class InPlaceUpgradeTest {
 
         assertThat(new InPlaceUpgrade(layout, build, progress).retire()).isFalse();
 
-        assertThat(supervisor.isAlive()).isTrue();
-        assertThat(master.isAlive()).isTrue();
+        assertThat(supervisor.alive()).isTrue();
+        assertThat(master.alive()).isTrue();
     }
 
-    private Process start(String component) throws IOException {
+    private ProcessRef start(String component) throws IOException {
         Process process = new ProcessBuilder("sleep", "600").start();
         processes.add(process);
-        new PidFile(layout.run(), component).write(ProcessRef.of(process.pid()).orElseThrow());
-        return process;
+        ProcessRef started = ProcessRef.of(process.pid()).orElseThrow();
+        new PidFile(layout.run(), component).write(started);
+        return started;
     }
 
     private Distribution build(String name) throws IOException {

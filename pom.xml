@@ -17,7 +17,9 @@
 
   <modules>
     <module>src/api</module>
+    <module>src/config</module>
     <module>src/client</module>
+    <module>src/host</module>
     <module>db</module>
     <module>scheduler-ejb</module>
     <module>controllers-ejb</module>
@@ -127,7 +129,17 @@
       </dependency>
       <dependency>
         <groupId>org.nakhoda</groupId>
+        <artifactId>nakhoda-config</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.nakhoda</groupId>
         <artifactId>nakhoda-client</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.nakhoda</groupId>
+        <artifactId>nakhoda-host</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>

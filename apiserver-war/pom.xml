@@ -18,7 +18,7 @@
     </dependency>
     <dependency>
       <groupId>org.nakhoda</groupId>
-      <artifactId>nakhoda-client</artifactId>
+      <artifactId>nakhoda-host</artifactId>
     </dependency>
     <dependency>
       <groupId>org.nakhoda</groupId>

@@ -18,7 +18,7 @@
   <dependencies>
     <dependency>
       <groupId>org.nakhoda</groupId>
-      <artifactId>nakhoda-api</artifactId>
+      <artifactId>nakhoda-config</artifactId>
     </dependency>
     <dependency>
       <groupId>org.hibernate.orm</groupId>

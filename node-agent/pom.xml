@@ -18,7 +18,7 @@
   <dependencies>
     <dependency>
       <groupId>org.nakhoda</groupId>
-      <artifactId>nakhoda-client</artifactId>
+      <artifactId>nakhoda-host</artifactId>
     </dependency>
     <dependency>
       <groupId>io.netty</groupId>

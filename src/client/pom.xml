@@ -11,15 +11,10 @@
   <packaging>jar</packaging>
   <name>Nakhoda :: Client</name>
 
-  <properties>
-    <!-- RSA keys are made seven times quicker by optimized code -->
-    <test.jvm.args>${test.jvm.args.always}</test.jvm.args>
-  </properties>
-
   <dependencies>
     <dependency>
       <groupId>org.nakhoda</groupId>
-      <artifactId>nakhoda-api</artifactId>
+      <artifactId>nakhoda-config</artifactId>
     </dependency>
     <dependency>
       <groupId>io.fabric8</groupId>

@@ -14,7 +14,7 @@
   <dependencies>
     <dependency>
       <groupId>org.nakhoda</groupId>
-      <artifactId>nakhoda-client</artifactId>
+      <artifactId>nakhoda-host</artifactId>
     </dependency>
     <dependency>
       <groupId>info.picocli</groupId>

@@ -21,7 +21,7 @@
     <!-- what is tested runs in processes of its own; these put the tests last in the build's order -->
     <dependency>
       <groupId>org.nakhoda</groupId>
-      <artifactId>nakhoda-client</artifactId>
+      <artifactId>nakhoda-host</artifactId>
       <scope>test</scope>
     </dependency>
     <dependency>

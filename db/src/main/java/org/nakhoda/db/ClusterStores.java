@@ -7,8 +7,8 @@ import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import org.hibernate.HibernateException;
-import org.nakhoda.api.encryption.EncryptionConfiguration;
-import org.nakhoda.api.settings.Settings;
+import org.nakhoda.config.encryption.EncryptionConfiguration;
+import org.nakhoda.config.settings.Settings;
 import org.nakhoda.db.backup.PendingRestore;
 import org.nakhoda.db.ha.GroupFiles;
 import org.nakhoda.db.ha.Replica;
@@ -37,7 +37,7 @@ public final class ClusterStores {
      *
      * @throws StoreException if the database cannot be reached
      * @throws org.nakhoda.db.postgres.PostgresStartException if the embedded PostgreSQL cannot be started
-     * @throws org.nakhoda.api.encryption.EncryptionException if the encryption configuration is wrong or lacks a key
+     * @throws org.nakhoda.config.encryption.EncryptionException if the encryption configuration is wrong or lacks a key
      */
     public static ClusterStore open(Settings settings, Optional<PooledPostgres> pool, ObjectIndexer indexer) {
         StoreOptions options = StoreOptions.defaults()

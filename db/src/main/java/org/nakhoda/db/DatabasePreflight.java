@@ -7,7 +7,7 @@ import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.sql.SQLException;
 import java.util.Optional;
-import org.nakhoda.api.settings.Settings;
+import org.nakhoda.config.settings.Settings;
 import org.nakhoda.db.postgres.DatabaseServer;
 import org.nakhoda.db.store.StoreException;
 

@@ -16,7 +16,7 @@ import org.nakhoda.api.meta.ResourceKey;
 import org.nakhoda.api.revocation.CertificateId;
 import org.nakhoda.api.revocation.Revocation;
 import org.nakhoda.api.revocation.RevocationKind;
-import org.nakhoda.api.settings.Settings;
+import org.nakhoda.config.settings.Settings;
 import org.nakhoda.db.ha.Consensus;
 import org.nakhoda.db.ha.GroupFiles;
 import org.nakhoda.db.ha.MasterGroup;

@@ -1,7 +1,7 @@
 package org.nakhoda.db;
 
 import java.time.Duration;
-import org.nakhoda.api.encryption.EncryptionConfiguration;
+import org.nakhoda.config.encryption.EncryptionConfiguration;
 import org.nakhoda.db.encryption.DocumentEncryption;
 import org.nakhoda.db.history.HistoryRetention;
 

@@ -16,7 +16,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import org.nakhoda.api.backup.WriteOrigin;
+import org.nakhoda.config.backup.WriteOrigin;
 import org.nakhoda.db.postgres.EmbeddedPostgres;
 import org.nakhoda.db.postgres.NewDatabase;
 import org.nakhoda.db.store.ClusterStore;

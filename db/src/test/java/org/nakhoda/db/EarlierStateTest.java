@@ -16,8 +16,8 @@ import java.time.Instant;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
-import org.nakhoda.api.backup.BackupException;
 import org.nakhoda.api.meta.Revision;
+import org.nakhoda.config.backup.BackupException;
 import org.nakhoda.db.store.StoredObject;
 
 /** Which earlier states a backup can be taken back to. */

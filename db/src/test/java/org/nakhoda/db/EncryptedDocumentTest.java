@@ -15,8 +15,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
-import org.nakhoda.api.encryption.EncryptionException;
 import org.nakhoda.api.json.Json;
+import org.nakhoda.config.encryption.EncryptionException;
 import org.nakhoda.db.encryption.DocumentEncryption;
 
 /** The stored form of one document. */

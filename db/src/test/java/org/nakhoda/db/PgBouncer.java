@@ -11,8 +11,8 @@ import java.sql.SQLException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import org.nakhoda.api.settings.FreePorts;
-import org.nakhoda.api.settings.Settings;
+import org.nakhoda.config.settings.FreePorts;
+import org.nakhoda.config.settings.Settings;
 import org.nakhoda.db.postgres.DatabaseServer;
 import org.nakhoda.db.postgres.ExternalPostgres;
 

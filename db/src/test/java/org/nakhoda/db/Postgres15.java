@@ -8,8 +8,8 @@ import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
 import java.util.List;
-import org.nakhoda.api.settings.FreePorts;
-import org.nakhoda.api.settings.Settings;
+import org.nakhoda.config.settings.FreePorts;
+import org.nakhoda.config.settings.Settings;
 
 /** A server of the oldest supported version, from the machine's packages, as somebody else's database. */
 final class Postgres15 implements AutoCloseable {

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import org.nakhoda.api.settings.Settings;
+import org.nakhoda.config.settings.Settings;
 import org.nakhoda.db.membership.MasterStatus;
 import org.nakhoda.db.membership.MastersException;
 import org.nakhoda.db.postgres.EmbeddedPostgres;

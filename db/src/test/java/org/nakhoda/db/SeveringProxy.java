@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicBoolean;
 import javax.sql.DataSource;
-import org.nakhoda.api.settings.Settings;
+import org.nakhoda.config.settings.Settings;
 import org.nakhoda.db.postgres.DatabaseServer;
 import org.nakhoda.db.postgres.ExternalPostgres;
 import org.postgresql.ds.PGSimpleDataSource;

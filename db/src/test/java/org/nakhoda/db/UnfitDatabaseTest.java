@@ -18,7 +18,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import org.nakhoda.api.settings.Settings;
+import org.nakhoda.config.settings.Settings;
 import org.nakhoda.db.postgres.EmbeddedPostgres;
 import org.nakhoda.db.postgres.NewDatabase;
 import org.nakhoda.db.postgres.PooledPostgres;

@@ -1,8 +1,8 @@
 package org.nakhoda.node;
 
 import java.util.concurrent.CountDownLatch;
-import org.nakhoda.api.settings.Settings;
-import org.nakhoda.client.settings.ProcessSettings;
+import org.nakhoda.config.resolver.ProcessSettings;
+import org.nakhoda.config.settings.Settings;
 import org.nakhoda.node.dns.DnsProcess;
 import org.nakhoda.node.shutdown.ShutdownSafeLogManager;
 import org.slf4j.Logger;

@@ -8,7 +8,7 @@ import java.time.InstantSource;
 import java.util.Collection;
 import java.util.Optional;
 import java.util.concurrent.ExecutorService;
-import org.nakhoda.api.settings.Settings;
+import org.nakhoda.config.settings.Settings;
 import org.nakhoda.node.cgroup.CgroupStatsReader;
 import org.nakhoda.node.cri.CriClient;
 import org.nakhoda.node.pod.PodStatusSink;

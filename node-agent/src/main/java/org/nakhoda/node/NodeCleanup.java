@@ -15,7 +15,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.function.Predicate;
-import org.nakhoda.api.settings.Settings;
+import org.nakhoda.config.settings.Settings;
 import org.nakhoda.node.cgroup.PodCgroups;
 import org.nakhoda.node.cri.CriClient;
 import org.nakhoda.node.cri.CriException;

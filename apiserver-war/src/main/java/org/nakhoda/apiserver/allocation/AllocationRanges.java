@@ -1,9 +1,9 @@
 package org.nakhoda.apiserver.allocation;
 
 import java.util.function.LongFunction;
-import org.nakhoda.api.settings.IpRange;
-import org.nakhoda.api.settings.IpRange.Family;
-import org.nakhoda.api.settings.Settings.PortRange;
+import org.nakhoda.api.net.IpRange;
+import org.nakhoda.api.net.IpRange.Family;
+import org.nakhoda.config.settings.Settings.PortRange;
 
 /** The ranges of cluster IPs and node ports, with the band that Kubernetes keeps for static allocation. */
 final class AllocationRanges {

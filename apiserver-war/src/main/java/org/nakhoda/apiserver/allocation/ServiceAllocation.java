@@ -4,12 +4,12 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import org.nakhoda.api.meta.ResourceKey;
-import org.nakhoda.api.settings.Settings.PortRange;
 import org.nakhoda.api.status.ApiException;
 import org.nakhoda.api.validation.FieldErrors;
 import org.nakhoda.apiserver.admission.AdmissionPlugin.AdmissionRequest;
 import org.nakhoda.apiserver.admission.AdmissionPlugin.Operation;
 import org.nakhoda.apiserver.admission.WriteHook;
+import org.nakhoda.config.settings.Settings.PortRange;
 import tools.jackson.databind.node.ObjectNode;
 
 /**

@@ -5,8 +5,8 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import org.nakhoda.api.meta.ResourceKey;
-import org.nakhoda.api.settings.IpRange;
-import org.nakhoda.api.settings.Settings.PortRange;
+import org.nakhoda.api.net.IpRange;
+import org.nakhoda.config.settings.Settings.PortRange;
 
 /**
  * Finds cluster IPs and node ports that two Services share or that lie in no range. Nothing is taken away from anybody; people are told, by

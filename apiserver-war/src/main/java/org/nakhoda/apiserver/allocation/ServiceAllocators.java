@@ -5,9 +5,9 @@ import java.util.List;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.random.RandomGenerator;
-import org.nakhoda.api.settings.Settings;
 import org.nakhoda.apiserver.admission.WriteHook;
 import org.nakhoda.apiserver.bootstrap.LoopbackClient;
+import org.nakhoda.config.settings.Settings;
 import org.nakhoda.db.store.ClusterStore;
 
 /** The allocators of cluster IPs and node ports, which share one {@link ServiceAllocationTable}. */

@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Map;
 import org.nakhoda.api.json.Json;
 import org.nakhoda.api.meta.ResourceKey;
-import org.nakhoda.api.settings.IpRange;
+import org.nakhoda.api.net.IpRange;
 import org.nakhoda.apiserver.bootstrap.LoopbackClient;
 import org.nakhoda.db.store.ClusterStore;
 import tools.jackson.databind.JsonNode;

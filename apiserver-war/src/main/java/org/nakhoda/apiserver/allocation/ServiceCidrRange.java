@@ -2,7 +2,7 @@ package org.nakhoda.apiserver.allocation;
 
 import java.util.ArrayList;
 import java.util.List;
-import org.nakhoda.api.settings.IpRange;
+import org.nakhoda.api.net.IpRange;
 import tools.jackson.databind.JsonNode;
 
 /**

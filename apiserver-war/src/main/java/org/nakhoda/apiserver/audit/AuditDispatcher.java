@@ -10,9 +10,9 @@ import java.util.Optional;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.stream.Stream;
-import org.nakhoda.api.settings.AuditSettings;
 import org.nakhoda.api.status.ApiException;
 import org.nakhoda.api.status.Reason;
+import org.nakhoda.config.settings.AuditSettings;
 
 /** Hands each event to the log and the webhook, waits for the log if its mode says so, and counts. */
 final class AuditDispatcher {

@@ -8,12 +8,12 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
-import org.nakhoda.api.settings.AuditSettings;
-import org.nakhoda.api.settings.Setting;
 import org.nakhoda.apiserver.request.ApiRequest;
 import org.nakhoda.apiserver.request.Audit;
 import org.nakhoda.apiserver.request.AuditTrail;
 import org.nakhoda.apiserver.request.RequestInfo;
+import org.nakhoda.config.settings.AuditSettings;
+import org.nakhoda.config.settings.Setting;
 
 /** A master's audit, put together from its settings. It holds no thread and no open file before its first event. */
 public final class AuditLog implements Audit, AutoCloseable {

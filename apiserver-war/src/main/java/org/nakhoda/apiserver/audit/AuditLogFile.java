@@ -12,7 +12,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
-import org.nakhoda.api.settings.AuditSettings;
+import org.nakhoda.config.settings.AuditSettings;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 

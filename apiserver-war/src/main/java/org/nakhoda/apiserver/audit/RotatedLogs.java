@@ -22,7 +22,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import java.util.zip.GZIPOutputStream;
-import org.nakhoda.api.settings.AuditSettings;
+import org.nakhoda.config.settings.AuditSettings;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 

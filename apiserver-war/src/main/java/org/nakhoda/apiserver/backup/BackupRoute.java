@@ -17,7 +17,7 @@ import org.nakhoda.apiserver.request.Route;
 import org.nakhoda.db.store.ClusterStore;
 
 /**
- * {@code GET /nakhoda/backup}: everything that the cluster keeps, Secrets included, as {@link org.nakhoda.api.backup} says, not
+ * {@code GET /nakhoda/backup}: everything that the cluster keeps, Secrets included, as {@link org.nakhoda.config.backup} says, not
  * compressed; with {@code download=true} as the compressed file that a browser saves and {@code nakhoda restore} takes. No role but those with every non-resource path, such as cluster-admin, reaches it. Keys and certificates are no
  * part of it: they never leave their machine by the API.
  */

@@ -11,7 +11,7 @@ import org.nakhoda.api.masters.MasterKind;
 import org.nakhoda.api.metrics.MetricsKinds;
 import org.nakhoda.api.networking.NetworkPodKind;
 import org.nakhoda.api.scheduling.WhatIfKind;
-import org.nakhoda.client.pki.KubeletCa;
+import org.nakhoda.client.certificate.KubeletCa;
 import tools.jackson.databind.node.ObjectNode;
 
 /** What the cluster's own parts may do beyond what Kubernetes' default roles grant to its parts of the same names. */

@@ -5,9 +5,9 @@ import java.util.Optional;
 import org.nakhoda.api.json.Json;
 import org.nakhoda.api.networking.DnsEndpoints;
 import org.nakhoda.api.networking.DnsPolicyMode;
-import org.nakhoda.api.settings.Settings;
-import org.nakhoda.api.settings.SharedSettings;
 import org.nakhoda.apiserver.authn.FrontProxyHeaders;
+import org.nakhoda.config.settings.Settings;
+import org.nakhoda.config.settings.SharedSettings;
 import tools.jackson.databind.node.ObjectNode;
 
 /** The default objects other than RBAC. */

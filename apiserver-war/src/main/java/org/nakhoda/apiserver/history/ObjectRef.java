@@ -2,9 +2,9 @@ package org.nakhoda.apiserver.history;
 
 import java.util.List;
 import java.util.Optional;
-import org.nakhoda.api.backup.WriteOrigin;
 import org.nakhoda.api.catalogue.Catalogue;
 import org.nakhoda.api.catalogue.ResourceType;
+import org.nakhoda.config.backup.WriteOrigin;
 import tools.jackson.databind.JsonNode;
 
 /**

@@ -5,12 +5,12 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.time.temporal.ChronoUnit;
 import java.util.Optional;
-import org.nakhoda.api.backup.RestoreTarget;
 import org.nakhoda.api.meta.GroupResource;
 import org.nakhoda.api.meta.Revision;
 import org.nakhoda.api.status.ApiException;
 import org.nakhoda.api.status.Reason;
 import org.nakhoda.apiserver.request.ApiRequest;
+import org.nakhoda.config.backup.RestoreTarget;
 import org.nakhoda.db.store.HistoryReader;
 
 /** Resolves a point in time that a client names, a timestamp or a revision, to the revision that was the newest then. */

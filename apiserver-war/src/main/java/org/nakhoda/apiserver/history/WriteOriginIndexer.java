@@ -1,10 +1,10 @@
 package org.nakhoda.apiserver.history;
 
 import java.util.List;
-import org.nakhoda.api.backup.WriteOrigin;
 import org.nakhoda.api.catalogue.Catalogue;
 import org.nakhoda.api.catalogue.ResourceType;
 import org.nakhoda.api.meta.GroupResource;
+import org.nakhoda.config.backup.WriteOrigin;
 import tools.jackson.databind.JsonNode;
 
 /** What a write leaves in the history beside its document, so that it is found without reading that. On every write's way. */

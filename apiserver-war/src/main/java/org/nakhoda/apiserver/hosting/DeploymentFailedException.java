@@ -1,6 +1,6 @@
 package org.nakhoda.apiserver.hosting;
 
-import org.nakhoda.api.settings.Setting;
+import org.nakhoda.config.settings.Setting;
 
 /** Aborts a deployment with one line for the operator, without a stack trace. */
 public final class DeploymentFailedException extends RuntimeException {

@@ -17,9 +17,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
-import org.nakhoda.api.settings.LoginSettings.Oidc;
 import org.nakhoda.apiserver.authn.Authenticator;
 import org.nakhoda.apiserver.authn.UserInfo;
+import org.nakhoda.config.settings.LoginSettings.Oidc;
 
 /** Takes the caller from an ID token of the provider, as kube-apiserver does with its oidc flags. Tokens of other issuers are left to others. */
 public final class IdTokenAuthenticator implements Authenticator {

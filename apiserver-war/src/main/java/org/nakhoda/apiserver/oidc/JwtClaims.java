@@ -10,10 +10,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.nakhoda.api.json.Json;
-import org.nakhoda.api.settings.LoginSettings.Oidc;
 import org.nakhoda.api.status.ApiException;
 import org.nakhoda.api.status.Reason;
 import org.nakhoda.apiserver.authn.UserInfo;
+import org.nakhoda.config.settings.LoginSettings.Oidc;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JsonNode;
 

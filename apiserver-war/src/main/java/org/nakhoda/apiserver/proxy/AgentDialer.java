@@ -14,8 +14,8 @@ import javax.net.ssl.KeyManager;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManager;
 import javax.net.ssl.X509ExtendedTrustManager;
+import org.nakhoda.client.certificate.KubeletCa;
 import org.nakhoda.client.connect.HttpClients;
-import org.nakhoda.client.pki.KubeletCa;
 import org.nakhoda.db.identity.RenewedIdentity;
 
 /**

@@ -5,7 +5,6 @@ import java.util.List;
 import java.util.concurrent.ExecutorService;
 import org.nakhoda.api.builtin.BuiltinCatalogue;
 import org.nakhoda.api.catalogue.Catalogue;
-import org.nakhoda.api.settings.Settings;
 import org.nakhoda.apiserver.admission.AdmissionObserver;
 import org.nakhoda.apiserver.admission.AdmissionPlugin;
 import org.nakhoda.apiserver.admission.CrdNamingAdmission;
@@ -47,6 +46,7 @@ import org.nakhoda.apiserver.authz.RbacAuthorizer;
 import org.nakhoda.apiserver.customresource.CrdValidationRuleCheck;
 import org.nakhoda.apiserver.extension.ExtensionClient;
 import org.nakhoda.apiserver.extension.ServiceEndpoints;
+import org.nakhoda.config.settings.Settings;
 import org.nakhoda.db.store.ClusterStore;
 
 /** The admission plugins that are on, in the order in which they run. */

@@ -7,8 +7,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Executor;
-import org.nakhoda.api.settings.LoginSettings;
-import org.nakhoda.api.settings.Settings;
 import org.nakhoda.apiserver.authn.Authenticator;
 import org.nakhoda.apiserver.authn.AuthenticatorChain;
 import org.nakhoda.apiserver.authn.BootstrapTokenAuthenticator;
@@ -24,6 +22,8 @@ import org.nakhoda.apiserver.oidc.IdTokenAuthenticator;
 import org.nakhoda.apiserver.oidc.OidcProviderClient;
 import org.nakhoda.apiserver.revocation.CertificateRecords;
 import org.nakhoda.apiserver.revocation.RevocationCheck;
+import org.nakhoda.config.settings.LoginSettings;
+import org.nakhoda.config.settings.Settings;
 import org.nakhoda.db.store.ClusterStore;
 
 /** Wires up the authenticators. */

@@ -4,13 +4,13 @@ import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.security.GeneralSecurityException;
 import java.util.function.Supplier;
-import org.nakhoda.api.settings.Settings;
 import org.nakhoda.apiserver.transport.http.HttpApi;
 import org.nakhoda.apiserver.transport.http.HttpRequestHandler;
 import org.nakhoda.apiserver.transport.http.JaxRsDispatcher;
 import org.nakhoda.apiserver.transport.netty.NettyHttpServer;
 import org.nakhoda.apiserver.transport.netty.ServerTlsContext;
 import org.nakhoda.apiserver.transport.netty.TransportLimits;
+import org.nakhoda.config.settings.Settings;
 
 /** The entry point for HTTP: the JAX-RS application, and the API's own port in front of it. */
 public record HttpFrontend(HttpApi api, ServerTlsContext identity, NettyHttpServer door) implements AutoCloseable {

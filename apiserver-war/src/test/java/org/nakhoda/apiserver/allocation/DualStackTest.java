@@ -10,15 +10,15 @@ import java.util.random.RandomGenerator;
 import org.junit.jupiter.api.Test;
 import org.nakhoda.api.core.ServiceKind;
 import org.nakhoda.api.json.Json;
+import org.nakhoda.api.net.IpRange;
 import org.nakhoda.api.networking.IpAddressKind;
-import org.nakhoda.api.settings.InvalidSettingsException;
-import org.nakhoda.api.settings.IpRange;
-import org.nakhoda.api.settings.Settings;
 import org.nakhoda.apiserver.admission.AdmissionPlugin.AdmissionRequest;
 import org.nakhoda.apiserver.admission.AdmissionPlugin.Operation;
 import org.nakhoda.apiserver.admission.WriteHook;
 import org.nakhoda.apiserver.authn.UserInfo;
 import org.nakhoda.apiserver.memory.MemoryStore;
+import org.nakhoda.config.settings.InvalidSettingsException;
+import org.nakhoda.config.settings.Settings;
 import tools.jackson.databind.node.ObjectNode;
 
 class DualStackTest {

@@ -17,12 +17,12 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.nakhoda.api.core.ServiceKind;
 import org.nakhoda.api.json.Json;
-import org.nakhoda.api.settings.Settings;
 import org.nakhoda.apiserver.admission.AdmissionPlugin.AdmissionRequest;
 import org.nakhoda.apiserver.admission.AdmissionPlugin.Operation;
 import org.nakhoda.apiserver.admission.WriteHook;
 import org.nakhoda.apiserver.authn.UserInfo;
 import org.nakhoda.apiserver.memory.MemoryStore;
+import org.nakhoda.config.settings.Settings;
 import tools.jackson.databind.node.ObjectNode;
 
 class ServiceAllocationTest {

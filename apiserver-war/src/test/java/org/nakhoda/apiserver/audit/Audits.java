@@ -11,12 +11,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.Executor;
-import org.nakhoda.api.settings.AuditSettings;
-import org.nakhoda.api.settings.Settings;
 import org.nakhoda.apiserver.authn.UserInfo;
 import org.nakhoda.apiserver.request.ApiRequest;
 import org.nakhoda.apiserver.request.AuditTrail;
 import org.nakhoda.apiserver.request.RequestInfo;
+import org.nakhoda.config.settings.AuditSettings;
+import org.nakhoda.config.settings.Settings;
 
 /** Audit logs and requests as tests need them. */
 final class Audits {

@@ -19,9 +19,9 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.nakhoda.api.settings.FreePorts;
-import org.nakhoda.client.host.PidFile;
-import org.nakhoda.client.host.ProcessRef;
+import org.nakhoda.config.settings.FreePorts;
+import org.nakhoda.host.process.PidFile;
+import org.nakhoda.host.process.ProcessRef;
 
 /** What fails a deployment, before there is a master. */
 @Timeout(60)

@@ -11,11 +11,11 @@ import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import org.nakhoda.api.backup.BackupReader;
-import org.nakhoda.api.backup.BackupRecord;
-import org.nakhoda.api.backup.RestorePoints;
-import org.nakhoda.api.backup.RestoreTarget;
 import org.nakhoda.apiserver.authn.UserInfo;
+import org.nakhoda.config.backup.BackupReader;
+import org.nakhoda.config.backup.BackupRecord;
+import org.nakhoda.config.backup.RestorePoints;
+import org.nakhoda.config.backup.RestoreTarget;
 
 /** The backup that a browser saves by a plain link. */
 @Timeout(120)

@@ -39,14 +39,14 @@ import org.nakhoda.apiserver.authn.Authenticator.Credentials;
 import org.nakhoda.apiserver.authn.ClientCertificateAuthenticator;
 import org.nakhoda.apiserver.authn.UserInfo;
 import org.nakhoda.apiserver.transport.invm.InVmControlPlane;
-import org.nakhoda.client.certificate.CertificateDeniedException;
-import org.nakhoda.client.certificate.CertificateRequestWithKey;
-import org.nakhoda.client.certificate.NodeCertificate;
-import org.nakhoda.client.certificate.SignedKey;
 import org.nakhoda.client.reconcile.ReconcileObserver;
 import org.nakhoda.controllers.ControllerManager;
 import org.nakhoda.controllers.context.ClusterCa;
 import org.nakhoda.controllers.context.ControllerManagerConfig;
+import org.nakhoda.host.certificate.CertificateDeniedException;
+import org.nakhoda.host.certificate.CertificateRequestWithKey;
+import org.nakhoda.host.certificate.NodeCertificate;
+import org.nakhoda.host.certificate.SignedKey;
 import tools.jackson.databind.JsonNode;
 
 class CertificatesTest {

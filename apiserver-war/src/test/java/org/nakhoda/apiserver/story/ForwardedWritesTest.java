@@ -9,12 +9,12 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import org.nakhoda.api.backup.WriteOrigin;
 import org.nakhoda.api.json.Json;
 import org.nakhoda.api.protobuf.ProtobufDecoder;
 import org.nakhoda.apiserver.authn.Authenticator.Credentials;
 import org.nakhoda.apiserver.authn.ForwardedCaller;
 import org.nakhoda.apiserver.authn.UserInfo;
+import org.nakhoda.config.backup.WriteOrigin;
 
 /** What a client of a master that follows sees of its writes. */
 @Timeout(120)

@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
-import org.nakhoda.api.settings.IpRange;
+import org.nakhoda.api.net.IpRange;
 import org.nakhoda.controllers.context.ControllerManagerConfig;
 import org.nakhoda.controllers.context.ControllerManagerConfig.Balancers;
 

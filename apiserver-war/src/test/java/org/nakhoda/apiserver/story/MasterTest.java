@@ -9,9 +9,9 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import org.nakhoda.api.settings.Settings;
 import org.nakhoda.apiserver.jaxrs.JerseyDispatcher;
 import org.nakhoda.apiserver.server.Master;
+import org.nakhoda.config.settings.Settings;
 
 /** A master that finds no database waits for one, as long as it takes. */
 @Timeout(120)

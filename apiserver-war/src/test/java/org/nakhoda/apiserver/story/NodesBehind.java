@@ -7,7 +7,7 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.security.GeneralSecurityException;
 import java.util.List;
-import org.nakhoda.api.settings.FreePorts;
+import org.nakhoda.config.settings.FreePorts;
 
 /** Nodes on this machine, with a pod on each, to which a {@link RunningDoor} passes requests on. */
 final class NodesBehind implements AutoCloseable {

@@ -12,8 +12,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
-import org.nakhoda.api.settings.LoginSettings;
-import org.nakhoda.api.settings.Settings;
 import org.nakhoda.apiserver.audit.AuditLog;
 import org.nakhoda.apiserver.authn.Authenticator;
 import org.nakhoda.apiserver.authn.AuthenticatorChain;
@@ -28,6 +26,8 @@ import org.nakhoda.apiserver.oidc.OidcProviderClient;
 import org.nakhoda.apiserver.request.ApiHandler;
 import org.nakhoda.apiserver.request.ApiRequest;
 import org.nakhoda.apiserver.request.ApiResponse;
+import org.nakhoda.config.settings.LoginSettings;
+import org.nakhoda.config.settings.Settings;
 
 /** A console before the {@link RunningApi}, with settings and a clock of its own: as on another master, or after a restart. */
 final class OwnConsole implements ApiHandler, InstantSource, AutoCloseable {

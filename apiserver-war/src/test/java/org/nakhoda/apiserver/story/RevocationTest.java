@@ -29,7 +29,7 @@ import org.nakhoda.apiserver.transport.http.HttpApi;
 import org.nakhoda.apiserver.transport.netty.NettyHttpServer;
 import org.nakhoda.apiserver.transport.netty.ServerTlsContext;
 import org.nakhoda.apiserver.transport.netty.TransportLimits;
-import org.nakhoda.client.host.PrivateFiles;
+import org.nakhoda.config.datadir.PrivateFiles;
 import tools.jackson.databind.JsonNode;
 
 /** Revoked certificates at the TLS ports of two masters. */

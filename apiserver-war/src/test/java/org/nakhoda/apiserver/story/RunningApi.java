@@ -11,9 +11,9 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.atomic.AtomicInteger;
-import org.nakhoda.api.settings.Settings;
 import org.nakhoda.apiserver.authn.UserInfo;
 import org.nakhoda.apiserver.server.ApiServer;
+import org.nakhoda.config.settings.Settings;
 
 /** One server for all stories of a JVM, with its own PostgreSQL; it ends with the JVM. Each story has its own namespace. */
 final class RunningApi {

@@ -19,9 +19,9 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.Semaphore;
 import java.util.stream.Stream;
 import org.nakhoda.api.meta.Revision;
-import org.nakhoda.api.settings.Settings;
 import org.nakhoda.apiserver.request.ApiResponse.FrameSource;
 import org.nakhoda.apiserver.server.ApiServer;
+import org.nakhoda.config.settings.Settings;
 import tools.jackson.databind.JsonNode;
 
 /**

@@ -13,7 +13,7 @@ import org.nakhoda.api.builtin.BuiltinCatalogue;
 import org.nakhoda.api.catalogue.ResourceType;
 import org.nakhoda.api.json.Json;
 import org.nakhoda.api.x509.Pem;
-import org.nakhoda.client.join.CaCertHash;
+import org.nakhoda.host.join.CaCertHash;
 import tools.jackson.databind.JsonNode;
 
 /** What the console is told of an application that is half broken. */

@@ -40,7 +40,7 @@ import org.nakhoda.api.x509.AlternativeNames;
 import org.nakhoda.api.x509.CertificateRequest;
 import org.nakhoda.api.x509.Pem;
 import org.nakhoda.api.x509.Subject;
-import org.nakhoda.client.pki.KubeletCa;
+import org.nakhoda.client.certificate.KubeletCa;
 
 /** The cluster's certificate authority, with its key. Only the API server's process has it. */
 public final class ClusterCa {

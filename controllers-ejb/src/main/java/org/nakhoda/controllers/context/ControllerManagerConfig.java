@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import org.nakhoda.api.settings.IpRange;
+import org.nakhoda.api.net.IpRange;
 
 /**
  * What the controllers must know about the cluster and cannot learn from its API.

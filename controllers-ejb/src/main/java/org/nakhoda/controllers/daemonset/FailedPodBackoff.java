@@ -4,7 +4,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
-import org.nakhoda.client.queue.Backoff;
+import org.nakhoda.api.retry.Backoff;
 
 /** How soon a daemon that fails is replaced on a node: after a second, and then half as often each time. */
 final class FailedPodBackoff {

@@ -9,8 +9,8 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import org.nakhoda.api.retry.Backoff;
 import org.nakhoda.client.meta.OwnerReferences;
-import org.nakhoda.client.queue.Backoff;
 import org.nakhoda.client.queue.ObjectName;
 import org.nakhoda.controllers.pod.PodStatusAccessors;
 

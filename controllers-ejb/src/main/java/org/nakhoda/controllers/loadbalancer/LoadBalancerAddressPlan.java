@@ -17,8 +17,8 @@ import java.util.stream.Collectors;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.nakhoda.api.net.IpAddress;
-import org.nakhoda.api.settings.IpRange;
-import org.nakhoda.api.settings.IpRange.Family;
+import org.nakhoda.api.net.IpRange;
+import org.nakhoda.api.net.IpRange.Family;
 import org.nakhoda.controllers.context.ControllerManagerConfig.Balancers;
 
 /**

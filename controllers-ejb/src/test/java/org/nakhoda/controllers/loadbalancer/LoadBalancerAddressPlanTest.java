@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
-import org.nakhoda.api.settings.IpRange;
+import org.nakhoda.api.net.IpRange;
 import org.nakhoda.controllers.context.ControllerManagerConfig.Balancers;
 
 class LoadBalancerAddressPlanTest {

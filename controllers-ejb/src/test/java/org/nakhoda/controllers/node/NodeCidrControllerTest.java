@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
-import org.nakhoda.api.settings.IpRange;
+import org.nakhoda.api.net.IpRange;
 import org.nakhoda.controllers.LaggingApi;
 import org.nakhoda.controllers.context.ControllerManagerConfig.NodeCidrs;
 

@@ -8,11 +8,11 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.Optional;
-import org.nakhoda.api.backup.BackupReader;
-import org.nakhoda.api.backup.BackupRecord;
-import org.nakhoda.api.backup.RestorePoints;
-import org.nakhoda.api.backup.RestoreTarget;
 import org.nakhoda.api.meta.Revision;
+import org.nakhoda.config.backup.BackupReader;
+import org.nakhoda.config.backup.BackupRecord;
+import org.nakhoda.config.backup.RestorePoints;
+import org.nakhoda.config.backup.RestoreTarget;
 import org.nakhoda.db.encryption.DocumentEncryption;
 import org.nakhoda.db.encryption.EncryptionStateRow;
 import org.nakhoda.db.history.EventPartitions;
@@ -79,7 +79,7 @@ final class BackupImport {
     /**
      * Reads the whole backup. The caller commits, or rolls back if this throws.
      *
-     * @throws org.nakhoda.api.backup.BackupException if the backup cannot be used
+     * @throws org.nakhoda.config.backup.BackupException if the backup cannot be used
      */
     Imported run(InputStream compressed, RestoreTarget asked) throws IOException, SQLException {
         BackupReader reader = BackupReader.compressed(compressed);

@@ -9,9 +9,9 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.Optional;
-import org.nakhoda.api.backup.BackupReader;
-import org.nakhoda.api.backup.BackupRecord;
-import org.nakhoda.api.backup.RestoreTarget;
+import org.nakhoda.config.backup.BackupReader;
+import org.nakhoda.config.backup.BackupRecord;
+import org.nakhoda.config.backup.RestoreTarget;
 import org.nakhoda.db.encryption.DocumentEncryption;
 import org.nakhoda.db.postgres.DatabaseServer;
 import org.nakhoda.db.schema.SchemaMigration;
@@ -46,7 +46,7 @@ public final class PendingRestore {
      *
      * @return the server, which is closed if this throws
      * @throws StoreException if there is a backup and it cannot be restored
-     * @throws org.nakhoda.api.encryption.EncryptionException if it needs a key that is not here
+     * @throws org.nakhoda.config.encryption.EncryptionException if it needs a key that is not here
      */
     public static DatabaseServer into(
             DatabaseServer server, Path dataDir, long partitionWidth, DocumentEncryption encryption) {

@@ -9,9 +9,9 @@ import javax.crypto.Cipher;
 import javax.crypto.spec.GCMParameterSpec;
 import javax.crypto.spec.IvParameterSpec;
 import javax.crypto.spec.SecretKeySpec;
-import org.nakhoda.api.encryption.EncryptionKey;
 import org.nakhoda.api.meta.GroupResource;
 import org.nakhoda.api.meta.ResourceKey;
+import org.nakhoda.config.encryption.EncryptionKey;
 
 /** The providers' algorithms. A message is a random nonce, then the cipher text; {@code aesgcm} also binds it to its object's name. */
 final class Ciphers {

@@ -4,12 +4,12 @@ import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
 import java.util.Base64;
 import java.util.Optional;
-import org.nakhoda.api.encryption.EncryptionConfiguration;
-import org.nakhoda.api.encryption.EncryptionException;
-import org.nakhoda.api.encryption.KeyId;
-import org.nakhoda.api.encryption.KmsPlugin;
 import org.nakhoda.api.meta.GroupResource;
 import org.nakhoda.api.meta.ResourceKey;
+import org.nakhoda.config.encryption.EncryptionConfiguration;
+import org.nakhoda.config.encryption.EncryptionException;
+import org.nakhoda.config.encryption.KeyId;
+import org.nakhoda.config.encryption.KmsPlugin;
 
 /**
  * Encrypts a document for storage, and decrypts it. An encrypted one is the JSON string {@code "enc:v1:PROVIDER:NAME:FINGERPRINT:BASE64"}:

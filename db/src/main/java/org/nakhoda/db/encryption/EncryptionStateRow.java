@@ -8,8 +8,8 @@ import java.sql.Statement;
 import java.util.HashSet;
 import java.util.Optional;
 import java.util.Set;
-import org.nakhoda.api.encryption.EncryptionConfiguration;
-import org.nakhoda.api.encryption.KeyId;
+import org.nakhoda.config.encryption.EncryptionConfiguration;
+import org.nakhoda.config.encryption.KeyId;
 import org.nakhoda.db.schema.SchemaMigration;
 import org.nakhoda.db.store.EncryptionKeyUsage;
 

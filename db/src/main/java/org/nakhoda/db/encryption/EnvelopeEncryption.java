@@ -10,11 +10,11 @@ import java.util.concurrent.ConcurrentHashMap;
 import javax.crypto.AEADBadTagException;
 import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
 import org.apache.ratis.thirdparty.com.google.protobuf.InvalidProtocolBufferException;
-import org.nakhoda.api.encryption.EncryptionKey;
-import org.nakhoda.api.encryption.EncryptionProvider;
-import org.nakhoda.api.encryption.KeyId;
-import org.nakhoda.api.encryption.KmsPlugin;
 import org.nakhoda.api.meta.ResourceKey;
+import org.nakhoda.config.encryption.EncryptionKey;
+import org.nakhoda.config.encryption.EncryptionProvider;
+import org.nakhoda.config.encryption.KeyId;
+import org.nakhoda.config.encryption.KmsPlugin;
 import org.nakhoda.db.encryption.KmsClient.Wrapped;
 
 /**

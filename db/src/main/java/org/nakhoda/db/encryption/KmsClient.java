@@ -20,8 +20,8 @@ import org.apache.ratis.thirdparty.io.netty.channel.EventLoopGroup;
 import org.apache.ratis.thirdparty.io.netty.channel.epoll.EpollDomainSocketChannel;
 import org.apache.ratis.thirdparty.io.netty.channel.epoll.EpollEventLoopGroup;
 import org.apache.ratis.thirdparty.io.netty.channel.unix.DomainSocketAddress;
-import org.nakhoda.api.encryption.KeyId;
-import org.nakhoda.api.encryption.KmsPlugin;
+import org.nakhoda.config.encryption.KeyId;
+import org.nakhoda.config.encryption.KmsPlugin;
 
 /**
  * Kubernetes' {@code v2.KeyManagementService}, over the gRPC that Ratis brings. Its few fields are addressed by number. Calls are rare,

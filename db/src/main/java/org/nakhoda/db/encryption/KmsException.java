@@ -1,7 +1,7 @@
 package org.nakhoda.db.encryption;
 
-import org.nakhoda.api.encryption.EncryptionException;
-import org.nakhoda.api.encryption.KmsPlugin;
+import org.nakhoda.config.encryption.EncryptionException;
+import org.nakhoda.config.encryption.KmsPlugin;
 
 /** A KMS plugin is silent or refuses. That says nothing about the document, which may open another time. */
 final class KmsException extends EncryptionException {

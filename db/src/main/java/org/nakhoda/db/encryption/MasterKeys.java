@@ -1,7 +1,7 @@
 package org.nakhoda.db.encryption;
 
 import java.util.Optional;
-import org.nakhoda.api.encryption.EncryptionConfiguration;
+import org.nakhoda.config.encryption.EncryptionConfiguration;
 import org.nakhoda.db.store.EncryptionKeyStatus;
 import org.nakhoda.db.store.EncryptionKeyUsage;
 
@@ -33,7 +33,7 @@ public final class MasterKeys {
         return configuration.lack(use.needed(), WHAT);
     }
 
-    /** @throws org.nakhoda.api.encryption.EncryptionException if there is a {@link #lack} */
+    /** @throws org.nakhoda.config.encryption.EncryptionException if there is a {@link #lack} */
     public void require() {
         configuration.require(use.needed(), WHAT);
     }

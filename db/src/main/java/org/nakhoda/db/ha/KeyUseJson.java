@@ -2,7 +2,7 @@ package org.nakhoda.db.ha;
 
 import java.util.HashSet;
 import java.util.Set;
-import org.nakhoda.api.encryption.KeyId;
+import org.nakhoda.config.encryption.KeyId;
 import org.nakhoda.db.store.EncryptionKeyUsage;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ArrayNode;

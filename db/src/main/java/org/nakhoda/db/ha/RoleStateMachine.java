@@ -15,7 +15,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.TimeUnit;
-import org.nakhoda.api.encryption.EncryptionException;
+import org.nakhoda.config.encryption.EncryptionException;
 import org.nakhoda.db.ha.MasterGroup.Role;
 import org.nakhoda.db.membership.MasterAdministration;
 import org.nakhoda.db.membership.MastersException;

@@ -23,7 +23,7 @@ public interface RoleSwitchableStore {
      * Begins the epoch in the database, brings memory up to what is committed, and takes writes.
      *
      * @throws SQLException if the database has been taken from under it
-     * @throws org.nakhoda.api.encryption.EncryptionException if the database needs a key that is not here
+     * @throws org.nakhoda.config.encryption.EncryptionException if the database needs a key that is not here
      */
     void lead(long epoch, String holder) throws SQLException;
 

@@ -5,7 +5,7 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.Objects;
-import org.nakhoda.api.backup.WriteOrigin;
+import org.nakhoda.config.backup.WriteOrigin;
 import org.nakhoda.db.schema.SchemaMigration;
 
 /**

@@ -9,7 +9,7 @@ import java.util.Optional;
 import javax.naming.InitialContext;
 import javax.naming.NamingException;
 import javax.sql.DataSource;
-import org.nakhoda.api.settings.InvalidSettingsException;
+import org.nakhoda.config.settings.InvalidSettingsException;
 
 /** A PostgreSQL behind a data source of the application server, which has its address and password and pools its connections. */
 public final class PooledPostgres implements DatabaseServer {

@@ -15,7 +15,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.stream.Stream;
-import org.nakhoda.api.settings.FreePorts;
+import org.nakhoda.config.settings.FreePorts;
 import org.nakhoda.db.ha.Consensus;
 import org.nakhoda.db.ha.ConsensusException;
 import org.nakhoda.db.ha.MembershipChange;

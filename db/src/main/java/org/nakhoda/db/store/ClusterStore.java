@@ -63,7 +63,7 @@ public interface ClusterStore extends AutoCloseable {
     }
 
     /**
-     * Writes all objects as of {@link #revision} and the history up to it, as {@link org.nakhoda.api.backup} says, not
+     * Writes all objects as of {@link #revision} and the history up to it, as {@link org.nakhoda.config.backup} says, not
      * compressed, and encrypted as in the database. Memory does not grow with the cluster; writes go on meanwhile.
      *
      * @param product the version that writes, for people

@@ -2,7 +2,7 @@ package org.nakhoda.db.store;
 
 import java.util.Optional;
 import java.util.Set;
-import org.nakhoda.api.encryption.KeyId;
+import org.nakhoda.config.encryption.KeyId;
 
 /**
  * A master's encryption keys.

@@ -1,7 +1,7 @@
 package org.nakhoda.db.store;
 
 import java.util.Set;
-import org.nakhoda.api.encryption.KeyId;
+import org.nakhoda.config.encryption.KeyId;
 
 /**
  * Which encryption keys the stored documents need, those of the history included.

@@ -1,9 +1,9 @@
 package org.nakhoda.db.store;
 
 import java.time.Instant;
-import org.nakhoda.api.backup.WriteOrigin;
 import org.nakhoda.api.meta.ResourceKey;
 import org.nakhoda.api.meta.Revision;
+import org.nakhoda.config.backup.WriteOrigin;
 
 /**
  * A write of the history, without its document.

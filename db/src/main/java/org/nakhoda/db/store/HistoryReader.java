@@ -6,10 +6,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
-import org.nakhoda.api.backup.WriteOrigin;
 import org.nakhoda.api.meta.GroupResource;
 import org.nakhoda.api.meta.ResourceKey;
 import org.nakhoda.api.meta.Revision;
+import org.nakhoda.config.backup.WriteOrigin;
 
 /**
  * The kept history up to one revision, read from this master's database. For one thread and one request: it holds a

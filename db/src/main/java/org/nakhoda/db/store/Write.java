@@ -1,8 +1,8 @@
 package org.nakhoda.db.store;
 
-import org.nakhoda.api.backup.WriteOrigin;
 import org.nakhoda.api.meta.ResourceKey;
 import org.nakhoda.api.meta.Revision;
+import org.nakhoda.config.backup.WriteOrigin;
 
 /** A change that is asked for, with its precondition. */
 public sealed interface Write {

@@ -8,7 +8,7 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.nakhoda.api.json.Json;
-import org.nakhoda.api.settings.FreePorts;
+import org.nakhoda.config.settings.FreePorts;
 import org.nakhoda.db.identity.MasterIdentity;
 import org.nakhoda.db.membership.Member;
 import org.nakhoda.db.peer.ChangeStreamOutput;

@@ -17,7 +17,7 @@ import java.util.concurrent.Semaphore;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLSocket;
 import org.nakhoda.api.json.Json;
-import org.nakhoda.api.settings.FreePorts;
+import org.nakhoda.config.settings.FreePorts;
 import org.nakhoda.db.MastersAuthority;
 import org.nakhoda.db.identity.MasterIdentity;
 import org.nakhoda.db.membership.Member;

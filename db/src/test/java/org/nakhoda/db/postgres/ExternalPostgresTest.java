@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.sql.SQLException;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
-import org.nakhoda.api.settings.Settings;
+import org.nakhoda.config.settings.Settings;
 import org.postgresql.ds.PGSimpleDataSource;
 
 class ExternalPostgresTest {

@@ -20,7 +20,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Stream;
 import org.apache.ratis.util.TimeDuration;
-import org.nakhoda.api.settings.FreePorts;
+import org.nakhoda.config.settings.FreePorts;
 import org.nakhoda.db.MastersAuthority;
 import org.nakhoda.db.ha.Consensus;
 import org.nakhoda.db.ha.MembershipChange;

@@ -17,7 +17,7 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.function.Function;
 import org.nakhoda.api.net.IpAddress;
-import org.nakhoda.api.settings.IpRange;
+import org.nakhoda.api.net.IpRange;
 
 /**
  * Chooses the node that announces a load balancer address. All nodes reach the same result without communicating, and a node that joins or

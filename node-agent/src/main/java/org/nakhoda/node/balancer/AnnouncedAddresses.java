@@ -14,7 +14,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.nakhoda.api.net.IpAddress;
 import org.nakhoda.api.net.IpPrefix;
-import org.nakhoda.client.host.HostCommand;
+import org.nakhoda.host.process.HostCommand;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 

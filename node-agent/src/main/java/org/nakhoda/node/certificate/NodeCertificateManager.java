@@ -11,10 +11,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
-import org.nakhoda.client.certificate.CertificateDeniedException;
-import org.nakhoda.client.certificate.CertificateFiles;
-import org.nakhoda.client.certificate.CertificateRequestWithKey;
-import org.nakhoda.client.certificate.NodeCertificate;
+import org.nakhoda.host.certificate.CertificateDeniedException;
+import org.nakhoda.host.certificate.CertificateFiles;
+import org.nakhoda.host.certificate.CertificateRequestWithKey;
+import org.nakhoda.host.certificate.NodeCertificate;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 

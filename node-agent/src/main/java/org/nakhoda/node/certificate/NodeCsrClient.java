@@ -9,9 +9,9 @@ import java.security.cert.X509Certificate;
 import java.util.Optional;
 import org.nakhoda.api.json.Json;
 import org.nakhoda.api.x509.Pem;
-import org.nakhoda.client.certificate.CertificateRequestWithKey;
-import org.nakhoda.client.pki.KubeletCa;
+import org.nakhoda.client.certificate.KubeletCa;
 import org.nakhoda.client.write.RawObjects;
+import org.nakhoda.host.certificate.CertificateRequestWithKey;
 import tools.jackson.databind.JsonNode;
 
 /** Submits CertificateSigningRequests with the node's own identity. */

@@ -7,8 +7,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
-import org.nakhoda.client.host.FileTree;
-import org.nakhoda.client.host.HostCommand;
+import org.nakhoda.host.datadir.FileTree;
+import org.nakhoda.host.process.HostCommand;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 

@@ -14,7 +14,7 @@ import java.util.Set;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
-import org.nakhoda.client.host.PrivateFiles;
+import org.nakhoda.config.datadir.PrivateFiles;
 import org.nakhoda.node.cri.v1.IDMapping;
 import org.nakhoda.node.cri.v1.NamespaceMode;
 import org.nakhoda.node.cri.v1.UserNamespace;

@@ -6,8 +6,8 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import org.nakhoda.client.host.HostCommand;
-import org.nakhoda.client.host.Mount;
+import org.nakhoda.host.datadir.Mount;
+import org.nakhoda.host.process.HostCommand;
 
 /** The directories in which CSI drivers mount, laid out as the kubelet's are, because drivers know those paths and some read them. */
 final class CsiMountPaths {

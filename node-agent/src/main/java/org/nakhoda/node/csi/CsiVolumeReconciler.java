@@ -11,7 +11,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
-import org.nakhoda.client.queue.Backoff;
+import org.nakhoda.api.retry.Backoff;
 import org.nakhoda.client.queue.WorkQueue;
 import org.nakhoda.client.reconcile.ControllerRunner;
 import org.nakhoda.client.reconcile.Result;

@@ -2,8 +2,8 @@ package org.nakhoda.node.csi;
 
 import java.io.IOException;
 import java.nio.file.Path;
-import org.nakhoda.client.host.Mount;
 import org.nakhoda.client.volume.CsiVolumeId;
+import org.nakhoda.host.datadir.Mount;
 
 /**
  * The state of one CSI volume of one pod. It is on the disk before the driver is asked for anything, and has all that is needed to undo that

@@ -9,7 +9,7 @@ import java.nio.file.Path;
 import java.util.Map;
 import java.util.Optional;
 import org.nakhoda.api.json.Json;
-import org.nakhoda.client.host.Mount;
+import org.nakhoda.host.datadir.Mount;
 import org.nakhoda.node.csi.VolumePublication.Phase;
 import org.nakhoda.node.csi.grpc.Ability;
 import org.nakhoda.node.csi.grpc.NodePublishVolumeRequest;

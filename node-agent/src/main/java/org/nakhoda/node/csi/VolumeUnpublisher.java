@@ -5,7 +5,7 @@ import java.nio.file.DirectoryNotEmptyException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import org.nakhoda.client.host.Mount;
+import org.nakhoda.host.datadir.Mount;
 import org.nakhoda.node.csi.VolumePublication.Phase;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;

@@ -27,7 +27,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import org.nakhoda.api.net.IpAddress;
-import org.nakhoda.api.settings.DnsSettings;
+import org.nakhoda.config.settings.DnsSettings;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 

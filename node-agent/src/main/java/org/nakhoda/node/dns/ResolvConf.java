@@ -13,7 +13,7 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.nakhoda.api.net.IpAddress;
-import org.nakhoda.api.settings.DnsSettings;
+import org.nakhoda.config.settings.DnsSettings;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 

@@ -12,7 +12,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import org.nakhoda.api.net.IpAddress;
-import org.nakhoda.client.host.PrivateFiles;
+import org.nakhoda.config.datadir.PrivateFiles;
 import org.nakhoda.node.dns.ServiceEntry.Member;
 import org.nakhoda.node.dns.ServiceEntry.Port;
 import org.nakhoda.node.dns.ServiceEntry.Slice;

@@ -6,9 +6,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
-import org.nakhoda.api.settings.NodeSettings;
-import org.nakhoda.api.settings.NodeSettings.Signal;
-import org.nakhoda.api.settings.NodeSettings.Threshold;
+import org.nakhoda.config.settings.NodeSettings;
+import org.nakhoda.config.settings.NodeSettings.Signal;
+import org.nakhoda.config.settings.NodeSettings.Threshold;
 import org.nakhoda.node.stats.ResourceAvailability;
 
 /** Compares eviction signals with their thresholds, and tracks how long each has been below its soft one. For one thread. */

@@ -4,8 +4,8 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
-import org.nakhoda.api.settings.IpRange;
-import org.nakhoda.client.host.HostCommand;
+import org.nakhoda.api.net.IpRange;
+import org.nakhoda.host.process.HostCommand;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 

@@ -16,7 +16,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
-import org.nakhoda.client.queue.Backoff;
+import org.nakhoda.api.retry.Backoff;
 import org.nakhoda.node.cri.CriClient;
 import org.nakhoda.node.cri.v1.Image;
 import org.nakhoda.node.event.PodEvents;

@@ -18,8 +18,8 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
-import org.nakhoda.api.settings.Settings;
 import org.nakhoda.client.connect.ApiServerSelector;
+import org.nakhoda.config.settings.Settings;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 

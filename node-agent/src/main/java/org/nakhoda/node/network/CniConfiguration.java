@@ -6,8 +6,8 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.List;
 import org.nakhoda.api.json.Json;
-import org.nakhoda.api.settings.IpRange;
-import org.nakhoda.api.settings.IpRange.Family;
+import org.nakhoda.api.net.IpRange;
+import org.nakhoda.api.net.IpRange.Family;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 

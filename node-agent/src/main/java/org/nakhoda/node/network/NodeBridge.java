@@ -13,9 +13,9 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.nakhoda.api.net.IpAddress;
 import org.nakhoda.api.net.IpPrefix;
-import org.nakhoda.api.settings.IpRange;
-import org.nakhoda.api.settings.IpRange.Family;
-import org.nakhoda.client.host.HostCommand;
+import org.nakhoda.api.net.IpRange;
+import org.nakhoda.api.net.IpRange.Family;
+import org.nakhoda.host.process.HostCommand;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 

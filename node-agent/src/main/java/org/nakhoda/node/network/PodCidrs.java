@@ -4,7 +4,7 @@ import io.fabric8.kubernetes.api.model.Node;
 import java.util.List;
 import org.nakhoda.api.net.IpAddress;
 import org.nakhoda.api.net.IpPrefix;
-import org.nakhoda.api.settings.IpRange;
+import org.nakhoda.api.net.IpRange;
 
 /** A node's pod CIDRs: one for each IP family, IPv4 first. */
 final class PodCidrs {

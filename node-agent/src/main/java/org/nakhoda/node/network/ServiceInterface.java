@@ -10,9 +10,9 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import org.nakhoda.api.net.IpAddress;
-import org.nakhoda.api.settings.IpRange;
-import org.nakhoda.api.settings.IpRange.Family;
-import org.nakhoda.client.host.HostCommand;
+import org.nakhoda.api.net.IpRange;
+import org.nakhoda.api.net.IpRange.Family;
+import org.nakhoda.host.process.HostCommand;
 
 /**
  * The network setup for Services on a node whose pods another CNI connects: the device of {@link NodeBridge} has the cluster DNS address and

@@ -6,7 +6,7 @@ import java.net.NetworkInterface;
 import java.util.ArrayList;
 import java.util.List;
 import org.nakhoda.api.net.IpAddress;
-import org.nakhoda.api.settings.IpRange;
+import org.nakhoda.api.net.IpRange;
 
 /**
  * The network interface that connects the node to the others.

@@ -3,7 +3,7 @@ package org.nakhoda.node.pod;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.concurrent.Executor;
-import org.nakhoda.client.queue.Backoff;
+import org.nakhoda.api.retry.Backoff;
 import org.nakhoda.client.queue.DelayScheduler;
 import org.nakhoda.node.cri.CriException;
 import org.nakhoda.node.volume.PodFiles;

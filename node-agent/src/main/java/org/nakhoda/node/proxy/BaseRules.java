@@ -4,7 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.nakhoda.api.net.IpAddress;
 import org.nakhoda.api.net.IpPrefix;
-import org.nakhoda.api.settings.IpRange.Family;
+import org.nakhoda.api.net.IpRange.Family;
 import org.nakhoda.node.firewall.Protocol;
 
 /**

@@ -2,7 +2,7 @@ package org.nakhoda.node.proxy;
 
 import java.util.List;
 import org.nakhoda.api.net.IpAddress;
-import org.nakhoda.api.settings.IpRange.Family;
+import org.nakhoda.api.net.IpRange.Family;
 
 /**
  * The chain that drops the kernel's refusals of DNS queries while the DNS process restarts. A resolver that is refused fails at once, but

@@ -3,7 +3,7 @@ package org.nakhoda.node.proxy;
 import java.io.IOException;
 import java.util.Set;
 import org.nakhoda.api.net.IpAddress;
-import org.nakhoda.api.settings.IpRange.Family;
+import org.nakhoda.api.net.IpRange.Family;
 import org.nakhoda.node.firewall.Protocol;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;

@@ -18,7 +18,7 @@ import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.nakhoda.api.settings.IpRange.Family;
+import org.nakhoda.api.net.IpRange.Family;
 import org.nakhoda.client.queue.ObjectName;
 import org.nakhoda.node.budget.NamespaceBudget;
 import org.nakhoda.node.firewall.Nftables;

@@ -2,7 +2,7 @@ package org.nakhoda.node.proxy;
 
 import java.io.IOException;
 import java.util.Map;
-import org.nakhoda.api.settings.IpRange.Family;
+import org.nakhoda.api.net.IpRange.Family;
 import org.nakhoda.node.firewall.Nftables;
 import org.nakhoda.node.firewall.SavedNftTable;
 import org.slf4j.Logger;

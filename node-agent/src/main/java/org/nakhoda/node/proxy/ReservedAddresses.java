@@ -13,8 +13,8 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.nakhoda.api.net.IpAddress;
-import org.nakhoda.api.settings.IpRange;
-import org.nakhoda.api.settings.Settings;
+import org.nakhoda.api.net.IpRange;
+import org.nakhoda.config.settings.Settings;
 import org.nakhoda.node.firewall.Protocol;
 
 /**

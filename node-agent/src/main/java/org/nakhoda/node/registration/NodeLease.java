@@ -10,8 +10,8 @@ import java.time.Duration;
 import java.time.InstantSource;
 import java.time.ZoneOffset;
 import java.time.temporal.ChronoUnit;
-import org.nakhoda.client.queue.Backoff;
-import org.nakhoda.client.queue.RetryDelays;
+import org.nakhoda.api.retry.Backoff;
+import org.nakhoda.api.retry.RetryDelays;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 

@@ -13,7 +13,7 @@ import java.util.function.BiPredicate;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.nakhoda.api.json.Json;
-import org.nakhoda.client.host.PrivateFiles;
+import org.nakhoda.config.datadir.PrivateFiles;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import tools.jackson.core.JacksonException;

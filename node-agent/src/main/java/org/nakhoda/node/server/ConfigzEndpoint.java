@@ -2,9 +2,9 @@ package org.nakhoda.node.server;
 
 import java.nio.file.Path;
 import org.nakhoda.api.json.Json;
-import org.nakhoda.api.settings.HardwareSettings;
-import org.nakhoda.api.settings.NodeSettings;
-import org.nakhoda.api.settings.Settings;
+import org.nakhoda.config.settings.HardwareSettings;
+import org.nakhoda.config.settings.NodeSettings;
+import org.nakhoda.config.settings.Settings;
 import tools.jackson.databind.node.ObjectNode;
 
 /** {@code /configz}: those of the node's settings that a kubelet has too, under the names of its KubeletConfiguration. */

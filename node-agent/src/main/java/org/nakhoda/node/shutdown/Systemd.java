@@ -1,7 +1,7 @@
 package org.nakhoda.node.shutdown;
 
 import java.io.IOException;
-import org.nakhoda.client.host.HostCommand;
+import org.nakhoda.host.process.HostCommand;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 

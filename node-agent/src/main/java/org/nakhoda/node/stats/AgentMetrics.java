@@ -4,7 +4,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Map;
 import java.util.function.Supplier;
-import org.nakhoda.client.certificate.NodeCertificate;
+import org.nakhoda.host.certificate.NodeCertificate;
 import org.nakhoda.node.activity.OperationMetrics;
 import org.nakhoda.node.activity.OperationMetrics.Kind;
 import org.nakhoda.node.machine.MachineInfo;

@@ -6,8 +6,8 @@ import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import org.nakhoda.client.host.HostCommand;
-import org.nakhoda.client.host.Mount;
+import org.nakhoda.host.datadir.Mount;
+import org.nakhoda.host.process.HostCommand;
 
 /** Operations on whole directory trees. */
 public final class DirectoryTrees {

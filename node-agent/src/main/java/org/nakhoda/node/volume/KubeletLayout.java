@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Stream;
-import org.nakhoda.client.host.HostCommand;
+import org.nakhoda.host.process.HostCommand;
 
 /**
  * Shows pods' volumes where the kubelet has them, at {@code pods/UID/volumes/kubernetes.io~PLUGIN/NAME}, because backup tools and

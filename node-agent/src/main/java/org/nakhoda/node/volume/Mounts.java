@@ -4,8 +4,8 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import org.nakhoda.client.host.HostCommand;
-import org.nakhoda.client.host.Mount;
+import org.nakhoda.host.datadir.Mount;
+import org.nakhoda.host.process.HostCommand;
 import org.nakhoda.node.spec.HugePages;
 
 /** What the agent mounts in its own folder. */

@@ -7,9 +7,9 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.nakhoda.api.settings.NodeSettings;
-import org.nakhoda.api.settings.Settings;
-import org.nakhoda.client.host.DataPermissions;
+import org.nakhoda.config.settings.NodeSettings;
+import org.nakhoda.config.settings.Settings;
+import org.nakhoda.host.datadir.DataPermissions;
 
 /**
  * Where a pod's files are on the node.

@@ -13,7 +13,7 @@ import java.util.Set;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.nakhoda.api.net.IpAddress;
-import org.nakhoda.api.settings.IpRange;
+import org.nakhoda.api.net.IpRange;
 
 class AddressOwnerElectionTest {
     private static final List<Service> SERVICES = IntStream.range(0, 64)

@@ -32,12 +32,12 @@ import org.bouncycastle.asn1.x509.GeneralNames;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.nakhoda.client.certificate.CertificateFiles;
-import org.nakhoda.client.certificate.CertificateRequestWithKey;
-import org.nakhoda.client.certificate.NodeCertificate;
 import org.nakhoda.client.connect.ApiServerSelector;
 import org.nakhoda.client.connect.ClientCertificateReloader;
 import org.nakhoda.client.connect.ClientConfiguration;
+import org.nakhoda.host.certificate.CertificateFiles;
+import org.nakhoda.host.certificate.CertificateRequestWithKey;
+import org.nakhoda.host.certificate.NodeCertificate;
 import org.nakhoda.node.certificate.NodeCertificateManager.Kept;
 
 /** A node that lives through the lives of its certificates. */

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.nakhoda.client.host.HostCommand;
+import org.nakhoda.host.process.HostCommand;
 
 class EnvFileTest {
     private static final Pod POD = new PodBuilder()

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.nakhoda.api.net.IpAddress;
-import org.nakhoda.api.settings.DnsSettings;
+import org.nakhoda.config.settings.DnsSettings;
 import org.xbill.DNS.ARecord;
 import org.xbill.DNS.DClass;
 import org.xbill.DNS.Message;

@@ -15,7 +15,7 @@ import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.nakhoda.api.settings.IpRange;
+import org.nakhoda.api.net.IpRange;
 import org.nakhoda.node.budget.SmallHeap;
 import org.nakhoda.node.event.ObjectWarnings;
 import org.xbill.DNS.Record;

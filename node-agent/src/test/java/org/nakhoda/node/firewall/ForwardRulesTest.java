@@ -9,8 +9,8 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.nakhoda.api.settings.IpRange;
-import org.nakhoda.client.host.HostCommand;
+import org.nakhoda.api.net.IpRange;
+import org.nakhoda.host.process.HostCommand;
 
 class ForwardRulesTest {
     private static final List<IpRange> PODS =

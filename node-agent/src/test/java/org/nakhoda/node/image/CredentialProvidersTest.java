@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.nakhoda.api.settings.Settings;
+import org.nakhoda.config.settings.Settings;
 
 class CredentialProvidersTest {
     private static final String VERSION = "credentialprovider.kubelet.k8s.io/v1";

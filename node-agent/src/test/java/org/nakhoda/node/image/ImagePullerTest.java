@@ -15,7 +15,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.nakhoda.api.settings.ImageSettings;
+import org.nakhoda.config.settings.ImageSettings;
 import org.nakhoda.node.cri.CriClient;
 import org.nakhoda.node.cri.v1.Image;
 import org.nakhoda.node.cri.v1.ImageServiceGrpc;

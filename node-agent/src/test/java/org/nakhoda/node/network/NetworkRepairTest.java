@@ -11,8 +11,8 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 import org.nakhoda.api.net.IpAddress;
 import org.nakhoda.api.net.IpPrefix;
-import org.nakhoda.api.settings.IpRange;
-import org.nakhoda.client.host.HostCommand;
+import org.nakhoda.api.net.IpRange;
+import org.nakhoda.host.process.HostCommand;
 import org.nakhoda.node.budget.SmallHeap;
 import org.nakhoda.node.firewall.TestNamespace;
 

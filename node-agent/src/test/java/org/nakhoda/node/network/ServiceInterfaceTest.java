@@ -10,8 +10,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.nakhoda.api.net.IpAddress;
-import org.nakhoda.api.settings.IpRange;
-import org.nakhoda.client.host.HostCommand;
+import org.nakhoda.api.net.IpRange;
+import org.nakhoda.host.process.HostCommand;
 
 /** A node, as a network namespace of the test's own, that has an address and no default route. */
 class ServiceInterfaceTest {

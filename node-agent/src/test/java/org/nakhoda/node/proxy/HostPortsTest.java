@@ -8,7 +8,7 @@ import java.util.Optional;
 import org.junit.jupiter.api.Assertions;
 import org.junit.jupiter.api.Test;
 import org.nakhoda.api.net.IpAddress;
-import org.nakhoda.api.settings.IpRange.Family;
+import org.nakhoda.api.net.IpRange.Family;
 import org.nakhoda.node.firewall.Protocol;
 
 class HostPortsTest {

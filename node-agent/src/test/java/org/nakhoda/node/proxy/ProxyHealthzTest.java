@@ -20,7 +20,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import org.nakhoda.api.settings.FreePorts;
+import org.nakhoda.config.settings.FreePorts;
 import org.nakhoda.node.budget.AnonymousConnections;
 
 class ProxyHealthzTest {

@@ -21,8 +21,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.nakhoda.api.net.IpAddress;
 import org.nakhoda.api.net.IpPrefix;
-import org.nakhoda.api.settings.IpRange.Family;
-import org.nakhoda.client.host.HostCommand;
+import org.nakhoda.api.net.IpRange.Family;
+import org.nakhoda.host.process.HostCommand;
 import org.nakhoda.node.firewall.Protocol;
 
 /** The rules, loaded by the real nft into network namespaces of the test's own. */

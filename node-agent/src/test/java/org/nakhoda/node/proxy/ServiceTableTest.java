@@ -20,7 +20,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.nakhoda.api.net.IpAddress;
 import org.nakhoda.api.net.IpPrefix;
-import org.nakhoda.api.settings.IpRange.Family;
+import org.nakhoda.api.net.IpRange.Family;
 import org.nakhoda.node.firewall.Protocol;
 
 class ServiceTableTest {

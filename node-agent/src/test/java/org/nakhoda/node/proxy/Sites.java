@@ -7,8 +7,8 @@ import java.util.Set;
 import java.util.stream.Stream;
 import org.nakhoda.api.net.IpAddress;
 import org.nakhoda.api.net.IpPrefix;
-import org.nakhoda.api.settings.IpRange.Family;
-import org.nakhoda.api.settings.Settings;
+import org.nakhoda.api.net.IpRange.Family;
+import org.nakhoda.config.settings.Settings;
 
 /** The node that the proxy's tests are on. */
 final class Sites {

@@ -7,7 +7,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import org.nakhoda.client.host.HostCommand;
+import org.nakhoda.host.process.HostCommand;
 
 /**
  * A node with two pods, which answer at port 8080, and a client outside: four network namespaces with links of their own.

@@ -23,8 +23,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.nakhoda.api.json.Json;
-import org.nakhoda.api.settings.Settings;
 import org.nakhoda.client.event.EventRecorder;
+import org.nakhoda.config.settings.Settings;
 import org.nakhoda.node.cri.CriClient;
 import org.nakhoda.node.spec.PodFixtures;
 

@@ -8,8 +8,8 @@ import io.fabric8.kubernetes.api.model.Quantity;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import org.nakhoda.api.settings.NodeSettings;
-import org.nakhoda.api.settings.Settings;
+import org.nakhoda.config.settings.NodeSettings;
+import org.nakhoda.config.settings.Settings;
 
 /** Pods for tests. */
 public final class PodFixtures {

@@ -8,7 +8,7 @@ import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.nakhoda.client.host.HostCommand;
+import org.nakhoda.host.process.HostCommand;
 import org.nakhoda.node.spec.PodFixtures;
 import org.nakhoda.node.volume.DirectoryTrees;
 import org.nakhoda.node.volume.PodFiles;

@@ -17,8 +17,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
-import org.nakhoda.client.host.HostCommand;
-import org.nakhoda.client.host.Mount;
+import org.nakhoda.host.datadir.Mount;
+import org.nakhoda.host.process.HostCommand;
 
 class FsGroupOwnershipTest {
     private static final int GROUP = 4242;

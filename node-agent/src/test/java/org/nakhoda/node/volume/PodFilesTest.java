@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.function.BiFunction;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.nakhoda.client.host.HostCommand;
+import org.nakhoda.host.process.HostCommand;
 import org.nakhoda.node.budget.HeapBudget;
 import org.nakhoda.node.spec.RandomText;
 

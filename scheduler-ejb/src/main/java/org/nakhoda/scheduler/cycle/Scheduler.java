@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Executor;
-import org.nakhoda.api.schedulerconfig.SchedulerConfiguration;
+import org.nakhoda.config.scheduler.SchedulerConfiguration;
 import org.nakhoda.scheduler.framework.ClusterEvent.OfPod;
 import org.nakhoda.scheduler.framework.PostFilterResult;
 import org.nakhoda.scheduler.framework.SchedulingDecision;

@@ -12,10 +12,10 @@ import jakarta.enterprise.concurrent.ManagedThreadFactory;
 import jakarta.enterprise.inject.Instance;
 import jakarta.inject.Inject;
 import java.time.Clock;
-import org.nakhoda.api.schedulerconfig.SchedulerConfiguration;
 import org.nakhoda.client.component.ComponentHost;
 import org.nakhoda.client.component.ComponentLifecycle;
 import org.nakhoda.client.component.ControlPlaneComponent;
+import org.nakhoda.config.scheduler.SchedulerConfiguration;
 import org.nakhoda.scheduler.run.SchedulerLoop;
 
 /**

@@ -13,7 +13,7 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.nakhoda.api.catalogue.JsonTree;
 import org.nakhoda.api.json.Json;
-import org.nakhoda.api.schedulerconfig.ExtenderConfiguration;
+import org.nakhoda.config.scheduler.ExtenderConfiguration;
 import org.nakhoda.scheduler.framework.Extender;
 import org.nakhoda.scheduler.framework.FilterResult;
 import org.nakhoda.scheduler.framework.PostFilterResult;

@@ -11,7 +11,7 @@ import java.util.function.Function;
 import java.util.function.ToIntFunction;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.nakhoda.api.schedulerconfig.PluginArguments;
+import org.nakhoda.config.scheduler.PluginArguments;
 import org.nakhoda.scheduler.framework.ClusterEvent;
 import org.nakhoda.scheduler.framework.FilterPlugin;
 import org.nakhoda.scheduler.framework.FilterResult;

@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import org.nakhoda.api.schedulerconfig.PluginArguments;
+import org.nakhoda.config.scheduler.PluginArguments;
 import org.nakhoda.scheduler.device.DeviceCache;
 import org.nakhoda.scheduler.framework.ClusterEvent;
 import org.nakhoda.scheduler.framework.FilterPlugin;

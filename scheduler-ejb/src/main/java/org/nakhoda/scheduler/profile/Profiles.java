@@ -6,7 +6,7 @@ import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Set;
-import org.nakhoda.api.schedulerconfig.SchedulerConfiguration;
+import org.nakhoda.config.scheduler.SchedulerConfiguration;
 import org.nakhoda.scheduler.framework.ClusterEvent;
 import org.nakhoda.scheduler.framework.Plugin;
 import org.nakhoda.scheduler.queue.QueuedPod;

@@ -6,9 +6,9 @@ import java.time.Clock;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
-import org.nakhoda.api.schedulerconfig.SchedulerConfiguration;
 import org.nakhoda.client.ControlPlane;
 import org.nakhoda.client.informer.Informers;
+import org.nakhoda.config.scheduler.SchedulerConfiguration;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 

@@ -19,8 +19,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.nakhoda.api.json.Json;
 import org.nakhoda.api.json.Yaml;
-import org.nakhoda.api.settings.Settings;
-import org.nakhoda.client.pki.ClusterPki;
+import org.nakhoda.config.settings.Settings;
+import org.nakhoda.host.pki.ClusterPki;
 import org.nakhoda.scheduler.Stage;
 import tools.jackson.databind.JsonNode;
 

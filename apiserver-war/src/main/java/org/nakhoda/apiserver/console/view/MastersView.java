@@ -6,11 +6,11 @@ import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import org.nakhoda.api.json.Json;
 import org.nakhoda.api.masters.MasterKind;
-import org.nakhoda.api.settings.Settings;
 import org.nakhoda.api.x509.Pem;
-import org.nakhoda.client.join.CaCertHash;
+import org.nakhoda.config.settings.Settings;
 import org.nakhoda.db.store.ClusterStore;
 import org.nakhoda.db.store.EncryptionKeyStatus;
+import org.nakhoda.host.join.CaCertHash;
 import tools.jackson.databind.node.ObjectNode;
 
 /** {@code masters}: what the command to join says besides its token, and the state of encryption at rest. Nothing of it is a key. */

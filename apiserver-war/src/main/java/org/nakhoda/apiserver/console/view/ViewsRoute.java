@@ -9,7 +9,6 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.ScheduledExecutorService;
 import org.nakhoda.api.catalogue.Catalogue;
-import org.nakhoda.api.settings.Settings;
 import org.nakhoda.api.status.ApiException;
 import org.nakhoda.api.status.Reason;
 import org.nakhoda.apiserver.authn.Authenticator.Credentials;
@@ -27,6 +26,7 @@ import org.nakhoda.apiserver.resourcemetrics.ResourceMetricsScraper;
 import org.nakhoda.apiserver.transport.websocket.WebSocketResponses;
 import org.nakhoda.apiserver.watch.ReadBarrier;
 import org.nakhoda.apiserver.watch.WatchHandler;
+import org.nakhoda.config.settings.Settings;
 import org.nakhoda.db.store.ClusterStore;
 
 /**

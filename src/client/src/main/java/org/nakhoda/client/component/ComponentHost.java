@@ -1,8 +1,8 @@
 package org.nakhoda.client.component;
 
 import java.util.Optional;
-import org.nakhoda.api.settings.Settings;
 import org.nakhoda.client.ControlPlane;
+import org.nakhoda.config.settings.Settings;
 
 /** The WAR around a component; an EJB module that is deployed in another application has none. */
 public interface ComponentHost {

@@ -10,12 +10,12 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Function;
-import org.nakhoda.api.settings.Settings;
 import org.nakhoda.client.ControlPlane;
 import org.nakhoda.client.connect.ClientConfiguration;
 import org.nakhoda.client.connect.ComponentConnection;
 import org.nakhoda.client.connect.HttpsControlPlane;
-import org.nakhoda.client.settings.ProcessSettings;
+import org.nakhoda.config.resolver.ProcessSettings;
+import org.nakhoda.config.settings.Settings;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 

@@ -5,11 +5,11 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
-import org.nakhoda.api.settings.InvalidSettingsException;
-import org.nakhoda.api.settings.Setting;
-import org.nakhoda.api.settings.Settings;
 import org.nakhoda.client.connect.ClientConfiguration;
-import org.nakhoda.client.settings.SettingsFile;
+import org.nakhoda.config.resolver.SettingsFile;
+import org.nakhoda.config.settings.InvalidSettingsException;
+import org.nakhoda.config.settings.Setting;
+import org.nakhoda.config.settings.Settings;
 
 /** A part of the control plane that can run apart from the API server. */
 public enum ControlPlaneComponent {

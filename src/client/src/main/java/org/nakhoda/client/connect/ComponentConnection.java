@@ -5,8 +5,8 @@ import java.nio.file.Path;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Properties;
-import org.nakhoda.api.settings.Settings;
-import org.nakhoda.client.settings.ProcessSettings;
+import org.nakhoda.config.resolver.ProcessSettings;
+import org.nakhoda.config.settings.Settings;
 
 /** How a component that is not in the master finds the API server. */
 public final class ComponentConnection {

@@ -21,7 +21,7 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.ReentrantLock;
 import org.nakhoda.api.json.Json;
-import org.nakhoda.client.queue.Backoff;
+import org.nakhoda.api.retry.Backoff;
 import org.nakhoda.client.queue.DelayScheduler;
 import org.nakhoda.client.write.ObjectPath;
 import org.slf4j.Logger;

@@ -14,6 +14,7 @@ import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.LongSupplier;
+import org.nakhoda.api.retry.Backoff;
 
 /**
  * Keys that wait for a worker. A key that is waiting already is not added again; a key that is being worked on and is

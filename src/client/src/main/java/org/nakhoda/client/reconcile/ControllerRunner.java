@@ -13,7 +13,7 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.BiConsumer;
 import java.util.function.Supplier;
-import org.nakhoda.client.queue.Backoff;
+import org.nakhoda.api.retry.Backoff;
 import org.nakhoda.client.queue.DelayScheduler;
 import org.nakhoda.client.queue.WorkQueue;
 import org.nakhoda.client.write.WriteErrors;

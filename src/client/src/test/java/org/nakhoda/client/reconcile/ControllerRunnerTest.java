@@ -17,7 +17,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
-import org.nakhoda.client.queue.Backoff;
+import org.nakhoda.api.retry.Backoff;
 import org.nakhoda.client.queue.WorkQueue;
 import org.nakhoda.client.reconcile.ReconcileObserver.Outcome;
 

@@ -18,9 +18,9 @@ import java.util.Optional;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLHandshakeException;
 import org.nakhoda.api.json.Json;
-import org.nakhoda.api.settings.Settings;
-import org.nakhoda.client.host.DataDirectoryLayout;
-import org.nakhoda.client.pki.ClientTls;
+import org.nakhoda.config.datadir.DataDirectoryLayout;
+import org.nakhoda.config.settings.Settings;
+import org.nakhoda.host.pki.ClientTls;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JsonNode;
 

@@ -1,10 +1,10 @@
 package org.nakhoda.dist.apiclient;
 
 import java.io.IOException;
-import org.nakhoda.api.settings.Settings;
-import org.nakhoda.client.host.DataDirectoryLayout;
-import org.nakhoda.client.host.UserErrorException;
-import org.nakhoda.client.settings.SettingsFile;
+import org.nakhoda.config.datadir.DataDirectoryLayout;
+import org.nakhoda.config.resolver.SettingsFile;
+import org.nakhoda.config.settings.Settings;
+import org.nakhoda.host.UserErrorException;
 
 /** The master of a data folder: who asks the cluster as its administrator needs one, with its keys. */
 public final class LocalMaster {

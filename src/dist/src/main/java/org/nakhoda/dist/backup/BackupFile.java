@@ -11,12 +11,12 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.LongConsumer;
 import java.util.zip.GZIPOutputStream;
-import org.nakhoda.api.backup.BackupHeader;
-import org.nakhoda.api.backup.BackupReader;
-import org.nakhoda.api.backup.BackupRecord;
-import org.nakhoda.api.backup.BackupRecord.KeyFile;
-import org.nakhoda.api.backup.BackupWriter;
-import org.nakhoda.client.host.PrivateFiles;
+import org.nakhoda.config.backup.BackupHeader;
+import org.nakhoda.config.backup.BackupReader;
+import org.nakhoda.config.backup.BackupRecord;
+import org.nakhoda.config.backup.BackupRecord.KeyFile;
+import org.nakhoda.config.backup.BackupWriter;
+import org.nakhoda.config.datadir.PrivateFiles;
 
 /** Makes the file of a backup. */
 final class BackupFile {
@@ -34,7 +34,7 @@ final class BackupFile {
      *
      * @param keys what is to go with it
      * @param records is told how many records there are so far
-     * @throws org.nakhoda.api.backup.BackupException if what is sent is not whole
+     * @throws org.nakhoda.config.backup.BackupException if what is sent is not whole
      */
     static Written write(InputStream lines, List<KeyFile> keys, Path file, LongConsumer records) throws IOException {
         Path part = file.resolveSibling(file.getFileName() + ".part");

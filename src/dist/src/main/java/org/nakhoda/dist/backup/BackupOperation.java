@@ -13,17 +13,17 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
-import org.nakhoda.api.backup.BackupException;
-import org.nakhoda.api.backup.BackupHeader;
-import org.nakhoda.api.backup.BackupRecord.KeyFile;
 import org.nakhoda.api.json.Json;
-import org.nakhoda.api.settings.Settings;
-import org.nakhoda.client.host.DataDirectoryLayout;
-import org.nakhoda.client.host.UserErrorException;
-import org.nakhoda.client.pki.ClientTls;
+import org.nakhoda.config.backup.BackupException;
+import org.nakhoda.config.backup.BackupHeader;
+import org.nakhoda.config.backup.BackupRecord.KeyFile;
+import org.nakhoda.config.datadir.DataDirectoryLayout;
+import org.nakhoda.config.settings.Settings;
 import org.nakhoda.dist.apiclient.LauncherApiClient;
 import org.nakhoda.dist.apiclient.LocalMaster;
 import org.nakhoda.dist.progress.ProgressReporter;
+import org.nakhoda.host.UserErrorException;
+import org.nakhoda.host.pki.ClientTls;
 import tools.jackson.core.JacksonException;
 
 /** Takes a backup of this machine's running cluster, as its administrator. */

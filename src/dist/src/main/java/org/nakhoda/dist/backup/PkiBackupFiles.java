@@ -8,9 +8,9 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import org.nakhoda.api.backup.BackupException;
-import org.nakhoda.api.backup.BackupRecord.KeyFile;
-import org.nakhoda.client.host.PrivateFiles;
+import org.nakhoda.config.backup.BackupException;
+import org.nakhoda.config.backup.BackupRecord.KeyFile;
+import org.nakhoda.config.datadir.PrivateFiles;
 
 /** The files of {@code DATA/pki} on their way into a backup and out of one. */
 final class PkiBackupFiles {

@@ -10,20 +10,20 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.zip.GZIPOutputStream;
-import org.nakhoda.api.backup.BackupException;
-import org.nakhoda.api.backup.BackupHeader;
-import org.nakhoda.api.backup.BackupReader;
-import org.nakhoda.api.backup.BackupRecord;
-import org.nakhoda.api.backup.BackupRecord.KeyFile;
-import org.nakhoda.api.backup.RestorePoints;
-import org.nakhoda.api.backup.RestoreTarget;
-import org.nakhoda.api.encryption.EncryptionConfiguration;
-import org.nakhoda.api.encryption.EncryptionException;
 import org.nakhoda.api.meta.Revision;
-import org.nakhoda.client.host.DataDirectoryLayout;
-import org.nakhoda.client.host.PidFile;
-import org.nakhoda.client.host.PrivateFiles;
-import org.nakhoda.client.host.UserErrorException;
+import org.nakhoda.config.backup.BackupException;
+import org.nakhoda.config.backup.BackupHeader;
+import org.nakhoda.config.backup.BackupReader;
+import org.nakhoda.config.backup.BackupRecord;
+import org.nakhoda.config.backup.BackupRecord.KeyFile;
+import org.nakhoda.config.backup.RestorePoints;
+import org.nakhoda.config.backup.RestoreTarget;
+import org.nakhoda.config.datadir.DataDirectoryLayout;
+import org.nakhoda.config.datadir.PrivateFiles;
+import org.nakhoda.config.encryption.EncryptionConfiguration;
+import org.nakhoda.config.encryption.EncryptionException;
+import org.nakhoda.host.UserErrorException;
+import org.nakhoda.host.process.PidFile;
 
 /**
  * Puts a backup where the first start of a master finds it: {@code restore/backup.gz} in the data folder, beside it

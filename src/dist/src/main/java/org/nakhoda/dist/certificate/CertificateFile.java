@@ -14,7 +14,7 @@ import org.nakhoda.api.json.Yaml;
 import org.nakhoda.api.json.YamlException;
 import org.nakhoda.api.revocation.CertificateId;
 import org.nakhoda.api.x509.Pem;
-import org.nakhoda.client.host.UserErrorException;
+import org.nakhoda.host.UserErrorException;
 import tools.jackson.databind.JsonNode;
 
 /** Reads the client certificate from a PEM file or a kubeconfig. */

@@ -11,8 +11,8 @@ import org.nakhoda.api.revocation.IssuedCertificate;
 import org.nakhoda.api.revocation.IssuedCertificateKind;
 import org.nakhoda.api.revocation.Revocation;
 import org.nakhoda.api.revocation.RevocationKind;
-import org.nakhoda.client.host.UserErrorException;
-import org.nakhoda.client.join.JoinApiClient;
+import org.nakhoda.host.UserErrorException;
+import org.nakhoda.host.join.JoinApiClient;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 

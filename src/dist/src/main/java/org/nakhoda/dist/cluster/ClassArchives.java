@@ -10,12 +10,11 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
-import org.nakhoda.api.settings.FreePorts;
-import org.nakhoda.api.settings.Settings;
-import org.nakhoda.client.host.DataDirectoryLayout;
-import org.nakhoda.client.host.PrivateFiles;
-import org.nakhoda.client.pki.ClusterPki;
-import org.nakhoda.client.settings.SettingsFile;
+import org.nakhoda.config.datadir.DataDirectoryLayout;
+import org.nakhoda.config.datadir.PrivateFiles;
+import org.nakhoda.config.resolver.SettingsFile;
+import org.nakhoda.config.settings.FreePorts;
+import org.nakhoda.config.settings.Settings;
 import org.nakhoda.dist.apiclient.LauncherApiClient;
 import org.nakhoda.dist.host.JarEditor;
 import org.nakhoda.dist.payara.PayaraDomain;
@@ -23,6 +22,7 @@ import org.nakhoda.dist.process.ClusterProcesses;
 import org.nakhoda.dist.process.Distribution;
 import org.nakhoda.dist.process.JavaRuntime;
 import org.nakhoda.dist.progress.ProgressReporter;
+import org.nakhoda.host.pki.ClusterPki;
 
 /**
  * One run of a master in a folder of its own, with a launcher and an agent that talk to it, so that Java can keep the classes that

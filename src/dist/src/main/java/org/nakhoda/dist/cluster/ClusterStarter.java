@@ -15,19 +15,11 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ExecutionException;
-import org.nakhoda.api.settings.Settings;
 import org.nakhoda.api.x509.Pem;
-import org.nakhoda.client.host.CommandLock;
-import org.nakhoda.client.host.DataDirectoryLayout;
-import org.nakhoda.client.host.DataPermissions;
-import org.nakhoda.client.host.FileTree;
-import org.nakhoda.client.host.PidFile;
-import org.nakhoda.client.host.PrivateFiles;
-import org.nakhoda.client.host.ProcessRef;
-import org.nakhoda.client.host.UserErrorException;
-import org.nakhoda.client.pki.ClusterPki;
-import org.nakhoda.client.pki.Kubeconfig;
-import org.nakhoda.client.settings.SettingsFile;
+import org.nakhoda.config.datadir.DataDirectoryLayout;
+import org.nakhoda.config.datadir.PrivateFiles;
+import org.nakhoda.config.resolver.SettingsFile;
+import org.nakhoda.config.settings.Settings;
 import org.nakhoda.dist.apiclient.LauncherApiClient;
 import org.nakhoda.dist.doctor.HostChecks;
 import org.nakhoda.dist.doctor.PreflightCheck;
@@ -47,6 +39,14 @@ import org.nakhoda.dist.status.MasterReadiness;
 import org.nakhoda.dist.status.NodeReadiness;
 import org.nakhoda.dist.status.ReadinessWaiter;
 import org.nakhoda.dist.supervise.Supervisor;
+import org.nakhoda.host.UserErrorException;
+import org.nakhoda.host.datadir.CommandLock;
+import org.nakhoda.host.datadir.DataPermissions;
+import org.nakhoda.host.datadir.FileTree;
+import org.nakhoda.host.pki.ClusterPki;
+import org.nakhoda.host.pki.Kubeconfig;
+import org.nakhoda.host.process.PidFile;
+import org.nakhoda.host.process.ProcessRef;
 
 /**
  * Brings a cluster up: checks the host, prepares the data folder, starts the supervisor and waits until the API server and

@@ -7,21 +7,21 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import org.nakhoda.api.settings.Settings;
-import org.nakhoda.client.host.CommandLock;
-import org.nakhoda.client.host.DataDirectoryLayout;
-import org.nakhoda.client.host.DnsFiles;
-import org.nakhoda.client.host.FileTree;
-import org.nakhoda.client.host.HostCommand;
-import org.nakhoda.client.host.PidFile;
-import org.nakhoda.client.host.ProcessRef;
-import org.nakhoda.client.settings.SettingsFile;
+import org.nakhoda.config.datadir.DataDirectoryLayout;
+import org.nakhoda.config.resolver.SettingsFile;
+import org.nakhoda.config.settings.Settings;
 import org.nakhoda.dist.host.Processes;
 import org.nakhoda.dist.masters.LeadershipHandover;
 import org.nakhoda.dist.process.ClusterProcesses;
 import org.nakhoda.dist.process.Distribution;
 import org.nakhoda.dist.progress.ProgressReporter;
 import org.nakhoda.dist.runtime.Containerd;
+import org.nakhoda.host.datadir.CommandLock;
+import org.nakhoda.host.datadir.DnsFiles;
+import org.nakhoda.host.datadir.FileTree;
+import org.nakhoda.host.process.HostCommand;
+import org.nakhoda.host.process.PidFile;
+import org.nakhoda.host.process.ProcessRef;
 
 /**
  * Takes a cluster down in the reverse order of its start: first, of several masters, leadership goes to another; then the supervisor, so that nothing comes back; then the node

@@ -6,14 +6,14 @@ import java.nio.file.Files;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import org.nakhoda.api.settings.Settings;
-import org.nakhoda.client.host.DataDirectoryLayout;
-import org.nakhoda.client.host.DnsFiles;
-import org.nakhoda.client.host.HostCommand;
-import org.nakhoda.client.host.PidFile;
-import org.nakhoda.client.host.ProcessRef;
+import org.nakhoda.config.datadir.DataDirectoryLayout;
+import org.nakhoda.config.settings.Settings;
 import org.nakhoda.dist.process.ClusterProcesses;
 import org.nakhoda.dist.process.Distribution;
+import org.nakhoda.host.datadir.DnsFiles;
+import org.nakhoda.host.process.HostCommand;
+import org.nakhoda.host.process.PidFile;
+import org.nakhoda.host.process.ProcessRef;
 
 /** Makes sure that a DNS process stays with the pods when the supervisor and the agent stop. */
 final class DnsHandover {

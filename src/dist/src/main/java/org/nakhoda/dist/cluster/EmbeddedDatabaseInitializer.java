@@ -4,8 +4,8 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.util.ArrayList;
 import java.util.List;
-import org.nakhoda.api.settings.Settings;
-import org.nakhoda.client.host.DataDirectoryLayout;
+import org.nakhoda.config.datadir.DataDirectoryLayout;
+import org.nakhoda.config.settings.Settings;
 import org.nakhoda.dist.process.Distribution;
 import org.nakhoda.dist.process.JavaRuntime;
 

@@ -16,11 +16,11 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Stream;
-import org.nakhoda.client.host.DataDirectoryLayout;
-import org.nakhoda.client.host.HostCommand;
-import org.nakhoda.client.host.Mount;
-import org.nakhoda.client.host.ProcessRef;
+import org.nakhoda.config.datadir.DataDirectoryLayout;
 import org.nakhoda.dist.runtime.Containerd;
+import org.nakhoda.host.datadir.Mount;
+import org.nakhoda.host.process.HostCommand;
+import org.nakhoda.host.process.ProcessRef;
 
 /**
  * Cleans up a node's host. What a node may leave on its host when something died in the wrong moment: shims with their containers, mounts

@@ -1,12 +1,12 @@
 package org.nakhoda.dist.cluster;
 
 import java.util.List;
-import org.nakhoda.client.host.DataDirectoryLayout;
-import org.nakhoda.client.host.PidFile;
-import org.nakhoda.client.host.UserErrorException;
+import org.nakhoda.config.datadir.DataDirectoryLayout;
 import org.nakhoda.dist.process.ClusterProcesses;
 import org.nakhoda.dist.process.Distribution;
 import org.nakhoda.dist.progress.ProgressReporter;
+import org.nakhoda.host.UserErrorException;
+import org.nakhoda.host.process.PidFile;
 
 /**
  * Replaces another build whose processes run this data directory's cluster: an older version, or the same one in another place. An upgrade

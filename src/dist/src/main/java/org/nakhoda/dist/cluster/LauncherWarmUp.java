@@ -6,14 +6,11 @@ import java.time.Clock;
 import java.time.Instant;
 import java.util.Map;
 import java.util.Optional;
-import org.nakhoda.api.settings.Settings;
-import org.nakhoda.client.host.DataDirectoryLayout;
-import org.nakhoda.client.host.FileTree;
-import org.nakhoda.client.pki.ClusterPki;
-import org.nakhoda.client.pki.Kubeconfig;
-import org.nakhoda.client.settings.HostDefaults;
-import org.nakhoda.client.settings.SettingsFile;
-import org.nakhoda.client.settings.SettingsResolver;
+import org.nakhoda.config.datadir.DataDirectoryLayout;
+import org.nakhoda.config.resolver.HostDefaults;
+import org.nakhoda.config.resolver.SettingsFile;
+import org.nakhoda.config.resolver.SettingsResolver;
+import org.nakhoda.config.settings.Settings;
 import org.nakhoda.dist.apiclient.LauncherApiClient;
 import org.nakhoda.dist.doctor.HostChecks;
 import org.nakhoda.dist.process.Distribution;
@@ -22,6 +19,9 @@ import org.nakhoda.dist.runtime.Containerd;
 import org.nakhoda.dist.status.ClusterStatus;
 import org.nakhoda.dist.status.MasterReadiness;
 import org.nakhoda.dist.status.NodeReadiness;
+import org.nakhoda.host.datadir.FileTree;
+import org.nakhoda.host.pki.ClusterPki;
+import org.nakhoda.host.pki.Kubeconfig;
 
 /**
  * Walks through what every command and the supervisor do, in a folder of its own , so

@@ -3,9 +3,9 @@ package org.nakhoda.dist.cluster;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
-import org.nakhoda.client.host.UserErrorException;
 import org.nakhoda.dist.host.HostPackages;
 import org.nakhoda.dist.progress.ProgressReporter;
+import org.nakhoda.host.UserErrorException;
 
 /** Installs what the host lacks to be a node, after saying so. */
 public final class RequiredPackages {

@@ -10,7 +10,7 @@ import java.security.GeneralSecurityException;
 import java.time.Duration;
 import java.util.concurrent.Semaphore;
 import java.util.function.IntFunction;
-import org.nakhoda.client.pki.ClientTls;
+import org.nakhoda.host.pki.ClientTls;
 
 /**
  * What clients ask of a server every day, asked a few thousand times: what the server learns from it about its own code goes

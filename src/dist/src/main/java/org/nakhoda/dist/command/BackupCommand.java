@@ -2,7 +2,7 @@ package org.nakhoda.dist.command;
 
 import java.nio.file.Path;
 import java.util.Set;
-import org.nakhoda.api.encryption.KeyId;
+import org.nakhoda.config.encryption.KeyId;
 import org.nakhoda.dist.backup.BackupOperation;
 import org.nakhoda.dist.progress.ProgressReporter;
 import picocli.CommandLine.Command;

@@ -6,11 +6,11 @@ import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.util.List;
 import java.util.Optional;
-import org.nakhoda.api.settings.InvalidSettingsException;
-import org.nakhoda.client.host.DataDirectoryLayout;
-import org.nakhoda.client.host.UserErrorException;
+import org.nakhoda.config.datadir.DataDirectoryLayout;
+import org.nakhoda.config.settings.InvalidSettingsException;
 import org.nakhoda.dist.console.ClusterAccess;
 import org.nakhoda.dist.console.LocalConsoleProxy;
+import org.nakhoda.host.UserErrorException;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 

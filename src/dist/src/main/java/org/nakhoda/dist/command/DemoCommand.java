@@ -1,12 +1,12 @@
 package org.nakhoda.dist.command;
 
-import org.nakhoda.api.settings.Settings;
-import org.nakhoda.client.host.DataDirectoryLayout;
-import org.nakhoda.client.host.UserErrorException;
+import org.nakhoda.config.datadir.DataDirectoryLayout;
+import org.nakhoda.config.settings.Settings;
 import org.nakhoda.dist.cluster.ClusterStarter;
 import org.nakhoda.dist.demo.Demo;
 import org.nakhoda.dist.process.Distribution;
 import org.nakhoda.dist.progress.ProgressReporter;
+import org.nakhoda.host.UserErrorException;
 import picocli.CommandLine.Command;
 
 @Command(

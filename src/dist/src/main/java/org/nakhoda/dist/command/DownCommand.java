@@ -3,11 +3,11 @@ package org.nakhoda.dist.command;
 import java.io.Console;
 import java.nio.file.Files;
 import java.util.List;
-import org.nakhoda.client.host.DataDirectoryLayout;
-import org.nakhoda.client.host.UserErrorException;
+import org.nakhoda.config.datadir.DataDirectoryLayout;
 import org.nakhoda.dist.cluster.ClusterStopper;
 import org.nakhoda.dist.process.Distribution;
 import org.nakhoda.dist.progress.ProgressReporter;
+import org.nakhoda.host.UserErrorException;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 

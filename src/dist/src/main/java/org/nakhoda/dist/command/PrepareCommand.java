@@ -2,14 +2,14 @@ package org.nakhoda.dist.command;
 
 import java.nio.file.Path;
 import java.util.concurrent.Callable;
-import org.nakhoda.api.settings.Setting;
-import org.nakhoda.client.host.DataDirectoryLayout;
-import org.nakhoda.client.host.UserErrorException;
+import org.nakhoda.config.datadir.DataDirectoryLayout;
+import org.nakhoda.config.settings.Setting;
 import org.nakhoda.dist.cluster.DistributionSetup;
 import org.nakhoda.dist.cluster.LauncherWarmUp;
 import org.nakhoda.dist.cluster.RequiredPackages;
 import org.nakhoda.dist.process.Distribution;
 import org.nakhoda.dist.progress.ProgressReporter;
+import org.nakhoda.host.UserErrorException;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 

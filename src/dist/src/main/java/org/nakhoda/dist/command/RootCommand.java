@@ -4,9 +4,9 @@ import java.io.IOException;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.NoSuchFileException;
 import java.security.GeneralSecurityException;
-import org.nakhoda.api.settings.InvalidSettingsException;
-import org.nakhoda.client.host.UserErrorException;
-import org.nakhoda.client.join.VersionCheck;
+import org.nakhoda.config.settings.InvalidSettingsException;
+import org.nakhoda.host.UserErrorException;
+import org.nakhoda.host.join.VersionCheck;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 

@@ -3,7 +3,7 @@ package org.nakhoda.dist.command;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
-import org.nakhoda.api.settings.Setting;
+import org.nakhoda.config.settings.Setting;
 import picocli.CommandLine.Help;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;

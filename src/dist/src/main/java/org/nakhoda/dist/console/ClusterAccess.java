@@ -21,15 +21,15 @@ import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManager;
 import javax.net.ssl.TrustManagerFactory;
 import org.nakhoda.api.json.Json;
-import org.nakhoda.api.settings.Settings;
 import org.nakhoda.api.x509.Pem;
 import org.nakhoda.client.connect.ClientConfiguration;
-import org.nakhoda.client.host.DataDirectoryLayout;
-import org.nakhoda.client.host.UserErrorException;
-import org.nakhoda.client.join.JoinApiClient;
-import org.nakhoda.client.join.MasterGroupFile;
-import org.nakhoda.client.pki.ClientTls;
+import org.nakhoda.config.datadir.DataDirectoryLayout;
+import org.nakhoda.config.settings.Settings;
 import org.nakhoda.dist.apiclient.LocalMaster;
+import org.nakhoda.host.UserErrorException;
+import org.nakhoda.host.join.JoinApiClient;
+import org.nakhoda.host.join.MasterGroupFile;
+import org.nakhoda.host.pki.ClientTls;
 
 /** Somebody's access to a cluster: where its masters are, how they are recognized, and the credential for which they give tickets. */
 public final class ClusterAccess {

@@ -14,7 +14,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
-import org.nakhoda.client.host.UserErrorException;
+import org.nakhoda.host.UserErrorException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 

@@ -22,8 +22,8 @@ import java.util.Optional;
 import java.util.TreeMap;
 import org.nakhoda.client.connect.ClientConfiguration;
 import org.nakhoda.client.connect.ClientSerialization;
-import org.nakhoda.client.host.UserErrorException;
 import org.nakhoda.dist.progress.ProgressReporter;
+import org.nakhoda.host.UserErrorException;
 
 /** Applies the demo and shows it answering. Can be run again at any time. */
 public final class Demo {

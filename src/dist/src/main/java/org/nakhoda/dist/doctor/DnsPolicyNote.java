@@ -7,10 +7,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
 import org.nakhoda.api.networking.DnsPolicyMode;
-import org.nakhoda.api.settings.Setting;
-import org.nakhoda.api.settings.Settings;
 import org.nakhoda.client.connect.ClientConfiguration;
-import org.nakhoda.client.host.DataDirectoryLayout;
+import org.nakhoda.config.datadir.DataDirectoryLayout;
+import org.nakhoda.config.settings.Setting;
+import org.nakhoda.config.settings.Settings;
 
 /** Tells administrators that egress NetworkPolicies do not apply to their cluster's DNS. That is a choice, not a failure. */
 final class DnsPolicyNote {

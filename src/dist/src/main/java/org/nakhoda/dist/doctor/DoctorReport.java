@@ -8,13 +8,13 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import org.nakhoda.api.settings.Setting;
-import org.nakhoda.api.settings.Settings;
-import org.nakhoda.client.host.DataDirectoryLayout;
-import org.nakhoda.client.host.PidFile;
+import org.nakhoda.config.datadir.DataDirectoryLayout;
+import org.nakhoda.config.settings.Setting;
+import org.nakhoda.config.settings.Settings;
 import org.nakhoda.dist.host.HostFirewall;
 import org.nakhoda.dist.host.HostPackages;
 import org.nakhoda.dist.process.Distribution;
+import org.nakhoda.host.process.PidFile;
 
 /** All checks of this machine with some settings, whether or not their cluster runs. */
 public final class DoctorReport {

@@ -7,16 +7,13 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import org.nakhoda.api.schedulerconfig.SchedulerConfiguration;
-import org.nakhoda.api.settings.InvalidSettingsException;
-import org.nakhoda.api.settings.Setting;
-import org.nakhoda.api.settings.Settings;
-import org.nakhoda.client.host.DataDirectoryCheck;
-import org.nakhoda.client.host.DataDirectoryLayout;
-import org.nakhoda.client.host.PidFile;
-import org.nakhoda.client.host.PortCheck;
-import org.nakhoda.client.settings.HostAddress;
-import org.nakhoda.client.settings.SettingsFile;
+import org.nakhoda.config.datadir.DataDirectoryLayout;
+import org.nakhoda.config.resolver.HostAddress;
+import org.nakhoda.config.resolver.SettingsFile;
+import org.nakhoda.config.scheduler.SchedulerConfiguration;
+import org.nakhoda.config.settings.InvalidSettingsException;
+import org.nakhoda.config.settings.Setting;
+import org.nakhoda.config.settings.Settings;
 import org.nakhoda.dist.host.HostNameWorkaround;
 import org.nakhoda.dist.host.HostPackages;
 import org.nakhoda.dist.host.KernelFeatures;
@@ -25,6 +22,9 @@ import org.nakhoda.dist.process.ClusterProcesses;
 import org.nakhoda.dist.process.Distribution;
 import org.nakhoda.dist.runtime.Containerd;
 import org.nakhoda.dist.runtime.CriSocketCheck;
+import org.nakhoda.host.datadir.DataDirectoryCheck;
+import org.nakhoda.host.process.PidFile;
+import org.nakhoda.host.process.PortCheck;
 
 /** What a start with some settings needs of this machine. What still runs of the same cluster holds its ports by right. */
 public final class HostChecks {

@@ -8,15 +8,15 @@ import java.time.Duration;
 import java.time.InstantSource;
 import java.util.Optional;
 import javax.net.ssl.SSLContext;
-import org.nakhoda.api.settings.Settings;
-import org.nakhoda.client.host.UserErrorException;
-import org.nakhoda.client.join.BootstrapToken;
-import org.nakhoda.client.join.CaCertHash;
-import org.nakhoda.client.join.ClusterCaDiscovery;
-import org.nakhoda.client.join.JoinApiClient;
-import org.nakhoda.client.join.VersionCheck;
+import org.nakhoda.config.settings.Settings;
 import org.nakhoda.dist.progress.ProgressReporter;
 import org.nakhoda.dist.worker.WorkerJoiner;
+import org.nakhoda.host.UserErrorException;
+import org.nakhoda.host.join.BootstrapToken;
+import org.nakhoda.host.join.CaCertHash;
+import org.nakhoda.host.join.ClusterCaDiscovery;
+import org.nakhoda.host.join.JoinApiClient;
+import org.nakhoda.host.join.VersionCheck;
 
 /**
  * Whether a cluster would let this machine join: address, certificate, version, clock, token and the node's name, in the

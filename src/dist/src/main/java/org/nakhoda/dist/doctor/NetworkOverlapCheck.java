@@ -6,9 +6,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.nakhoda.api.net.IpAddress;
-import org.nakhoda.api.settings.IpRange;
-import org.nakhoda.api.settings.Settings;
-import org.nakhoda.client.settings.HostAddress;
+import org.nakhoda.api.net.IpRange;
+import org.nakhoda.config.resolver.HostAddress;
+import org.nakhoda.config.settings.Settings;
 
 /**
  * Whether the cluster's networks leave the host's own alone: a machine whose address could be a pod's is out of reach for

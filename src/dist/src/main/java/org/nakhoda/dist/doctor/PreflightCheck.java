@@ -3,7 +3,7 @@ package org.nakhoda.dist.doctor;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
-import org.nakhoda.client.host.UserErrorException;
+import org.nakhoda.host.UserErrorException;
 
 /** A named condition that has to hold. */
 public record PreflightCheck(String name, Question question) {

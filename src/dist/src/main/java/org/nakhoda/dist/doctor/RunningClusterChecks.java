@@ -11,12 +11,12 @@ import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import org.nakhoda.api.settings.Settings;
 import org.nakhoda.api.x509.Pem;
-import org.nakhoda.client.host.DataDirectoryLayout;
-import org.nakhoda.client.join.ClockSkewCheck;
+import org.nakhoda.config.datadir.DataDirectoryLayout;
+import org.nakhoda.config.settings.Settings;
 import org.nakhoda.dist.host.AddressChangeCheck;
 import org.nakhoda.dist.status.ClusterStatus;
+import org.nakhoda.host.join.ClockSkewCheck;
 
 /** The checks of the cluster's components that run on this machine. */
 final class RunningClusterChecks {

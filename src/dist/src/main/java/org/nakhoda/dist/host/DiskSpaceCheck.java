@@ -5,8 +5,8 @@ import java.nio.file.FileStore;
 import java.nio.file.Files;
 import java.util.Optional;
 import org.nakhoda.api.quantity.Quantity;
-import org.nakhoda.api.settings.NodeSettings.Signal;
-import org.nakhoda.api.settings.Settings;
+import org.nakhoda.config.settings.NodeSettings.Signal;
+import org.nakhoda.config.settings.Settings;
 
 /** A disk on which the node would evict its pods and take no others. It is no reason not to start: a master works on it. */
 public final class DiskSpaceCheck {

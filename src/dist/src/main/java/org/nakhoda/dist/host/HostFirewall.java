@@ -6,8 +6,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.nakhoda.api.settings.Settings;
-import org.nakhoda.client.host.HostCommand;
+import org.nakhoda.config.settings.Settings;
+import org.nakhoda.host.process.HostCommand;
 
 /**
  * Finds out whether ufw or firewalld blocks the pods' traffic. It prints the commands and does not run them: they also open this machine's

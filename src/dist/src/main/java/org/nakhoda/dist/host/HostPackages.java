@@ -10,8 +10,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
-import org.nakhoda.client.host.HostCommand;
 import org.nakhoda.dist.image.BundledImages;
+import org.nakhoda.host.process.HostCommand;
 
 /** The host's packages that a node needs, named as Debian and Ubuntu name them. */
 public final class HostPackages {

@@ -7,7 +7,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
-import org.nakhoda.client.host.ProcessRef;
+import org.nakhoda.host.process.ProcessRef;
 
 /** The machine's processes, found by their command lines. */
 public final class Processes {

@@ -17,9 +17,9 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.nakhoda.api.validation.NameValidation;
-import org.nakhoda.client.host.UserErrorException;
-import org.nakhoda.client.join.BootstrapToken;
-import org.nakhoda.client.join.JoinApiClient;
+import org.nakhoda.host.UserErrorException;
+import org.nakhoda.host.join.BootstrapToken;
+import org.nakhoda.host.join.JoinApiClient;
 import tools.jackson.databind.JsonNode;
 
 /** The tokens by which machines join, as Secrets of a running cluster. */

@@ -7,9 +7,9 @@ import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
-import org.nakhoda.client.host.DataDirectoryLayout;
-import org.nakhoda.client.host.UserErrorException;
+import org.nakhoda.config.datadir.DataDirectoryLayout;
 import org.nakhoda.dist.progress.ProgressReporter;
+import org.nakhoda.host.UserErrorException;
 
 /**
  * Hands leadership to another master before this one stops, so that nobody has to wait for an election. It is a courtesy: if

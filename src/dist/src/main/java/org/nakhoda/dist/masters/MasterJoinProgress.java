@@ -12,12 +12,12 @@ import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import org.nakhoda.api.settings.Settings;
-import org.nakhoda.client.host.DataDirectoryLayout;
-import org.nakhoda.client.host.UserErrorException;
-import org.nakhoda.client.join.MasterGroupFile;
+import org.nakhoda.config.datadir.DataDirectoryLayout;
+import org.nakhoda.config.settings.Settings;
 import org.nakhoda.dist.apiclient.LauncherApiClient;
 import org.nakhoda.dist.progress.ProgressReporter;
+import org.nakhoda.host.UserErrorException;
+import org.nakhoda.host.join.MasterGroupFile;
 
 /**
  * Waits until a master that has joined votes, and shows how far it is. It gives up only when nothing moves any more: how long

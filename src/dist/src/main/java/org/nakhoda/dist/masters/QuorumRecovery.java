@@ -2,12 +2,12 @@ package org.nakhoda.dist.masters;
 
 import java.io.IOException;
 import java.nio.file.Files;
-import org.nakhoda.client.host.CommandLock;
-import org.nakhoda.client.host.DataDirectoryLayout;
-import org.nakhoda.client.host.FileTree;
-import org.nakhoda.client.host.PidFile;
-import org.nakhoda.client.host.UserErrorException;
-import org.nakhoda.client.join.MasterGroupFile;
+import org.nakhoda.config.datadir.DataDirectoryLayout;
+import org.nakhoda.host.UserErrorException;
+import org.nakhoda.host.datadir.CommandLock;
+import org.nakhoda.host.datadir.FileTree;
+import org.nakhoda.host.join.MasterGroupFile;
+import org.nakhoda.host.process.PidFile;
 
 /**
  * Lets a master continue alone after half of the masters or more are lost permanently, which only an administrator can know. It leaves its

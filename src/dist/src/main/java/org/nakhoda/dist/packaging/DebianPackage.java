@@ -7,8 +7,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
-import org.nakhoda.client.join.VersionCheck;
 import org.nakhoda.dist.host.HostPackages;
+import org.nakhoda.host.join.VersionCheck;
 
 /**
  * The archive's content as a package of Debian and Ubuntu, with a unit for systemd.

@@ -5,8 +5,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import org.nakhoda.client.host.HostCommand;
-import org.nakhoda.client.host.UserErrorException;
+import org.nakhoda.host.UserErrorException;
+import org.nakhoda.host.process.HostCommand;
 
 /** A Java runtime with no more than the cluster's processes use. */
 record JavaImage(Path jdk) {

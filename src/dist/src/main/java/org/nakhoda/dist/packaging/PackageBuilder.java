@@ -6,14 +6,14 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import org.nakhoda.client.host.FileTree;
-import org.nakhoda.client.host.HostCommand;
-import org.nakhoda.client.join.VersionCheck;
 import org.nakhoda.dist.cluster.DistributionSetup;
 import org.nakhoda.dist.payara.PayaraServer;
 import org.nakhoda.dist.payara.WebApplication;
 import org.nakhoda.dist.process.Distribution;
 import org.nakhoda.dist.progress.ProgressReporter;
+import org.nakhoda.host.datadir.FileTree;
+import org.nakhoda.host.join.VersionCheck;
+import org.nakhoda.host.process.HostCommand;
 
 /**
  * Makes the packages of a build. Their content is the build's own, unpacked, with a Java runtime beside it and with class

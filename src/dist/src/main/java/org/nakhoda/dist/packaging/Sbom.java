@@ -14,7 +14,7 @@ import java.util.stream.Stream;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipInputStream;
 import org.nakhoda.api.json.Json;
-import org.nakhoda.client.join.VersionCheck;
+import org.nakhoda.host.join.VersionCheck;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 

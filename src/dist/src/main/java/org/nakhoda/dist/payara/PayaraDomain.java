@@ -8,9 +8,9 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.List;
 import java.util.Map;
-import org.nakhoda.api.settings.Settings;
-import org.nakhoda.client.host.FileTree;
-import org.nakhoda.client.host.PrivateFiles;
+import org.nakhoda.config.datadir.PrivateFiles;
+import org.nakhoda.config.settings.Settings;
+import org.nakhoda.host.datadir.FileTree;
 
 /**
  * A master's domain of the application server in {@code DATA/payara}: made anew before each start, for nothing in it is

@@ -8,7 +8,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
-import org.nakhoda.client.host.HostCommand;
+import org.nakhoda.host.process.HostCommand;
 
 /**
  * The unpacked application server. Unpacked, its libraries are on the JVM's own class path: it starts in half the time,

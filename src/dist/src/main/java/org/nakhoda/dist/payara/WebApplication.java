@@ -12,8 +12,8 @@ import java.util.stream.Stream;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipFile;
 import java.util.zip.ZipOutputStream;
-import org.nakhoda.client.host.FileTree;
 import org.nakhoda.dist.host.JarEditor;
+import org.nakhoda.host.datadir.FileTree;
 
 /**
  * The web application, unpacked so that the server starts it sooner: it needs no scratch copy at each start, and sees the few

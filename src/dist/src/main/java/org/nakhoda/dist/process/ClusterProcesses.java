@@ -7,14 +7,14 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import org.nakhoda.api.settings.Settings;
-import org.nakhoda.client.host.DataDirectoryLayout;
-import org.nakhoda.client.host.DnsFiles;
-import org.nakhoda.client.host.PrivateFiles;
+import org.nakhoda.config.datadir.DataDirectoryLayout;
+import org.nakhoda.config.datadir.PrivateFiles;
+import org.nakhoda.config.settings.Settings;
 import org.nakhoda.dist.host.HostNameWorkaround;
 import org.nakhoda.dist.payara.PayaraDomain;
 import org.nakhoda.dist.payara.PayaraServer;
 import org.nakhoda.dist.runtime.Containerd;
+import org.nakhoda.host.datadir.DnsFiles;
 
 /** Which processes a cluster has on this machine, and how each is started. */
 public final class ClusterProcesses {

@@ -9,11 +9,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.nakhoda.client.host.DataDirectoryLayout;
-import org.nakhoda.client.host.PrivateFiles;
-import org.nakhoda.client.join.VersionCheck;
+import org.nakhoda.config.datadir.DataDirectoryLayout;
+import org.nakhoda.config.datadir.PrivateFiles;
 import org.nakhoda.dist.payara.PayaraServer;
 import org.nakhoda.dist.payara.WebApplication;
+import org.nakhoda.host.join.VersionCheck;
 
 /**
  * What the build made, in one folder.

@@ -9,7 +9,7 @@ import java.time.Duration;
 import java.util.Locale;
 import java.util.concurrent.Callable;
 import org.nakhoda.api.text.Printable;
-import org.nakhoda.client.join.MasterJoiner;
+import org.nakhoda.host.join.MasterJoiner;
 
 /**
  * Prints steps with the time since the start. On a terminal the step under way is one live line; elsewhere a step is one line when it is

@@ -6,8 +6,8 @@ import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
-import org.nakhoda.api.settings.Settings;
-import org.nakhoda.client.host.DataDirectoryLayout;
+import org.nakhoda.config.datadir.DataDirectoryLayout;
+import org.nakhoda.config.settings.Settings;
 
 /**
  * The directories in which the runtime finds CNI plugins and their configuration. The cluster's own network has its configuration in the

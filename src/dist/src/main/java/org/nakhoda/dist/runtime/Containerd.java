@@ -12,16 +12,16 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import org.nakhoda.api.settings.Settings;
-import org.nakhoda.client.host.DataDirectoryLayout;
-import org.nakhoda.client.host.DataPermissions;
-import org.nakhoda.client.host.FileTree;
-import org.nakhoda.client.host.HostCommand;
-import org.nakhoda.client.host.PrivateFiles;
-import org.nakhoda.client.host.ProcessRef;
+import org.nakhoda.config.datadir.DataDirectoryLayout;
+import org.nakhoda.config.datadir.PrivateFiles;
+import org.nakhoda.config.settings.Settings;
 import org.nakhoda.dist.host.ProcessCapabilities;
 import org.nakhoda.dist.host.Processes;
 import org.nakhoda.dist.image.BundledImages;
+import org.nakhoda.host.datadir.DataPermissions;
+import org.nakhoda.host.datadir.FileTree;
+import org.nakhoda.host.process.HostCommand;
+import org.nakhoda.host.process.ProcessRef;
 
 /** The cluster's own containerd: its root, state, socket and configuration are in the data folder. One configuration serves 1.6 to 2.x. */
 public final class Containerd {

@@ -3,7 +3,7 @@ package org.nakhoda.dist.runtime;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.InstantSource;
-import org.nakhoda.client.host.PidFile;
+import org.nakhoda.host.process.PidFile;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 

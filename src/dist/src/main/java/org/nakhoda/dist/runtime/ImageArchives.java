@@ -14,8 +14,8 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 import java.util.zip.GZIPInputStream;
-import org.nakhoda.client.host.DataDirectoryLayout;
-import org.nakhoda.client.host.PrivateFiles;
+import org.nakhoda.config.datadir.DataDirectoryLayout;
+import org.nakhoda.config.datadir.PrivateFiles;
 
 /**
  * The folder of the setting {@code image-archives}. An archive is imported when it is new or changed, or when one of its images is

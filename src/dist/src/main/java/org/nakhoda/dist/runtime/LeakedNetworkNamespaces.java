@@ -8,9 +8,9 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
-import org.nakhoda.client.host.HostCommand;
-import org.nakhoda.client.host.PidFile;
-import org.nakhoda.client.host.ProcessRef;
+import org.nakhoda.host.process.HostCommand;
+import org.nakhoda.host.process.PidFile;
+import org.nakhoda.host.process.ProcessRef;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 

@@ -4,8 +4,8 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
-import org.nakhoda.client.host.ProcessRef;
 import org.nakhoda.dist.host.Processes;
+import org.nakhoda.host.process.ProcessRef;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 

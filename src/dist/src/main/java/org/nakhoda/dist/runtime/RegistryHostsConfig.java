@@ -7,8 +7,8 @@ import java.nio.file.Path;
 import java.security.cert.CertificateException;
 import java.util.LinkedHashMap;
 import java.util.Map;
-import org.nakhoda.api.settings.ImageSettings;
 import org.nakhoda.api.x509.Pem;
+import org.nakhoda.config.settings.ImageSettings;
 
 /**
  * How the cluster's own containerd reaches registries, as files. Authorities and proxy go by its environment, and so hold for mirrors and

@@ -13,18 +13,18 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import org.nakhoda.api.json.Json;
-import org.nakhoda.api.settings.Settings;
 import org.nakhoda.api.text.Printable;
-import org.nakhoda.client.host.DataDirectoryLayout;
-import org.nakhoda.client.host.PidFile;
-import org.nakhoda.client.host.ProcessRef;
-import org.nakhoda.client.pki.CertificateExpiry;
-import org.nakhoda.client.settings.SettingsFile;
+import org.nakhoda.config.datadir.DataDirectoryLayout;
+import org.nakhoda.config.resolver.SettingsFile;
+import org.nakhoda.config.settings.Settings;
 import org.nakhoda.dist.apiclient.LauncherApiClient;
 import org.nakhoda.dist.host.AddressChangeCheck;
 import org.nakhoda.dist.host.Processes;
 import org.nakhoda.dist.process.ClusterProcesses;
 import org.nakhoda.dist.runtime.Containerd;
+import org.nakhoda.host.pki.CertificateExpiry;
+import org.nakhoda.host.process.PidFile;
+import org.nakhoda.host.process.ProcessRef;
 import tools.jackson.databind.JsonNode;
 
 /**

@@ -1,8 +1,8 @@
 package org.nakhoda.dist.status;
 
 import java.nio.file.Files;
-import org.nakhoda.client.host.DataDirectoryLayout;
-import org.nakhoda.client.host.DnsFiles;
+import org.nakhoda.config.datadir.DataDirectoryLayout;
+import org.nakhoda.host.datadir.DnsFiles;
 
 /** Whether the DNS process listens, and why not. */
 public record DnsReadiness(DataDirectoryLayout layout) implements ReadinessWaiter.Look {

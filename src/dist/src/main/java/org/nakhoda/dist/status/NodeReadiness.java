@@ -2,7 +2,7 @@ package org.nakhoda.dist.status;
 
 import java.time.Instant;
 import org.nakhoda.api.json.Json;
-import org.nakhoda.api.settings.Settings;
+import org.nakhoda.config.settings.Settings;
 import org.nakhoda.dist.apiclient.LauncherApiClient;
 import org.nakhoda.dist.status.ReadinessWaiter.Sight;
 import tools.jackson.databind.JsonNode;

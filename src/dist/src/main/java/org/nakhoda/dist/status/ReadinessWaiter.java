@@ -4,13 +4,13 @@ import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
-import org.nakhoda.client.host.DataDirectoryLayout;
-import org.nakhoda.client.host.PidFile;
-import org.nakhoda.client.host.UserErrorException;
+import org.nakhoda.config.datadir.DataDirectoryLayout;
 import org.nakhoda.dist.process.ClusterProcesses;
 import org.nakhoda.dist.progress.ProgressReporter;
 import org.nakhoda.dist.runtime.Containerd;
 import org.nakhoda.dist.supervise.ExitHistory;
+import org.nakhoda.host.UserErrorException;
+import org.nakhoda.host.process.PidFile;
 
 /**
  * Waits for a cluster's components to become ready, unless one has failed permanently. Hope ends when the supervisor does, when a process

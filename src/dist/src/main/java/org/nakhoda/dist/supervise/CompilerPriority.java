@@ -6,8 +6,8 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
-import org.nakhoda.client.host.HostCommand;
-import org.nakhoda.client.host.ProcessRef;
+import org.nakhoda.host.process.HostCommand;
+import org.nakhoda.host.process.ProcessRef;
 
 /**
  * Lets a booting JVM's optimizing compiler work only with the time that nobody else wants. On a small machine it otherwise

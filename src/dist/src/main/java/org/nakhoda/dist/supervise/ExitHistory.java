@@ -7,7 +7,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
-import org.nakhoda.client.host.PrivateFiles;
+import org.nakhoda.config.datadir.PrivateFiles;
 
 /** {@code DATA/run/NAME.ends}: a component's recent exits, a line each, for the command that waits for it. */
 public final class ExitHistory {

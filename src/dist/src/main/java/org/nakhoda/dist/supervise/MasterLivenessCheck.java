@@ -7,9 +7,9 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.function.Supplier;
-import org.nakhoda.client.host.PidFile;
-import org.nakhoda.client.host.ProcessRef;
 import org.nakhoda.dist.apiclient.LauncherApiClient;
+import org.nakhoda.host.process.PidFile;
+import org.nakhoda.host.process.ProcessRef;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 

@@ -8,9 +8,9 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
 import org.nakhoda.api.text.Printable;
-import org.nakhoda.client.host.PidFile;
-import org.nakhoda.client.host.ProcessRef;
 import org.nakhoda.dist.process.ProcessSpec;
+import org.nakhoda.host.process.PidFile;
+import org.nakhoda.host.process.ProcessRef;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 

@@ -10,10 +10,10 @@ import org.nakhoda.api.catalogue.JsonTree;
 import org.nakhoda.api.json.Json;
 import org.nakhoda.api.scheduling.PodSchedulingKind;
 import org.nakhoda.api.scheduling.WhatIfKind;
-import org.nakhoda.client.host.DataDirectoryLayout;
-import org.nakhoda.client.host.UserErrorException;
-import org.nakhoda.client.join.JoinApiClient;
+import org.nakhoda.config.datadir.DataDirectoryLayout;
 import org.nakhoda.dist.apiclient.LocalMaster;
+import org.nakhoda.host.UserErrorException;
+import org.nakhoda.host.join.JoinApiClient;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 

@@ -4,9 +4,9 @@ import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
-import org.nakhoda.client.certificate.CertificateRequestWithKey;
-import org.nakhoda.client.join.JoinApiClient;
 import org.nakhoda.client.meta.Timestamps;
+import org.nakhoda.host.certificate.CertificateRequestWithKey;
+import org.nakhoda.host.join.JoinApiClient;
 import tools.jackson.databind.JsonNode;
 
 /** Asks for a certificate with a bootstrap token, and learns from the answer what time it is in the cluster. */

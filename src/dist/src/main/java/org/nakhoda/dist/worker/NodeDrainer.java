@@ -8,10 +8,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import org.nakhoda.api.json.Json;
-import org.nakhoda.client.host.UserErrorException;
-import org.nakhoda.client.join.JoinApiClient;
 import org.nakhoda.dist.progress.ProgressReporter;
 import org.nakhoda.dist.worker.DrainPlan.PodName;
+import org.nakhoda.host.UserErrorException;
+import org.nakhoda.host.join.JoinApiClient;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 

@@ -22,21 +22,21 @@ import java.util.zip.GZIPInputStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.nakhoda.api.backup.BackupException;
-import org.nakhoda.api.backup.BackupHeader;
-import org.nakhoda.api.backup.BackupRecord.Event;
-import org.nakhoda.api.backup.BackupRecord.KeyFile;
-import org.nakhoda.api.backup.BackupRecord.StoredObject;
-import org.nakhoda.api.backup.BackupWriter;
-import org.nakhoda.api.backup.RestoreTarget;
-import org.nakhoda.api.backup.WriteOrigin;
-import org.nakhoda.api.encryption.EncryptionConfiguration;
-import org.nakhoda.api.encryption.KeyId;
 import org.nakhoda.api.meta.GroupResource;
 import org.nakhoda.api.meta.ResourceKey;
 import org.nakhoda.api.meta.Revision;
-import org.nakhoda.client.host.DataDirectoryLayout;
-import org.nakhoda.client.host.UserErrorException;
+import org.nakhoda.config.backup.BackupException;
+import org.nakhoda.config.backup.BackupHeader;
+import org.nakhoda.config.backup.BackupRecord.Event;
+import org.nakhoda.config.backup.BackupRecord.KeyFile;
+import org.nakhoda.config.backup.BackupRecord.StoredObject;
+import org.nakhoda.config.backup.BackupWriter;
+import org.nakhoda.config.backup.RestoreTarget;
+import org.nakhoda.config.backup.WriteOrigin;
+import org.nakhoda.config.datadir.DataDirectoryLayout;
+import org.nakhoda.config.encryption.EncryptionConfiguration;
+import org.nakhoda.config.encryption.KeyId;
+import org.nakhoda.host.UserErrorException;
 
 /** A backup's way into a file and from there into a new data folder, without a cluster at either end. */
 class BackupFilesTest {

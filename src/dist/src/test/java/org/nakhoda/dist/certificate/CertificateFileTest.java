@@ -12,10 +12,10 @@ import java.util.Map;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.nakhoda.api.settings.Settings;
 import org.nakhoda.api.x509.Pem;
-import org.nakhoda.client.pki.ClusterPki;
-import org.nakhoda.client.pki.Kubeconfig;
+import org.nakhoda.config.settings.Settings;
+import org.nakhoda.host.pki.ClusterPki;
+import org.nakhoda.host.pki.Kubeconfig;
 
 class CertificateFileTest {
     @TempDir

@@ -10,8 +10,8 @@ import org.junit.jupiter.api.io.TempDir;
 import org.nakhoda.api.json.Json;
 import org.nakhoda.api.revocation.Revocation;
 import org.nakhoda.api.revocation.RevocationKind;
-import org.nakhoda.client.join.JoinApiClient;
 import org.nakhoda.dist.masters.SpeakingServer;
+import org.nakhoda.host.join.JoinApiClient;
 
 class RevocationApiTest {
     private static final String STORED = RevocationKind.PATH + "/serial-abc";

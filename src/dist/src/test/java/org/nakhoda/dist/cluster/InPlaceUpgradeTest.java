@@ -11,12 +11,12 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.nakhoda.client.host.DataDirectoryLayout;
-import org.nakhoda.client.host.PidFile;
-import org.nakhoda.client.host.ProcessRef;
+import org.nakhoda.config.datadir.DataDirectoryLayout;
 import org.nakhoda.dist.process.ClusterProcesses;
 import org.nakhoda.dist.process.Distribution;
 import org.nakhoda.dist.progress.ProgressReporter;
+import org.nakhoda.host.process.PidFile;
+import org.nakhoda.host.process.ProcessRef;
 
 class InPlaceUpgradeTest {
     @TempDir

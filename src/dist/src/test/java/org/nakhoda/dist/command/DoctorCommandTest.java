@@ -17,9 +17,9 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
-import org.nakhoda.api.settings.FreePorts;
-import org.nakhoda.client.join.BootstrapToken;
+import org.nakhoda.config.settings.FreePorts;
 import org.nakhoda.dist.masters.SpeakingServer;
+import org.nakhoda.host.join.BootstrapToken;
 
 /** Somebody asks before the first start, and before joining. */
 @Timeout(60)

@@ -18,11 +18,11 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.nakhoda.api.settings.Setting;
-import org.nakhoda.api.settings.Settings;
-import org.nakhoda.client.host.UserErrorException;
-import org.nakhoda.client.join.JoinParameters;
-import org.nakhoda.client.settings.SettingsFile;
+import org.nakhoda.config.resolver.SettingsFile;
+import org.nakhoda.config.settings.Setting;
+import org.nakhoda.config.settings.Settings;
+import org.nakhoda.host.UserErrorException;
+import org.nakhoda.host.join.JoinParameters;
 
 class RootCommandTest {
     private final ByteArrayOutputStream out = new ByteArrayOutputStream();

@@ -30,10 +30,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
-import org.nakhoda.api.settings.Settings;
-import org.nakhoda.client.host.UserErrorException;
-import org.nakhoda.client.pki.ClusterPki;
-import org.nakhoda.client.pki.Kubeconfig;
+import org.nakhoda.config.settings.Settings;
+import org.nakhoda.host.UserErrorException;
+import org.nakhoda.host.pki.ClusterPki;
+import org.nakhoda.host.pki.Kubeconfig;
 
 /** Between a browser and two masters, which here only say who they are and remember what they got. */
 class LocalConsoleProxyTest {

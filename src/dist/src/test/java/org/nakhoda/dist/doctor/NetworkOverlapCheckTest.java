@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
-import org.nakhoda.api.settings.Settings;
-import org.nakhoda.client.settings.HostAddress;
+import org.nakhoda.config.resolver.HostAddress;
+import org.nakhoda.config.settings.Settings;
 import org.nakhoda.dist.doctor.NetworkOverlapCheck.Link;
 
 class NetworkOverlapCheckTest {

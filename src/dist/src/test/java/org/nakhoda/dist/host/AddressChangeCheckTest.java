@@ -8,7 +8,7 @@ import java.nio.file.Path;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.nakhoda.api.settings.Settings;
+import org.nakhoda.config.settings.Settings;
 
 class AddressChangeCheckTest {
     @TempDir

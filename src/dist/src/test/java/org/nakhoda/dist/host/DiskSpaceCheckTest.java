@@ -8,7 +8,7 @@ import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.nakhoda.api.settings.Settings;
+import org.nakhoda.config.settings.Settings;
 
 class DiskSpaceCheckTest {
     private static Optional<String> warning(Path folder, String thresholds) throws IOException {

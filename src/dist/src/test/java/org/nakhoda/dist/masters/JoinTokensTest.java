@@ -16,9 +16,9 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.nakhoda.api.json.Json;
-import org.nakhoda.client.host.UserErrorException;
-import org.nakhoda.client.join.BootstrapToken;
-import org.nakhoda.client.join.BootstrapToken.Joiner;
+import org.nakhoda.host.UserErrorException;
+import org.nakhoda.host.join.BootstrapToken;
+import org.nakhoda.host.join.BootstrapToken.Joiner;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 

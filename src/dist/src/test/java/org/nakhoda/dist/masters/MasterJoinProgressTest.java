@@ -14,10 +14,10 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.nakhoda.api.settings.Settings;
-import org.nakhoda.client.host.UserErrorException;
+import org.nakhoda.config.settings.Settings;
 import org.nakhoda.dist.apiclient.LauncherApiClient;
 import org.nakhoda.dist.progress.ProgressReporter;
+import org.nakhoda.host.UserErrorException;
 
 class MasterJoinProgressTest {
     private static final String LIST = "GET /apis/nakhoda.org/v1/masters";

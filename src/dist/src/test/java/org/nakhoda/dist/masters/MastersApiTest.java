@@ -11,13 +11,13 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.nakhoda.api.settings.FreePorts;
-import org.nakhoda.api.settings.Settings;
-import org.nakhoda.client.host.DataDirectoryLayout;
-import org.nakhoda.client.host.UserErrorException;
-import org.nakhoda.client.join.MasterAddress;
-import org.nakhoda.client.join.MasterGroupFile;
-import org.nakhoda.client.settings.SettingsFile;
+import org.nakhoda.config.datadir.DataDirectoryLayout;
+import org.nakhoda.config.resolver.SettingsFile;
+import org.nakhoda.config.settings.FreePorts;
+import org.nakhoda.config.settings.Settings;
+import org.nakhoda.host.UserErrorException;
+import org.nakhoda.host.join.MasterAddress;
+import org.nakhoda.host.join.MasterGroupFile;
 
 class MastersApiTest {
     private static final String MASTERS = "/apis/nakhoda.org/v1/masters";

@@ -9,12 +9,12 @@ import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.nakhoda.client.host.DataDirectoryLayout;
-import org.nakhoda.client.host.PidFile;
-import org.nakhoda.client.host.ProcessRef;
-import org.nakhoda.client.host.UserErrorException;
-import org.nakhoda.client.join.MasterAddress;
-import org.nakhoda.client.join.MasterGroupFile;
+import org.nakhoda.config.datadir.DataDirectoryLayout;
+import org.nakhoda.host.UserErrorException;
+import org.nakhoda.host.join.MasterAddress;
+import org.nakhoda.host.join.MasterGroupFile;
+import org.nakhoda.host.process.PidFile;
+import org.nakhoda.host.process.ProcessRef;
 
 class QuorumRecoveryTest {
     private static final String BEFORE = "11111111-2222-3333-4444-555555555555";

@@ -26,11 +26,11 @@ import javax.net.ssl.SSLParameters;
 import javax.net.ssl.SSLPeerUnverifiedException;
 import javax.net.ssl.TrustManagerFactory;
 import org.nakhoda.api.json.Json;
-import org.nakhoda.api.settings.Settings;
 import org.nakhoda.api.x509.Pem;
-import org.nakhoda.client.join.CaCertHash;
-import org.nakhoda.client.join.VersionCheck;
-import org.nakhoda.client.pki.ClusterPki;
+import org.nakhoda.config.settings.Settings;
+import org.nakhoda.host.join.CaCertHash;
+import org.nakhoda.host.join.VersionCheck;
+import org.nakhoda.host.pki.ClusterPki;
 import tools.jackson.databind.node.ObjectNode;
 
 /** An HTTPS server with a real cluster's certificates, which speaks what it is told to and remembers what it was asked. */

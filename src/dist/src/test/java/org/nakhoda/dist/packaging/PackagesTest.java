@@ -17,11 +17,11 @@ import org.apache.commons.compress.archivers.tar.TarArchiveInputStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.nakhoda.client.host.DataDirectoryLayout;
-import org.nakhoda.client.host.HostCommand;
-import org.nakhoda.client.host.PidFile;
-import org.nakhoda.client.host.ProcessRef;
+import org.nakhoda.config.datadir.DataDirectoryLayout;
 import org.nakhoda.dist.host.HostPackages;
+import org.nakhoda.host.process.HostCommand;
+import org.nakhoda.host.process.PidFile;
+import org.nakhoda.host.process.ProcessRef;
 
 /** The real launcher with a Java beside it that only says how it was called. */
 class PackagesTest {

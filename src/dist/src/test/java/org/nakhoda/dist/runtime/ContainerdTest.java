@@ -17,11 +17,11 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.nakhoda.api.settings.Setting;
-import org.nakhoda.api.settings.Settings;
-import org.nakhoda.client.host.DataDirectoryLayout;
-import org.nakhoda.client.host.HostCommand;
-import org.nakhoda.client.settings.SettingsFile;
+import org.nakhoda.config.datadir.DataDirectoryLayout;
+import org.nakhoda.config.resolver.SettingsFile;
+import org.nakhoda.config.settings.Setting;
+import org.nakhoda.config.settings.Settings;
+import org.nakhoda.host.process.HostCommand;
 
 class ContainerdTest {
     @Test

@@ -19,12 +19,12 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
-import org.nakhoda.client.host.DataDirectoryLayout;
-import org.nakhoda.client.host.PidFile;
-import org.nakhoda.client.host.ProcessRef;
-import org.nakhoda.client.host.UserErrorException;
+import org.nakhoda.config.datadir.DataDirectoryLayout;
 import org.nakhoda.dist.progress.ProgressReporter;
 import org.nakhoda.dist.status.ReadinessWaiter.Sight;
+import org.nakhoda.host.UserErrorException;
+import org.nakhoda.host.process.PidFile;
+import org.nakhoda.host.process.ProcessRef;
 
 @Timeout(60)
 class ReadinessWaiterTest {

@@ -15,9 +15,9 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
-import org.nakhoda.client.host.PidFile;
-import org.nakhoda.client.host.ProcessRef;
 import org.nakhoda.dist.process.ProcessSpec;
+import org.nakhoda.host.process.PidFile;
+import org.nakhoda.host.process.ProcessRef;
 
 /** With real processes. */
 @Timeout(60)

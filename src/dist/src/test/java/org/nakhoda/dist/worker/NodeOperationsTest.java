@@ -15,10 +15,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.nakhoda.api.json.Json;
 import org.nakhoda.api.revocation.RevocationKind;
-import org.nakhoda.client.host.UserErrorException;
-import org.nakhoda.client.join.JoinApiClient;
 import org.nakhoda.dist.masters.SpeakingServer;
 import org.nakhoda.dist.progress.ProgressReporter;
+import org.nakhoda.host.UserErrorException;
+import org.nakhoda.host.join.JoinApiClient;
 
 class NodeOperationsTest {
     private static final String READY = "{\"type\": \"Ready\", \"status\": \"True\"}";

@@ -21,17 +21,17 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.nakhoda.api.json.Json;
-import org.nakhoda.api.settings.FreePorts;
-import org.nakhoda.api.settings.Setting;
-import org.nakhoda.api.settings.Settings;
-import org.nakhoda.client.host.UserErrorException;
-import org.nakhoda.client.join.BootstrapToken;
-import org.nakhoda.client.join.CaCertHash;
-import org.nakhoda.client.join.VersionCheck;
-import org.nakhoda.client.settings.HostDefaults;
-import org.nakhoda.client.settings.SettingsResolver;
+import org.nakhoda.config.resolver.HostDefaults;
+import org.nakhoda.config.resolver.SettingsResolver;
+import org.nakhoda.config.settings.FreePorts;
+import org.nakhoda.config.settings.Setting;
+import org.nakhoda.config.settings.Settings;
 import org.nakhoda.dist.masters.SpeakingServer;
 import org.nakhoda.dist.progress.ProgressReporter;
+import org.nakhoda.host.UserErrorException;
+import org.nakhoda.host.join.BootstrapToken;
+import org.nakhoda.host.join.CaCertHash;
+import org.nakhoda.host.join.VersionCheck;
 import tools.jackson.databind.JsonNode;
 
 /** A machine asks a master's real certificates, which say what they are told to, to become a worker. */

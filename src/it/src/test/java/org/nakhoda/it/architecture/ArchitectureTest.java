@@ -16,18 +16,21 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 
-/** The plan of the house, kept by the compiler's output: which module may import which, and what only one of them knows. */
+/** Checks the compiled classes for which module may import which, and for libraries that only one module may use. */
 class ArchitectureTest {
     private static final Path HOME = Path.of(System.getProperty("nakhoda.home"));
 
     /** Module directory and the package that it owns. */
     private static final Map<String, String> MODULES = Map.of(
             "src/api", "org.nakhoda.api",
+            "src/config", "org.nakhoda.config",
             "src/client", "org.nakhoda.client",
+            "src/host", "org.nakhoda.host",
             "db", "org.nakhoda.db",
             "scheduler-ejb", "org.nakhoda.scheduler",
             "controllers-ejb", "org.nakhoda.controllers",
@@ -35,16 +38,18 @@ class ArchitectureTest {
             "apiserver-war", "org.nakhoda.apiserver",
             "src/dist", "org.nakhoda.dist");
 
-    /** The arrows; there are no others. */
-    private static final Map<String, Set<String>> ARROWS = Map.of(
-            "org.nakhoda.api", Set.of(),
-            "org.nakhoda.client", Set.of("org.nakhoda.api"),
-            "org.nakhoda.db", Set.of("org.nakhoda.api"),
-            "org.nakhoda.scheduler", Set.of("org.nakhoda.client", "org.nakhoda.api"),
-            "org.nakhoda.controllers", Set.of("org.nakhoda.client", "org.nakhoda.api"),
-            "org.nakhoda.node", Set.of("org.nakhoda.client", "org.nakhoda.api"),
-            "org.nakhoda.apiserver", Set.of("org.nakhoda.db", "org.nakhoda.client", "org.nakhoda.api"),
-            "org.nakhoda.dist", Set.of("org.nakhoda.client", "org.nakhoda.api"));
+    /** The modules that each module may import, by the package below {@code org.nakhoda}. */
+    private static final Map<String, Set<String>> ALLOWED_IMPORTS = Map.ofEntries(
+            imports("api"),
+            imports("config", "api"),
+            imports("client", "config", "api"),
+            imports("host", "client", "config", "api"),
+            imports("db", "config", "api"),
+            imports("scheduler", "client", "config", "api"),
+            imports("controllers", "client", "config", "api"),
+            imports("node", "host", "client", "config", "api"),
+            imports("apiserver", "db", "host", "client", "config", "api"),
+            imports("dist", "host", "client", "config", "api"));
 
     private static final JavaClasses ALL = new ClassFileImporter()
             .importPaths(MODULES.keySet().stream()
@@ -64,12 +69,12 @@ class ArchitectureTest {
     }
 
     @TestFactory
-    List<DynamicTest> modules_import_only_along_the_arrows() {
-        return ARROWS.entrySet().stream()
-                .map(arrow -> DynamicTest.dynamicTest(arrow.getKey() + " -> " + arrow.getValue(), () -> noClasses()
-                        .that(in(arrow.getKey()))
+    List<DynamicTest> modules_import_only_what_they_may() {
+        return ALLOWED_IMPORTS.entrySet().stream()
+                .map(rule -> DynamicTest.dynamicTest(rule.getKey() + " -> " + rule.getValue(), () -> noClasses()
+                        .that(in(rule.getKey()))
                         .should()
-                        .dependOnClassesThat(otherModuleThan(arrow.getKey(), arrow.getValue()))
+                        .dependOnClassesThat(otherModuleThan(rule.getKey(), rule.getValue()))
                         .check(ALL)))
                 .toList();
     }
@@ -147,6 +152,7 @@ class ArchitectureTest {
                 .that()
                 .resideInAnyPackage(
                         "org.nakhoda.api..",
+                        "org.nakhoda.config..",
                         "org.nakhoda.db.store..",
                         "org.nakhoda.scheduler.device..",
                         "org.nakhoda.scheduler.framework..",
@@ -163,7 +169,11 @@ class ArchitectureTest {
     void what_decides_takes_the_time_as_an_argument() {
         noClasses()
                 .that()
-                .resideInAnyPackage("org.nakhoda.api..", "org.nakhoda.scheduler..", "org.nakhoda.controllers..")
+                .resideInAnyPackage(
+                        "org.nakhoda.api..",
+                        "org.nakhoda.config..",
+                        "org.nakhoda.scheduler..",
+                        "org.nakhoda.controllers..")
                 .should()
                 .callMethod(Instant.class, "now")
                 .check(ALL);
@@ -196,6 +206,12 @@ class ArchitectureTest {
                 .that(notIn("org.nakhoda.it"))
                 .should(new LoggersArePrivateConstants())
                 .check(ALL);
+    }
+
+    private static Map.Entry<String, Set<String>> imports(String module, String... allowed) {
+        return Map.entry(
+                "org.nakhoda." + module,
+                Stream.of(allowed).map(name -> "org.nakhoda." + name).collect(Collectors.toSet()));
     }
 
     private static DescribedPredicate<JavaClass> in(String own) {

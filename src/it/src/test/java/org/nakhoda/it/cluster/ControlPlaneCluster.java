@@ -18,9 +18,9 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import org.nakhoda.api.settings.FreePorts;
 import org.nakhoda.client.connect.ClientConfiguration;
 import org.nakhoda.client.connect.HttpsControlPlane;
+import org.nakhoda.config.settings.FreePorts;
 import org.nakhoda.it.cluster.Shell.Result;
 
 /** A master without nodes, on loopback: for what concerns the API alone. Started by the launcher, purged when closed. */

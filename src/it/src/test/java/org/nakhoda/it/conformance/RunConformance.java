@@ -6,7 +6,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import org.nakhoda.client.host.FileTree;
+import org.nakhoda.host.datadir.FileTree;
 import org.nakhoda.it.cluster.Containerd2;
 import org.nakhoda.it.cluster.Kubectl;
 import org.nakhoda.it.cluster.Shell;

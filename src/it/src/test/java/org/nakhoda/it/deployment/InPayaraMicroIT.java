@@ -23,9 +23,9 @@ import org.jboss.arquillian.junit5.ArquillianExtension;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
-import org.nakhoda.api.settings.FreePorts;
-import org.nakhoda.api.settings.Settings;
-import org.nakhoda.client.pki.ClusterPki;
+import org.nakhoda.config.settings.FreePorts;
+import org.nakhoda.config.settings.Settings;
+import org.nakhoda.host.pki.ClusterPki;
 import org.nakhoda.it.cluster.Pki;
 
 /** A plain Payara Micro with an HTTPS port of its own, into which the WAR is deployed. */

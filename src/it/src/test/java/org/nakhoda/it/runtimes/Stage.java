@@ -9,7 +9,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
-import org.nakhoda.client.host.FileTree;
+import org.nakhoda.host.datadir.FileTree;
 import org.nakhoda.it.cluster.Kubectl;
 import org.nakhoda.it.cluster.Shell;
 import org.nakhoda.it.cluster.TestCluster;

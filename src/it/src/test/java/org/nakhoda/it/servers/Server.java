@@ -190,7 +190,7 @@ final class Server implements AutoCloseable {
     long loaders() {
         return jcmd("GC.class_histogram")
                 .lines()
-                .filter(line -> line.endsWith(" org.nakhoda.api.settings.Setting"))
+                .filter(line -> line.endsWith(" org.nakhoda.config.settings.Setting"))
                 .count();
     }
 

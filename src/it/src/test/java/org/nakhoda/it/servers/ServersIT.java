@@ -25,7 +25,7 @@ import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
-import org.nakhoda.client.host.FileTree;
+import org.nakhoda.host.datadir.FileTree;
 import org.nakhoda.it.cluster.ExternalPostgresServer;
 import org.nakhoda.it.cluster.Kubectl;
 import org.nakhoda.it.machines.Machine;

@@ -1,0 +1,2 @@
+/** Exponential backoff for retry loops and work queues. */
+package org.nakhoda.api.retry;

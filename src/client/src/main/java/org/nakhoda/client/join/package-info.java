@@ -1,2 +1,0 @@
-/** How a machine comes to know a cluster by a token, and is admitted as a master. Only API servers are asked. */
-package org.nakhoda.client.join;

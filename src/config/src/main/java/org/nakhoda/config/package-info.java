@@ -1,0 +1,2 @@
+/** Settings, configuration files and the backup format. */
+package org.nakhoda.config;

@@ -1,0 +1,45 @@
+package org.nakhoda.config.settings;
+
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * The values of {@link Setting#HOSTED}.
+ *
+ * @param join has a secret in it
+ */
+public record HostedSettings(
+        Optional<String> dataSource,
+        Optional<String> join,
+        Optional<Path> schedulerKubeconfig,
+        Optional<Path> controllersKubeconfig) {
+
+    static HostedSettings read(SettingsReader reader, List<String> faults) {
+        HostedSettings read = new HostedSettings(
+                text(reader, Setting.DATA_SOURCE),
+                text(reader, Setting.JOIN),
+                reader.file(Setting.SCHEDULER_KUBECONFIG),
+                reader.file(Setting.CONTROLLERS_KUBECONFIG));
+        if (read.dataSource.isPresent() && text(reader, Setting.DATABASE_URL).isPresent()) {
+            faults.add("data-source: database-url is set, too; leave one of them away");
+        }
+        if (!read.dataSource.orElse("").matches("(java:)?[^:]*")) {
+            faults.add(
+                    "data-source: is no name within the server, such as jdbc/nakhoda; a JDBC URL goes into database-url");
+        }
+        if (read.join.isPresent() && read.partsOnly()) {
+            faults.add("join: no master runs here, for scheduler-kubeconfig or controllers-kubeconfig is set");
+        }
+        return read;
+    }
+
+    private static Optional<String> text(SettingsReader reader, Setting setting) {
+        return Optional.of(reader.text(setting)).filter(value -> !value.isEmpty());
+    }
+
+    /** Whether the scheduler, the controllers or both run here for masters elsewhere. */
+    public boolean partsOnly() {
+        return schedulerKubeconfig.isPresent() || controllersKubeconfig.isPresent();
+    }
+}

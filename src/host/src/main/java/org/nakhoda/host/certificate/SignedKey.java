@@ -1,0 +1,10 @@
+package org.nakhoda.host.certificate;
+
+import java.security.PrivateKey;
+
+/**
+ * A private key with the certificate that the cluster has given for it.
+ *
+ * @param certificate PEM
+ */
+public record SignedKey(PrivateKey key, String certificate) {}

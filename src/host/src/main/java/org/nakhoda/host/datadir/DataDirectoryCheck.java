@@ -1,0 +1,128 @@
+package org.nakhoda.host.datadir;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFileAttributes;
+import java.nio.file.attribute.PosixFilePermission;
+import java.nio.file.attribute.UserPrincipalNotFoundException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.nakhoda.config.datadir.DataDirectoryLayout;
+import org.nakhoda.config.settings.Settings;
+
+/** Whether the data folder, which need not be there yet, can hold a cluster. */
+public final class DataDirectoryCheck {
+    private static final long MIB = 1 << 20;
+
+    /** The database's programs, an empty database, the scratch of the application server. */
+    private static final long NEW_MASTER = 300 * MIB;
+
+    /** A log that cannot grow ends the database. */
+    private static final long LEAST = 64 * MIB;
+
+    /** As whom root lets the database run: the first that there is. */
+    private static final List<String> DATABASE_USERS = List.of("postgres", "nobody");
+
+    private final Settings settings;
+    private final DataDirectoryLayout layout;
+    private final boolean database;
+    private final boolean containers;
+
+    public DataDirectoryCheck(Settings settings) {
+        this.settings = settings;
+        this.layout = new DataDirectoryLayout(settings.dataDir().toAbsolutePath());
+        this.database = !settings.worker() && settings.embeddedDatabase();
+        this.containers = !settings.controlPlaneOnly() && settings.criSocket().isEmpty();
+    }
+
+    public List<String> faults() throws IOException {
+        Path present = layout.data();
+        while (!Files.exists(present)) {
+            present = present.getParent();
+        }
+        if (!Files.isDirectory(present)) {
+            return List.of(present + " is no folder; choose another one with --data-dir");
+        }
+        List<String> faults = new ArrayList<>();
+        Optional<Mount> mount = Mount.of(present.toRealPath());
+        if (mount.isPresent() && mount.get().options().contains("ro")) {
+            return List.of(present + " can only be read, as " + mount.get().point()
+                    + " is mounted; choose another folder with --data-dir, or mount it anew with rw");
+        }
+        if (!Files.isWritable(present)) {
+            return List.of("the user " + System.getProperty("user.name") + " may not write to " + present
+                    + "; choose another folder with --data-dir");
+        }
+        mount.flatMap(this::mountFault).ifPresent(faults::add);
+        spaceFault(present).ifPresent(faults::add);
+
+        if (database && "root".equals(System.getProperty("user.name"))) {
+            databaseUser()
+                    .map(user -> closedTo(user, layout.postgres()))
+                    .orElse(Optional.of(
+                            "PostgreSQL does not run as root, and this machine has neither a user \"postgres\" nor"
+                                    + " \"nobody\"; make one with `useradd --system postgres`"))
+                    .ifPresent(faults::add);
+        }
+        return faults;
+    }
+
+    private Optional<String> mountFault(Mount mount) {
+        if (database && mount.options().contains("noexec")) {
+            return Optional.of("no program may run from " + layout.data() + ", as " + mount.point()
+                    + " is mounted with noexec, and PostgreSQL's are kept there; choose another folder with --data-dir,"
+                    + " or mount it anew with exec");
+        }
+        if (containers && mount.type().equals("overlay")) {
+            return Optional.of(
+                    layout.data() + " lies on an overlay itself, as in a container, and containers cannot have"
+                            + " theirs on top of it; choose a folder on a disk or a volume with --data-dir");
+        }
+        return Optional.empty();
+    }
+
+    private Optional<String> spaceFault(Path present) throws IOException {
+        boolean fresh = database && !Files.isDirectory(layout.database());
+        long needed = fresh ? NEW_MASTER : LEAST;
+        long free = Files.getFileStore(present).getUsableSpace();
+        return free >= needed
+                ? Optional.empty()
+                : Optional.of("the disk of " + settings.dataDir() + " has " + free / MIB + " MiB left, and "
+                        + needed / MIB + " are needed to start; make room, or choose another folder with --data-dir");
+    }
+
+    private static Optional<String> databaseUser() throws IOException {
+        var users = Path.of("/").getFileSystem().getUserPrincipalLookupService();
+        for (String user : DATABASE_USERS) {
+            try {
+                users.lookupPrincipalByName(user);
+                return Optional.of(user);
+            } catch (UserPrincipalNotFoundException e) {
+                // the next one will do
+            }
+        }
+        return Optional.empty();
+    }
+
+    /** The first folder on the way to another that a user may not pass through; those that are missing are made open. */
+    static Optional<String> closedTo(String user, Path folder) {
+        for (Path each = folder.toAbsolutePath(); each != null; each = each.getParent()) {
+            try {
+                if (Files.exists(each)) {
+                    PosixFileAttributes attributes = Files.readAttributes(each, PosixFileAttributes.class);
+                    if (!attributes.permissions().contains(PosixFilePermission.OTHERS_EXECUTE)
+                            && !attributes.owner().getName().equals(user)) {
+                        return Optional.of("PostgreSQL runs as the user " + user + ", who may not enter " + each
+                                + "; open it with `chmod o+x " + each
+                                + "`, or choose another folder with --data-dir, such as /var/lib/nakhoda");
+                    }
+                }
+            } catch (IOException e) {
+                return Optional.of("the permissions of " + each + " cannot be read: " + e.getMessage());
+            }
+        }
+        return Optional.empty();
+    }
+}

@@ -1,0 +1,2 @@
+/** Checks, permissions, locking and removal of the data directory. */
+package org.nakhoda.host.datadir;

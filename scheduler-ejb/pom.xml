@@ -16,6 +16,11 @@
       <groupId>org.nakhoda</groupId>
       <artifactId>nakhoda-client</artifactId>
     </dependency>
+    <dependency>
+      <groupId>org.nakhoda</groupId>
+      <artifactId>nakhoda-host</artifactId>
+      <scope>test</scope>
+    </dependency>
     <!-- devices are selected by expressions -->
     <dependency>
       <groupId>dev.cel</groupId>

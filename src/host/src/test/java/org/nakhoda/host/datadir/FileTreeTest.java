@@ -34,7 +34,7 @@ class FileTreeTest {
     }
 
     @Test
-    void aDataDirectoryThatIsALinkIsEmptiedAndLinksInsideAreNotFollowed() throws IOException {
+    void aDataDirectoryThatIsALinkIsEmptiedAndLinksInsideAreNotFollowed(@TempDir Path parent) throws IOException {
         Path target = Files.createDirectory(parent.resolve("target"));
         Path outside = Files.createFile(
                 Files.createDirectory(parent.resolve("outside")).resolve("file"));
@@ -48,7 +48,7 @@ class FileTreeTest {
     }
 
     @Test
-    void aFolderThatOthersHaveToPassIsOpenToThem() throws IOException {
+    void aFolderThatOthersHaveToPassIsOpenToThem(@TempDir Path parent) throws IOException {
         Path closed = Files.createDirectory(
                 parent.resolve("closed"),
                 PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));

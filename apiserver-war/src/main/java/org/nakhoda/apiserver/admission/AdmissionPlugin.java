@@ -4,7 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.nakhoda.api.catalogue.ResourceType;
 import org.nakhoda.api.status.ApiException;
-import org.nakhoda.apiserver.authn.UserInfo;
+import org.nakhoda.apiserver.security.authn.UserInfo;
 import tools.jackson.databind.node.ObjectNode;
 
 /** One admission plugin, named as Kubernetes names it. Steps run in a fixed order: all mutating ones, then all validating ones. */

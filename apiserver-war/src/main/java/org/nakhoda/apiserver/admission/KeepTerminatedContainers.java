@@ -2,7 +2,7 @@ package org.nakhoda.apiserver.admission;
 
 import org.nakhoda.api.meta.GroupResource;
 import org.nakhoda.api.pod.TerminatedContainers;
-import org.nakhoda.apiserver.authz.NodeIdentity;
+import org.nakhoda.apiserver.security.authz.NodeIdentity;
 import tools.jackson.databind.node.ArrayNode;
 
 /**

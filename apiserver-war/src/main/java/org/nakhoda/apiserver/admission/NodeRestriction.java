@@ -7,7 +7,7 @@ import org.nakhoda.api.catalogue.JsonTree;
 import org.nakhoda.api.meta.GroupResource;
 import org.nakhoda.api.status.ApiException;
 import org.nakhoda.api.x509.CertificateRequest;
-import org.nakhoda.apiserver.authz.NodeIdentity;
+import org.nakhoda.apiserver.security.authz.NodeIdentity;
 import org.nakhoda.db.store.ClusterStore;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;

@@ -3,7 +3,7 @@ package org.nakhoda.apiserver.bootstrap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import org.nakhoda.apiserver.authz.RbacRule;
+import org.nakhoda.apiserver.security.authz.RbacRule;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;

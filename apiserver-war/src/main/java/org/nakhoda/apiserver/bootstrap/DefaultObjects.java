@@ -5,7 +5,7 @@ import java.util.Optional;
 import org.nakhoda.api.json.Json;
 import org.nakhoda.api.networking.DnsEndpoints;
 import org.nakhoda.api.networking.DnsPolicyMode;
-import org.nakhoda.apiserver.authn.FrontProxyHeaders;
+import org.nakhoda.apiserver.security.authn.FrontProxyHeaders;
 import org.nakhoda.config.settings.Settings;
 import org.nakhoda.config.settings.SharedSettings;
 import tools.jackson.databind.node.ObjectNode;

@@ -3,7 +3,7 @@ package org.nakhoda.apiserver.bootstrap;
 import java.util.ArrayList;
 import java.util.List;
 import org.nakhoda.api.json.Json;
-import org.nakhoda.apiserver.authz.RbacPolicy;
+import org.nakhoda.apiserver.security.authz.RbacPolicy;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 

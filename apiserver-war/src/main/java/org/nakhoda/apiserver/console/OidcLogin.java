@@ -9,10 +9,10 @@ import java.util.Optional;
 import org.nakhoda.api.json.Json;
 import org.nakhoda.api.status.ApiException;
 import org.nakhoda.apiserver.console.session.SessionCipher;
-import org.nakhoda.apiserver.oidc.AuthorizationCodeFlow;
-import org.nakhoda.apiserver.oidc.AuthorizationCodeFlow.Attempt;
 import org.nakhoda.apiserver.request.ApiRequest;
 import org.nakhoda.apiserver.request.ApiResponse;
+import org.nakhoda.apiserver.security.oidc.AuthorizationCodeFlow;
+import org.nakhoda.apiserver.security.oidc.AuthorizationCodeFlow.Attempt;
 import tools.jackson.databind.node.ObjectNode;
 
 /**

@@ -12,11 +12,6 @@ import java.util.regex.Pattern;
 import org.nakhoda.api.json.Json;
 import org.nakhoda.api.status.ApiException;
 import org.nakhoda.api.status.Reason;
-import org.nakhoda.apiserver.authn.Authenticator.Credentials;
-import org.nakhoda.apiserver.authn.UserInfo;
-import org.nakhoda.apiserver.authz.Authorizer;
-import org.nakhoda.apiserver.authz.Authorizer.Attributes;
-import org.nakhoda.apiserver.authz.ForbiddenMessage;
 import org.nakhoda.apiserver.console.session.Session;
 import org.nakhoda.apiserver.console.session.SessionCipher;
 import org.nakhoda.apiserver.console.session.SessionManager;
@@ -26,6 +21,11 @@ import org.nakhoda.apiserver.request.ApiRequest;
 import org.nakhoda.apiserver.request.ApiResponse;
 import org.nakhoda.apiserver.request.RequestUri;
 import org.nakhoda.apiserver.request.SessionStreamTracker;
+import org.nakhoda.apiserver.security.authn.Authenticator.Credentials;
+import org.nakhoda.apiserver.security.authn.UserInfo;
+import org.nakhoda.apiserver.security.authz.Authorizer;
+import org.nakhoda.apiserver.security.authz.Authorizer.Attributes;
+import org.nakhoda.apiserver.security.authz.ForbiddenMessage;
 import tools.jackson.databind.JsonNode;
 
 /**

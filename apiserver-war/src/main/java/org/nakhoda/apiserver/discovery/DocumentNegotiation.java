@@ -5,8 +5,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import org.nakhoda.apiserver.representation.MediaRange;
 import org.nakhoda.apiserver.request.ApiRequest;
+import org.nakhoda.apiserver.request.representation.MediaRange;
 
 /** Chooses the form of a document by the Accept header: what the client wants most, of what there is. */
 public final class DocumentNegotiation {

@@ -1,5 +1,2 @@
-/**
- * Servers that extend the API server and are called by it: admission webhooks, conversion webhooks and aggregated API
- * servers. Finds where one of them is, and connects to it under the name that its certificate must have.
- */
+/** What users add to the API: custom resources, aggregated API servers, and the client that calls them and webhooks. */
 package org.nakhoda.apiserver.extension;

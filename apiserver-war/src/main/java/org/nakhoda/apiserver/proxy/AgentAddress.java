@@ -3,7 +3,7 @@ package org.nakhoda.apiserver.proxy;
 import java.net.URI;
 import org.nakhoda.api.status.ApiException;
 import org.nakhoda.api.status.Reason;
-import org.nakhoda.apiserver.extension.ServiceEndpoints.Endpoint;
+import org.nakhoda.apiserver.extension.client.ServiceEndpoints.Endpoint;
 
 /** Where a node's agent listens. */
 record AgentAddress(String node, String host, int port) {

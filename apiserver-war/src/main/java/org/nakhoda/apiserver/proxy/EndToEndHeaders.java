@@ -8,10 +8,10 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
-import org.nakhoda.apiserver.authn.FrontProxyHeaders;
-import org.nakhoda.apiserver.authn.FrontProxyHeaders.Header;
 import org.nakhoda.apiserver.request.ApiRequest;
 import org.nakhoda.apiserver.request.UpgradeHeaders;
+import org.nakhoda.apiserver.security.authn.FrontProxyHeaders;
+import org.nakhoda.apiserver.security.authn.FrontProxyHeaders.Header;
 
 /** The headers that are proxied with a request and its response: those that are not hop-by-hop (RFC 9110, 7.6.1). */
 public final class EndToEndHeaders {

@@ -3,7 +3,7 @@ package org.nakhoda.apiserver.proxy;
 import java.util.List;
 import org.nakhoda.api.net.IpAddress;
 import org.nakhoda.api.status.ApiException;
-import org.nakhoda.apiserver.extension.ServiceEndpoints.Endpoint;
+import org.nakhoda.apiserver.extension.client.ServiceEndpoints.Endpoint;
 import org.nakhoda.apiserver.request.ApiRequest;
 import org.nakhoda.db.store.ClusterStore;
 

@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Set;
 import org.nakhoda.api.status.ApiException;
 import org.nakhoda.api.status.Reason;
-import org.nakhoda.apiserver.extension.ServiceEndpoints.Endpoint;
+import org.nakhoda.apiserver.extension.client.ServiceEndpoints.Endpoint;
 import org.nakhoda.apiserver.request.ApiErrors;
 import org.nakhoda.apiserver.request.ApiRequest;
 import org.nakhoda.apiserver.request.ApiResponse;

@@ -2,9 +2,9 @@ package org.nakhoda.apiserver.proxy;
 
 import java.net.http.HttpClient;
 import java.util.List;
-import org.nakhoda.apiserver.authn.FrontProxyHeaders.Header;
-import org.nakhoda.apiserver.extension.ServiceEndpoints.Endpoint;
+import org.nakhoda.apiserver.extension.client.ServiceEndpoints.Endpoint;
 import org.nakhoda.apiserver.request.RequestUri;
+import org.nakhoda.apiserver.security.authn.FrontProxyHeaders.Header;
 
 /**
  * The route by which a request is proxied to another server.

@@ -20,8 +20,7 @@ import javax.net.ssl.SSLHandshakeException;
 import javax.net.ssl.TrustManager;
 import org.nakhoda.api.status.ApiException;
 import org.nakhoda.api.status.Reason;
-import org.nakhoda.apiserver.authn.FrontProxyHeaders.Header;
-import org.nakhoda.apiserver.extension.ServiceEndpoints.Endpoint;
+import org.nakhoda.apiserver.extension.client.ServiceEndpoints.Endpoint;
 import org.nakhoda.apiserver.request.ApiRequest;
 import org.nakhoda.apiserver.request.ApiResponse;
 import org.nakhoda.apiserver.request.ApiResponse.FrameSource;
@@ -29,6 +28,7 @@ import org.nakhoda.apiserver.request.PercentEncoding;
 import org.nakhoda.apiserver.request.RequestUri;
 import org.nakhoda.apiserver.request.StreamedRequestBody;
 import org.nakhoda.apiserver.request.UpgradeHeaders;
+import org.nakhoda.apiserver.security.authn.FrontProxyHeaders.Header;
 import org.nakhoda.client.connect.HttpClients;
 
 /**

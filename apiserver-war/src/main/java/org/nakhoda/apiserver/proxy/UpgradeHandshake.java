@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import org.nakhoda.api.status.ApiException;
-import org.nakhoda.apiserver.authn.FrontProxyHeaders.Header;
+import org.nakhoda.apiserver.security.authn.FrontProxyHeaders.Header;
 
 /** The HTTP/1.1 request by which a connection to another server becomes a stream, and the server's answer to it. */
 final class UpgradeHandshake {

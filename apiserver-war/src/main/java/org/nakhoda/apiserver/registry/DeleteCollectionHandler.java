@@ -6,10 +6,10 @@ import java.util.Deque;
 import java.util.List;
 import org.nakhoda.api.status.ApiException;
 import org.nakhoda.api.status.Reason;
-import org.nakhoda.apiserver.representation.Representation;
-import org.nakhoda.apiserver.representation.StoredShape;
 import org.nakhoda.apiserver.request.ApiResponse;
 import org.nakhoda.apiserver.request.RequestInfo;
+import org.nakhoda.apiserver.request.representation.Representation;
+import org.nakhoda.apiserver.request.representation.StoredShape;
 import org.nakhoda.db.store.StoreException;
 import org.nakhoda.db.store.StoredObject;
 

@@ -2,10 +2,10 @@ package org.nakhoda.apiserver.registry;
 
 import org.nakhoda.api.meta.ResourceKey;
 import org.nakhoda.api.status.ApiException;
-import org.nakhoda.apiserver.history.HistoricalReads;
+import org.nakhoda.apiserver.registry.history.HistoricalReads;
+import org.nakhoda.apiserver.registry.watch.ReadBarrier;
+import org.nakhoda.apiserver.registry.watch.ReadRevision;
 import org.nakhoda.apiserver.request.ApiResponse;
-import org.nakhoda.apiserver.watch.ReadBarrier;
-import org.nakhoda.apiserver.watch.ReadRevision;
 import org.nakhoda.db.store.ClusterStore;
 import org.nakhoda.db.store.StoredObject;
 

@@ -6,8 +6,8 @@ import java.util.Optional;
 import org.nakhoda.api.meta.Revision;
 import org.nakhoda.api.status.ApiException;
 import org.nakhoda.api.status.StatusCause;
+import org.nakhoda.apiserver.registry.watch.ReadRevision;
 import org.nakhoda.apiserver.request.ApiRequest;
-import org.nakhoda.apiserver.watch.ReadRevision;
 
 /**
  * Which state of a collection a list shows, and how much of it.

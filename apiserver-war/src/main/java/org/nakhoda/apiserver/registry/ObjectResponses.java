@@ -5,8 +5,8 @@ import java.util.List;
 import java.util.Map;
 import org.nakhoda.api.json.Json;
 import org.nakhoda.api.table.ListPosition;
-import org.nakhoda.apiserver.representation.Representation;
 import org.nakhoda.apiserver.request.ApiResponse;
+import org.nakhoda.apiserver.request.representation.Representation;
 import tools.jackson.databind.node.ObjectNode;
 
 /** Answers with an object, in the representation that the client accepts. */

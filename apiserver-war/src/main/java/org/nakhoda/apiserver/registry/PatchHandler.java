@@ -13,8 +13,8 @@ import org.nakhoda.api.status.ApiException;
 import org.nakhoda.api.status.Reason;
 import org.nakhoda.api.status.StatusCause;
 import org.nakhoda.apiserver.registry.UpdateOperation.Part;
-import org.nakhoda.apiserver.representation.MediaRange;
 import org.nakhoda.apiserver.request.ApiResponse;
+import org.nakhoda.apiserver.request.representation.MediaRange;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 

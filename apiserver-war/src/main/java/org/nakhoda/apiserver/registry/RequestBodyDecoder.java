@@ -15,7 +15,7 @@ import org.nakhoda.api.protobuf.ProtobufDecoder;
 import org.nakhoda.api.schema.SchemaConformance;
 import org.nakhoda.api.status.ApiException;
 import org.nakhoda.api.status.Reason;
-import org.nakhoda.apiserver.representation.MediaRange;
+import org.nakhoda.apiserver.request.representation.MediaRange;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;

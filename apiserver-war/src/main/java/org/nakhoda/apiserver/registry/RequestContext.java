@@ -8,12 +8,12 @@ import org.nakhoda.api.catalogue.Catalogue;
 import org.nakhoda.api.catalogue.ResourceType;
 import org.nakhoda.api.meta.GroupResource;
 import org.nakhoda.api.meta.ResourceKey;
-import org.nakhoda.apiserver.authn.UserInfo;
-import org.nakhoda.apiserver.history.WriteOriginIndexer;
-import org.nakhoda.apiserver.representation.MediaRange;
+import org.nakhoda.apiserver.registry.history.WriteOriginIndexer;
 import org.nakhoda.apiserver.request.ApiRequest;
 import org.nakhoda.apiserver.request.AuditTrail;
 import org.nakhoda.apiserver.request.RequestInfo;
+import org.nakhoda.apiserver.request.representation.MediaRange;
+import org.nakhoda.apiserver.security.authn.UserInfo;
 
 /**
  * One request about one kind, on its way through a verb.

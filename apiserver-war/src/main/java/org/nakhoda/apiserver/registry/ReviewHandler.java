@@ -5,13 +5,13 @@ import org.nakhoda.api.catalogue.ResourceType;
 import org.nakhoda.apiserver.admission.AdmissionPlugin;
 import org.nakhoda.apiserver.admission.AdmissionPlugin.Operation;
 import org.nakhoda.apiserver.admission.ObjectKind;
-import org.nakhoda.apiserver.authn.UserInfo;
-import org.nakhoda.apiserver.representation.Representation;
 import org.nakhoda.apiserver.request.ApiErrors;
 import org.nakhoda.apiserver.request.ApiRequest;
 import org.nakhoda.apiserver.request.ApiResponse;
 import org.nakhoda.apiserver.request.RequestInfo;
 import org.nakhoda.apiserver.request.SubresourceHandler;
+import org.nakhoda.apiserver.request.representation.Representation;
+import org.nakhoda.apiserver.security.authn.UserInfo;
 import tools.jackson.databind.node.ObjectNode;
 
 /** Handles a kind that is not stored: the object that is sent comes back with its result (SubjectAccessReview, TokenRequest). */

@@ -14,9 +14,9 @@ import org.nakhoda.apiserver.admission.AdmissionPlugin.AdmissionRequest;
 import org.nakhoda.apiserver.admission.AdmissionPlugin.Operation;
 import org.nakhoda.apiserver.admission.ObjectKind;
 import org.nakhoda.apiserver.registry.UpdateOperation.Part;
-import org.nakhoda.apiserver.representation.StoredShape;
 import org.nakhoda.apiserver.request.ApiErrors;
 import org.nakhoda.apiserver.request.ApiResponse;
+import org.nakhoda.apiserver.request.representation.StoredShape;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 

@@ -15,7 +15,7 @@ import org.nakhoda.api.status.ApiException;
 import org.nakhoda.apiserver.admission.AdmissionPlugin.AdmissionRequest;
 import org.nakhoda.apiserver.admission.AdmissionPlugin.Operation;
 import org.nakhoda.apiserver.admission.WriteHook.Reservation;
-import org.nakhoda.apiserver.representation.StoredShape;
+import org.nakhoda.apiserver.request.representation.StoredShape;
 import org.nakhoda.db.store.ClusterStore;
 import org.nakhoda.db.store.Document;
 import org.nakhoda.db.store.StoreException;

@@ -4,10 +4,10 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 import org.nakhoda.api.status.ApiException;
 import org.nakhoda.api.status.Reason;
-import org.nakhoda.apiserver.authz.Authorizer;
-import org.nakhoda.apiserver.authz.ForbiddenMessage;
 import org.nakhoda.apiserver.request.ApiResponse;
 import org.nakhoda.apiserver.request.RequestInfo;
+import org.nakhoda.apiserver.security.authz.Authorizer;
+import org.nakhoda.apiserver.security.authz.ForbiddenMessage;
 import org.nakhoda.db.store.ClusterStore;
 import tools.jackson.databind.node.ObjectNode;
 

@@ -5,14 +5,14 @@ import java.util.Optional;
 import org.nakhoda.api.catalogue.ResourceType;
 import org.nakhoda.api.status.ApiException;
 import org.nakhoda.api.table.ListPosition;
-import org.nakhoda.apiserver.representation.CanonicalEncoder;
-import org.nakhoda.apiserver.representation.Representation;
+import org.nakhoda.apiserver.registry.watch.RequestSelectors;
 import org.nakhoda.apiserver.request.ApiErrors;
 import org.nakhoda.apiserver.request.ApiRequest;
 import org.nakhoda.apiserver.request.ApiResponse;
 import org.nakhoda.apiserver.request.RequestInfo;
 import org.nakhoda.apiserver.request.SubresourceHandler;
-import org.nakhoda.apiserver.watch.RequestSelectors;
+import org.nakhoda.apiserver.request.representation.CanonicalEncoder;
+import org.nakhoda.apiserver.request.representation.Representation;
 import org.nakhoda.db.store.ClusterStore;
 import tools.jackson.databind.node.ObjectNode;
 

@@ -1,7 +1,7 @@
 package org.nakhoda.apiserver.request;
 
-import org.nakhoda.apiserver.authn.UserInfo;
-import org.nakhoda.apiserver.authz.Authorizer;
+import org.nakhoda.apiserver.security.authn.UserInfo;
+import org.nakhoda.apiserver.security.authz.Authorizer;
 
 /** What the {@link Audit} is told of one request, in the order of these methods. None blocks unless {@link Audit#mayBlock}. */
 public interface AuditTrail {

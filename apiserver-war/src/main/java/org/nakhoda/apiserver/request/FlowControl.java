@@ -2,7 +2,7 @@ package org.nakhoda.apiserver.request;
 
 import java.util.Map;
 import java.util.Optional;
-import org.nakhoda.apiserver.authn.UserInfo;
+import org.nakhoda.apiserver.security.authn.UserInfo;
 
 /** Limits how many requests are worked on at a time. */
 @FunctionalInterface

@@ -8,7 +8,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import org.nakhoda.api.status.ApiException;
-import org.nakhoda.apiserver.authn.UserInfo;
+import org.nakhoda.apiserver.security.authn.UserInfo;
 
 /**
  * Whom a caller wants to act as ({@code kubectl --as}), read from the headers that say so. Whether the caller may is not

@@ -4,8 +4,8 @@ import java.util.List;
 import java.util.Locale;
 import org.nakhoda.api.selector.FieldSelector;
 import org.nakhoda.api.selector.InvalidSelectorException;
-import org.nakhoda.apiserver.authn.UserInfo;
-import org.nakhoda.apiserver.authz.Authorizer.Attributes;
+import org.nakhoda.apiserver.security.authn.UserInfo;
+import org.nakhoda.apiserver.security.authz.Authorizer.Attributes;
 
 /**
  * What a request is about, read from its path and method alone (Kubernetes' RequestInfo).

@@ -1,6 +1,6 @@
 package org.nakhoda.apiserver.request;
 
-import org.nakhoda.apiserver.authn.UserInfo;
+import org.nakhoda.apiserver.security.authn.UserInfo;
 
 /** Learns of every request: the place of audit and metrics. Called on the request's thread; cheap. */
 public interface RequestObserver {

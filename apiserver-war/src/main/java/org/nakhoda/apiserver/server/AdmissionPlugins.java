@@ -40,12 +40,12 @@ import org.nakhoda.apiserver.admission.policy.ValidatingAdmissionPolicy;
 import org.nakhoda.apiserver.admission.webhook.MutatingAdmissionWebhook;
 import org.nakhoda.apiserver.admission.webhook.ValidatingAdmissionWebhook;
 import org.nakhoda.apiserver.admission.webhook.WebhookCaller;
-import org.nakhoda.apiserver.allocation.ServiceIpFamilies;
-import org.nakhoda.apiserver.authz.Authorizer;
-import org.nakhoda.apiserver.authz.RbacAuthorizer;
-import org.nakhoda.apiserver.customresource.CrdValidationRuleCheck;
-import org.nakhoda.apiserver.extension.ExtensionClient;
-import org.nakhoda.apiserver.extension.ServiceEndpoints;
+import org.nakhoda.apiserver.extension.client.ExtensionClient;
+import org.nakhoda.apiserver.extension.client.ServiceEndpoints;
+import org.nakhoda.apiserver.extension.customresource.CrdValidationRuleCheck;
+import org.nakhoda.apiserver.registry.allocation.ServiceIpFamilies;
+import org.nakhoda.apiserver.security.authz.Authorizer;
+import org.nakhoda.apiserver.security.authz.RbacAuthorizer;
 import org.nakhoda.config.settings.Settings;
 import org.nakhoda.db.store.ClusterStore;
 

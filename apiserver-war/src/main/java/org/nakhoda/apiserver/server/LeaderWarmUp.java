@@ -3,11 +3,11 @@ package org.nakhoda.apiserver.server;
 import java.util.List;
 import java.util.Map;
 import org.nakhoda.api.json.Json;
-import org.nakhoda.apiserver.authn.Authenticator.Credentials;
 import org.nakhoda.apiserver.bootstrap.DefaultObjectsInitializer;
 import org.nakhoda.apiserver.bootstrap.InternalApi;
 import org.nakhoda.apiserver.request.ApiRequest;
 import org.nakhoda.apiserver.request.ApiResponse;
+import org.nakhoda.apiserver.security.authn.Authenticator.Credentials;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 

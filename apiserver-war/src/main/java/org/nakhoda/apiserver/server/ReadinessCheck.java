@@ -6,7 +6,7 @@ import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
-import org.nakhoda.apiserver.health.HealthCheck;
+import org.nakhoda.apiserver.monitoring.health.HealthCheck;
 import org.nakhoda.db.membership.MasterAdministration;
 import org.nakhoda.db.membership.MasterStatus;
 import org.nakhoda.db.store.ClusterStore;

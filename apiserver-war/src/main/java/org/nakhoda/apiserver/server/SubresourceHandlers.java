@@ -9,10 +9,8 @@ import org.nakhoda.api.masters.MasterKind;
 import org.nakhoda.api.metrics.MetricsKinds;
 import org.nakhoda.api.scheduling.PodSchedulingKind;
 import org.nakhoda.apiserver.admission.AdmissionPlugin;
-import org.nakhoda.apiserver.authn.Authenticator;
-import org.nakhoda.apiserver.authn.ServiceAccountTokenAuthenticator;
-import org.nakhoda.apiserver.authz.AccessReviewHandler;
-import org.nakhoda.apiserver.masters.MasterJoinHandler;
+import org.nakhoda.apiserver.ha.masters.MasterJoinHandler;
+import org.nakhoda.apiserver.monitoring.resourcemetrics.ResourceMetricsScraper;
 import org.nakhoda.apiserver.proxy.AgentDialer;
 import org.nakhoda.apiserver.proxy.PodLogsHandler;
 import org.nakhoda.apiserver.proxy.PodStreamsHandler;
@@ -28,9 +26,11 @@ import org.nakhoda.apiserver.request.ApiRequest;
 import org.nakhoda.apiserver.request.ApiResponse;
 import org.nakhoda.apiserver.request.RequestInfo;
 import org.nakhoda.apiserver.request.SubresourceHandler;
-import org.nakhoda.apiserver.resourcemetrics.ResourceMetricsScraper;
-import org.nakhoda.apiserver.serviceaccount.IdentityReviewHandler;
-import org.nakhoda.apiserver.serviceaccount.TokenRequestHandler;
+import org.nakhoda.apiserver.security.authn.Authenticator;
+import org.nakhoda.apiserver.security.authn.ServiceAccountTokenAuthenticator;
+import org.nakhoda.apiserver.security.authz.AccessReviewHandler;
+import org.nakhoda.apiserver.security.serviceaccount.IdentityReviewHandler;
+import org.nakhoda.apiserver.security.serviceaccount.TokenRequestHandler;
 import org.nakhoda.db.store.ClusterStore;
 
 /** What is answered by somebody else than the generic verbs, put together piece by piece. */

@@ -16,9 +16,9 @@ import org.nakhoda.api.catalogue.JsonTree;
 import org.nakhoda.api.json.Json;
 import org.nakhoda.api.meta.GroupResource;
 import org.nakhoda.api.meta.ResourceKey;
-import org.nakhoda.apiserver.authn.UserInfo;
-import org.nakhoda.apiserver.authz.RbacPolicy;
-import org.nakhoda.apiserver.authz.RbacRule;
+import org.nakhoda.apiserver.security.authn.UserInfo;
+import org.nakhoda.apiserver.security.authz.RbacPolicy;
+import org.nakhoda.apiserver.security.authz.RbacRule;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 

@@ -16,13 +16,13 @@ import org.nakhoda.api.meta.GroupResource;
 import org.nakhoda.api.meta.Revision;
 import org.nakhoda.api.status.ApiException;
 import org.nakhoda.api.status.Reason;
-import org.nakhoda.apiserver.authz.Authorizer;
-import org.nakhoda.apiserver.history.HistoricalReads;
 import org.nakhoda.apiserver.memory.MemoryStore;
 import org.nakhoda.apiserver.registry.ListHandler.Selected;
+import org.nakhoda.apiserver.registry.history.HistoricalReads;
+import org.nakhoda.apiserver.registry.watch.ReadBarrier;
 import org.nakhoda.apiserver.request.ApiRequest;
 import org.nakhoda.apiserver.request.RequestInfo;
-import org.nakhoda.apiserver.watch.ReadBarrier;
+import org.nakhoda.apiserver.security.authz.Authorizer;
 import org.nakhoda.db.store.ClusterStore;
 import org.nakhoda.db.store.ListResult;
 

@@ -6,8 +6,8 @@ import java.util.Map;
 import java.util.Set;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.nakhoda.apiserver.authn.UserInfo;
 import org.nakhoda.apiserver.request.ApiResponse.FrameSource;
+import org.nakhoda.apiserver.security.authn.UserInfo;
 import org.nakhoda.apiserver.story.Client.Answer;
 import tools.jackson.databind.JsonNode;
 

@@ -28,10 +28,10 @@ import org.nakhoda.api.json.Json;
 import org.nakhoda.api.json.Yaml;
 import org.nakhoda.api.protobuf.ProtobufDecoder;
 import org.nakhoda.api.protobuf.ProtobufEncoder;
-import org.nakhoda.apiserver.authn.Authenticator.Credentials;
-import org.nakhoda.apiserver.authn.UserInfo;
 import org.nakhoda.apiserver.request.ApiResponse.Body;
 import org.nakhoda.apiserver.request.AuditTrail;
+import org.nakhoda.apiserver.security.authn.Authenticator.Credentials;
+import org.nakhoda.apiserver.security.authn.UserInfo;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 

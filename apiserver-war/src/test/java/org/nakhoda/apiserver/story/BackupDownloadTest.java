@@ -11,7 +11,7 @@ import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import org.nakhoda.apiserver.authn.UserInfo;
+import org.nakhoda.apiserver.security.authn.UserInfo;
 import org.nakhoda.config.backup.BackupReader;
 import org.nakhoda.config.backup.BackupRecord;
 import org.nakhoda.config.backup.RestorePoints;

@@ -11,9 +11,9 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import org.nakhoda.api.json.Json;
 import org.nakhoda.api.json.Yaml;
-import org.nakhoda.apiserver.authn.Authenticator.Credentials;
 import org.nakhoda.apiserver.request.ApiHandler;
 import org.nakhoda.apiserver.request.ApiResponse;
+import org.nakhoda.apiserver.security.authn.Authenticator.Credentials;
 import org.nakhoda.apiserver.story.Client.Answer;
 
 /** Asks as the console does in a browser, and keeps cookies. */

@@ -4,7 +4,7 @@ import java.util.Map;
 import java.util.Set;
 import org.bouncycastle.asn1.x500.X500Name;
 import org.junit.jupiter.api.Test;
-import org.nakhoda.apiserver.authn.UserInfo;
+import org.nakhoda.apiserver.security.authn.UserInfo;
 
 /** Who may ask for which certificates, and who may approve and sign them. */
 class CertificateRestrictionsTest {

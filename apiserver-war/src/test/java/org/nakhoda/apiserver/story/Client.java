@@ -11,8 +11,6 @@ import java.util.Map;
 import java.util.Set;
 import org.nakhoda.api.json.Json;
 import org.nakhoda.api.json.Yaml;
-import org.nakhoda.apiserver.authn.Authenticator.Credentials;
-import org.nakhoda.apiserver.authn.UserInfo;
 import org.nakhoda.apiserver.request.ApiHandler;
 import org.nakhoda.apiserver.request.ApiRequest;
 import org.nakhoda.apiserver.request.ApiResponse;
@@ -20,6 +18,8 @@ import org.nakhoda.apiserver.request.ApiResponse.Body;
 import org.nakhoda.apiserver.request.ApiResponse.FrameSource;
 import org.nakhoda.apiserver.request.RequestUri;
 import org.nakhoda.apiserver.request.UriDecoder;
+import org.nakhoda.apiserver.security.authn.Authenticator.Credentials;
+import org.nakhoda.apiserver.security.authn.UserInfo;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 

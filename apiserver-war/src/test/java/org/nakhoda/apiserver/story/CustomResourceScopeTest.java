@@ -9,9 +9,9 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
-import org.nakhoda.apiserver.authn.Authenticator.Credentials;
 import org.nakhoda.apiserver.request.ApiRequest;
 import org.nakhoda.apiserver.request.ApiResponse;
+import org.nakhoda.apiserver.security.authn.Authenticator.Credentials;
 
 /** Permissions for custom resources reach neither another scope nor another kind. */
 class CustomResourceScopeTest {

@@ -9,8 +9,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import org.nakhoda.apiserver.authn.UserInfo;
 import org.nakhoda.apiserver.request.ApiResponse.FrameSource;
+import org.nakhoda.apiserver.security.authn.UserInfo;
 import org.nakhoda.controllers.ControllerManager;
 
 /** What a master that follows shows, and how it says whether it is well. */

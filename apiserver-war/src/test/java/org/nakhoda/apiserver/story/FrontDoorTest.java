@@ -35,9 +35,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.nakhoda.api.json.Json;
-import org.nakhoda.apiserver.authn.Authenticator.Credentials;
 import org.nakhoda.apiserver.proxy.TestPki;
 import org.nakhoda.apiserver.request.ApiResponse;
+import org.nakhoda.apiserver.security.authn.Authenticator.Credentials;
 import org.nakhoda.apiserver.transport.netty.ServerTlsContext;
 import org.nakhoda.apiserver.transport.netty.TransportLimits;
 

@@ -21,13 +21,13 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
-import org.nakhoda.apiserver.authn.Authenticator.Credentials;
-import org.nakhoda.apiserver.authn.UserInfo;
 import org.nakhoda.apiserver.request.ApiRequest;
 import org.nakhoda.apiserver.request.ApiResponse;
 import org.nakhoda.apiserver.request.ApiResponse.Body;
 import org.nakhoda.apiserver.request.Impersonation;
 import org.nakhoda.apiserver.request.UriDecoder;
+import org.nakhoda.apiserver.security.authn.Authenticator.Credentials;
+import org.nakhoda.apiserver.security.authn.UserInfo;
 
 /** The running API over plain HTTP, and the unmodified kubectls that ask it, as its administrator. */
 final class KubectlOverHttp implements AutoCloseable {

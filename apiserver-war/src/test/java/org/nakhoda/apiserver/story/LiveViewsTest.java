@@ -14,8 +14,8 @@ import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.nakhoda.api.json.Json;
-import org.nakhoda.apiserver.authn.Authenticator.Credentials;
 import org.nakhoda.apiserver.request.ApiResponse.FrameSource;
+import org.nakhoda.apiserver.security.authn.Authenticator.Credentials;
 
 /** Views that are sent again when they have changed. */
 @Timeout(120)

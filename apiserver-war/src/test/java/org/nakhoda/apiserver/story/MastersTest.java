@@ -14,7 +14,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import org.nakhoda.apiserver.authn.Authenticator.Credentials;
+import org.nakhoda.apiserver.security.authn.Authenticator.Credentials;
 import org.nakhoda.db.membership.MasterAdministration.Happening;
 import tools.jackson.databind.JsonNode;
 

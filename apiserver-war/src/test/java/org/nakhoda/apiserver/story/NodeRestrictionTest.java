@@ -9,7 +9,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.nakhoda.apiserver.authn.UserInfo;
+import org.nakhoda.apiserver.security.authn.UserInfo;
 import tools.jackson.databind.JsonNode;
 
 /** The NodeRestriction plugin and the Node authorizer, rule by rule. The tables use dry runs and share their objects. */

@@ -4,7 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.util.Map;
 import java.util.Set;
-import org.nakhoda.apiserver.authn.UserInfo;
+import org.nakhoda.apiserver.security.authn.UserInfo;
 
 /** A user in a new namespace, with only the permissions that a test grants. */
 final class RbacUser {

@@ -8,7 +8,7 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.nakhoda.apiserver.authn.ServiceAccountTokenAuthenticator;
+import org.nakhoda.apiserver.security.authn.ServiceAccountTokenAuthenticator;
 import tools.jackson.databind.JsonNode;
 
 /** Permission for a subresource lets a caller change only the fields of that subresource. */

@@ -4,7 +4,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
-import org.nakhoda.apiserver.authn.UserInfo;
+import org.nakhoda.apiserver.security.authn.UserInfo;
 
 /** Users with rights in one namespace of the {@link RunningApi}. */
 final class Tenant {

@@ -12,7 +12,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.nakhoda.apiserver.authn.UserInfo;
+import org.nakhoda.apiserver.security.authn.UserInfo;
 import tools.jackson.databind.JsonNode;
 
 /** What webhooks are asked about, in which form, and what becomes of their answers. */

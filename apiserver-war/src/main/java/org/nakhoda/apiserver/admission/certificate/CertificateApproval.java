@@ -1,7 +1,7 @@
 package org.nakhoda.apiserver.admission.certificate;
 
 import org.nakhoda.apiserver.admission.AdmissionPlugin;
-import org.nakhoda.apiserver.authz.Authorizer;
+import org.nakhoda.apiserver.security.authz.Authorizer;
 
 /** A verdict on a request for a certificate needs the verb {@code approve} on the signer that is to sign it. */
 public final class CertificateApproval implements AdmissionPlugin {

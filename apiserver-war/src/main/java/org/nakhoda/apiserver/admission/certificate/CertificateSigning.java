@@ -1,7 +1,7 @@
 package org.nakhoda.apiserver.admission.certificate;
 
 import org.nakhoda.apiserver.admission.AdmissionPlugin;
-import org.nakhoda.apiserver.authz.Authorizer;
+import org.nakhoda.apiserver.security.authz.Authorizer;
 import tools.jackson.databind.JsonNode;
 
 /** Giving a certificate, or saying that there will be none, needs the verb {@code sign} on the signer. */

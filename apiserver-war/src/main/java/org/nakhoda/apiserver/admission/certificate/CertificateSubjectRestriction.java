@@ -5,7 +5,7 @@ import org.nakhoda.api.status.ApiException;
 import org.nakhoda.api.x509.CertificateRequest;
 import org.nakhoda.api.x509.Subject;
 import org.nakhoda.apiserver.admission.AdmissionPlugin;
-import org.nakhoda.apiserver.authn.UserInfo;
+import org.nakhoda.apiserver.security.authn.UserInfo;
 import tools.jackson.databind.JsonNode;
 
 /** Nobody gets a client certificate of the group that may do anything by asking for one. */

@@ -3,9 +3,9 @@ package org.nakhoda.apiserver.admission.certificate;
 import org.nakhoda.api.meta.GroupResource;
 import org.nakhoda.api.status.ApiException;
 import org.nakhoda.apiserver.admission.AdmissionPlugin.AdmissionRequest;
-import org.nakhoda.apiserver.authn.UserInfo;
-import org.nakhoda.apiserver.authz.Authorizer;
-import org.nakhoda.apiserver.authz.Authorizer.Attributes;
+import org.nakhoda.apiserver.security.authn.UserInfo;
+import org.nakhoda.apiserver.security.authz.Authorizer;
+import org.nakhoda.apiserver.security.authz.Authorizer.Attributes;
 
 /** What users may do in a signer's name: verbs on the virtual resource {@code signers}, for one signer or all of a domain. */
 final class SignerPermissions {

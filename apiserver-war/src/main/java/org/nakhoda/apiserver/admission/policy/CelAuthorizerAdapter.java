@@ -3,9 +3,9 @@ package org.nakhoda.apiserver.admission.policy;
 import java.util.Map;
 import java.util.Set;
 import org.nakhoda.api.cel.CelAuthorizer;
-import org.nakhoda.apiserver.authn.UserInfo;
-import org.nakhoda.apiserver.authz.Authorizer;
-import org.nakhoda.apiserver.authz.Authorizer.Attributes;
+import org.nakhoda.apiserver.security.authn.UserInfo;
+import org.nakhoda.apiserver.security.authz.Authorizer;
+import org.nakhoda.apiserver.security.authz.Authorizer.Attributes;
 
 /** The authorizer's decisions for one user, for CEL expressions. */
 record CelAuthorizerAdapter(Authorizer authorizer, UserInfo user) implements CelAuthorizer {

@@ -16,7 +16,7 @@ import org.nakhoda.apiserver.admission.Reinvocation;
 import org.nakhoda.apiserver.admission.policy.MutatingPolicyEvaluator.Mutation;
 import org.nakhoda.apiserver.admission.policy.MutatingPolicyEvaluator.MutationFault;
 import org.nakhoda.apiserver.admission.policy.PolicyParameterResolver.ConfigurationFault;
-import org.nakhoda.apiserver.authz.Authorizer;
+import org.nakhoda.apiserver.security.authz.Authorizer;
 import org.nakhoda.db.store.ClusterStore;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;

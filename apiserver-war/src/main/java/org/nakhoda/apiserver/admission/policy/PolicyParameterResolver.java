@@ -11,7 +11,7 @@ import org.nakhoda.api.catalogue.ResourceType;
 import org.nakhoda.api.meta.ResourceKey;
 import org.nakhoda.api.selector.LabelSelector;
 import org.nakhoda.apiserver.admission.ObjectKind;
-import org.nakhoda.apiserver.representation.StoredShape;
+import org.nakhoda.apiserver.request.representation.StoredShape;
 import org.nakhoda.db.store.ClusterStore;
 import org.nakhoda.db.store.StoredObject;
 import tools.jackson.databind.JsonNode;

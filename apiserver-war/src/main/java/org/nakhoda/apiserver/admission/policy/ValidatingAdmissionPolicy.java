@@ -15,7 +15,7 @@ import org.nakhoda.apiserver.admission.policy.PolicyBinding.Action;
 import org.nakhoda.apiserver.admission.policy.PolicyParameterResolver.ConfigurationFault;
 import org.nakhoda.apiserver.admission.policy.ValidatingPolicyEvaluator.Objection;
 import org.nakhoda.apiserver.admission.policy.ValidatingPolicyEvaluator.Outcome;
-import org.nakhoda.apiserver.authz.Authorizer;
+import org.nakhoda.apiserver.security.authz.Authorizer;
 import org.nakhoda.db.store.ClusterStore;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ArrayNode;

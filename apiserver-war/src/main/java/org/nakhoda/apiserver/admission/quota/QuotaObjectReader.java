@@ -12,7 +12,7 @@ import org.nakhoda.api.meta.GroupResource;
 import org.nakhoda.api.meta.ResourceKey;
 import org.nakhoda.api.quota.Quota;
 import org.nakhoda.api.quota.RelatedObjects;
-import org.nakhoda.apiserver.representation.CanonicalEncoder;
+import org.nakhoda.apiserver.request.representation.CanonicalEncoder;
 import org.nakhoda.config.backup.WriteOrigin;
 import org.nakhoda.db.store.ClusterStore;
 import org.nakhoda.db.store.StoredObject;

@@ -12,7 +12,7 @@ import org.nakhoda.apiserver.admission.AdmissionPlugin.AdmissionRequest;
 import org.nakhoda.apiserver.admission.CachedStoreView;
 import org.nakhoda.apiserver.admission.policy.MatchConditionsResult;
 import org.nakhoda.apiserver.admission.policy.PolicyInput;
-import org.nakhoda.apiserver.authz.Authorizer;
+import org.nakhoda.apiserver.security.authz.Authorizer;
 import org.nakhoda.db.store.ClusterStore;
 import org.nakhoda.db.store.StoredObject;
 import tools.jackson.databind.JsonNode;

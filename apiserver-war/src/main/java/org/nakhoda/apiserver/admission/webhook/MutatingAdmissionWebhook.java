@@ -12,7 +12,7 @@ import org.nakhoda.apiserver.admission.MutatedObject;
 import org.nakhoda.apiserver.admission.Reinvocation;
 import org.nakhoda.apiserver.admission.webhook.AdmissionReviewCodec.Answer;
 import org.nakhoda.apiserver.admission.webhook.AdmissionWebhooks.Match;
-import org.nakhoda.apiserver.authz.Authorizer;
+import org.nakhoda.apiserver.security.authz.Authorizer;
 import org.nakhoda.db.store.ClusterStore;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;

@@ -6,7 +6,7 @@ import org.nakhoda.api.catalogue.Catalogue;
 import org.nakhoda.api.status.ApiException;
 import org.nakhoda.apiserver.admission.AdmissionPlugin;
 import org.nakhoda.apiserver.admission.webhook.AdmissionWebhooks.Match;
-import org.nakhoda.apiserver.authz.Authorizer;
+import org.nakhoda.apiserver.security.authz.Authorizer;
 import org.nakhoda.db.store.ClusterStore;
 
 /** Asks all hooks at once whether a write may be done; the refusal of the first in order is what the client gets. */

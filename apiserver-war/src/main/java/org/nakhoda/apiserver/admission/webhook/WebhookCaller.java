@@ -19,10 +19,10 @@ import org.nakhoda.apiserver.admission.AdmissionObserver;
 import org.nakhoda.apiserver.admission.AdmissionPlugin.AdmissionRequest;
 import org.nakhoda.apiserver.admission.webhook.AdmissionReviewCodec.Answer;
 import org.nakhoda.apiserver.admission.webhook.AdmissionWebhooks.Match;
-import org.nakhoda.apiserver.extension.ExtensionClient;
-import org.nakhoda.apiserver.extension.ExtensionClient.Peer;
-import org.nakhoda.apiserver.extension.ServiceEndpoints;
-import org.nakhoda.apiserver.extension.ServiceEndpoints.Endpoint;
+import org.nakhoda.apiserver.extension.client.ExtensionClient;
+import org.nakhoda.apiserver.extension.client.ExtensionClient.Peer;
+import org.nakhoda.apiserver.extension.client.ServiceEndpoints;
+import org.nakhoda.apiserver.extension.client.ServiceEndpoints.Endpoint;
 import org.nakhoda.client.connect.BoundedBody;
 import tools.jackson.databind.JsonNode;
 

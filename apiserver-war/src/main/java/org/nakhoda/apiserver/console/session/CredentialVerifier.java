@@ -1,7 +1,7 @@
 package org.nakhoda.apiserver.console.session;
 
 import java.util.Optional;
-import org.nakhoda.apiserver.authn.UserInfo;
+import org.nakhoda.apiserver.security.authn.UserInfo;
 
 /** Checks whether login credentials are still valid. Each method may wait, and throws SERVICE_UNAVAILABLE where it cannot tell at present. */
 public interface CredentialVerifier {

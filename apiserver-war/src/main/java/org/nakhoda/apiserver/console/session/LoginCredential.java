@@ -4,8 +4,8 @@ import java.time.Instant;
 import java.util.Optional;
 import org.nakhoda.api.json.Json;
 import org.nakhoda.api.revocation.CertificateId;
-import org.nakhoda.apiserver.authn.ForwardedCaller;
-import org.nakhoda.apiserver.authn.UserInfo;
+import org.nakhoda.apiserver.security.authn.ForwardedCaller;
+import org.nakhoda.apiserver.security.authn.UserInfo;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 

@@ -1,7 +1,7 @@
 package org.nakhoda.apiserver.console.session;
 
 import java.time.Instant;
-import org.nakhoda.apiserver.authn.UserInfo;
+import org.nakhoda.apiserver.security.authn.UserInfo;
 
 /**
  * A session that is good now.

@@ -6,8 +6,8 @@ import org.nakhoda.api.catalogue.Catalogue;
 import org.nakhoda.api.catalogue.Column;
 import org.nakhoda.api.catalogue.ResourceType;
 import org.nakhoda.api.json.Json;
-import org.nakhoda.apiserver.representation.StoredShape;
-import org.nakhoda.apiserver.watch.RequestSelectors;
+import org.nakhoda.apiserver.registry.watch.RequestSelectors;
+import org.nakhoda.apiserver.request.representation.StoredShape;
 import tools.jackson.databind.node.ObjectNode;
 
 /** {@code rows}: a page of a kind's table. */

@@ -12,13 +12,13 @@ import org.nakhoda.api.json.Json;
 import org.nakhoda.api.metrics.MetricsKinds;
 import org.nakhoda.api.status.ApiException;
 import org.nakhoda.api.status.Reason;
-import org.nakhoda.apiserver.authn.Authenticator.Credentials;
 import org.nakhoda.apiserver.request.ApiHandler;
 import org.nakhoda.apiserver.request.ApiRequest;
 import org.nakhoda.apiserver.request.ApiResponse;
 import org.nakhoda.apiserver.request.ApiResponse.Body;
 import org.nakhoda.apiserver.request.LeaderForwarding;
 import org.nakhoda.apiserver.request.RequestInfo;
+import org.nakhoda.apiserver.security.authn.Authenticator.Credentials;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JsonNode;
 

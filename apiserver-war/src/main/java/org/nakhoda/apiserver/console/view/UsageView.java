@@ -3,8 +3,8 @@ package org.nakhoda.apiserver.console.view;
 import java.util.List;
 import org.nakhoda.api.catalogue.ResourceType;
 import org.nakhoda.api.status.ApiException;
-import org.nakhoda.apiserver.resourcemetrics.ResourceMetricsScraper;
-import org.nakhoda.apiserver.watch.RequestSelectors;
+import org.nakhoda.apiserver.monitoring.resourcemetrics.ResourceMetricsScraper;
+import org.nakhoda.apiserver.registry.watch.RequestSelectors;
 import tools.jackson.databind.node.ObjectNode;
 
 /** {@code usage}: CPU and memory of the last hour, for those who may see the pods or nodes that it is about. */

@@ -13,9 +13,6 @@ import java.util.UUID;
 import java.util.concurrent.ThreadLocalRandom;
 import org.nakhoda.api.status.ApiException;
 import org.nakhoda.api.status.Reason;
-import org.nakhoda.apiserver.authn.Authenticator.Credentials;
-import org.nakhoda.apiserver.authn.ForwardedCaller;
-import org.nakhoda.apiserver.authn.UserInfo;
 import org.nakhoda.apiserver.request.ApiRequest;
 import org.nakhoda.apiserver.request.Impersonation;
 import org.nakhoda.apiserver.request.ProxiedPathMatcher;
@@ -23,6 +20,9 @@ import org.nakhoda.apiserver.request.RequestUri;
 import org.nakhoda.apiserver.request.StreamedRequestBody;
 import org.nakhoda.apiserver.request.UpgradeHeaders;
 import org.nakhoda.apiserver.request.UriDecoder;
+import org.nakhoda.apiserver.security.authn.Authenticator.Credentials;
+import org.nakhoda.apiserver.security.authn.ForwardedCaller;
+import org.nakhoda.apiserver.security.authn.UserInfo;
 
 /** From HTTP to an {@link ApiRequest}. */
 final class ApiRequestReader {

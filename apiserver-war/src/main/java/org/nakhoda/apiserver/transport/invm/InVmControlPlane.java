@@ -8,8 +8,8 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.Executor;
 import java.util.function.BooleanSupplier;
-import org.nakhoda.apiserver.authn.UserInfo;
 import org.nakhoda.apiserver.request.ApiHandler;
+import org.nakhoda.apiserver.security.authn.UserInfo;
 import org.nakhoda.client.ControlPlane;
 import org.nakhoda.client.connect.ClientSerialization;
 

@@ -21,11 +21,11 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
-import org.nakhoda.apiserver.authn.Authenticator.Credentials;
 import org.nakhoda.apiserver.request.ApiRequest;
 import org.nakhoda.apiserver.request.ApiResponse;
 import org.nakhoda.apiserver.request.ApiResponse.Body;
 import org.nakhoda.apiserver.request.UriDecoder;
+import org.nakhoda.apiserver.security.authn.Authenticator.Credentials;
 
 /** Answers the client library's requests on the calling thread. Only the frames of a watch go to the reader as it asks for them. */
 final class InVmHttpClient extends StandardHttpClient<InVmHttpClient, InVmHttpClientFactory, InVmHttpClientBuilder> {

@@ -2,10 +2,10 @@ package org.nakhoda.apiserver.transport.invm;
 
 import io.fabric8.kubernetes.client.http.HttpClient;
 import java.util.concurrent.Executor;
-import org.nakhoda.apiserver.authn.UserInfo;
 import org.nakhoda.apiserver.request.ApiHandler;
 import org.nakhoda.apiserver.request.ApiRequest;
 import org.nakhoda.apiserver.request.ApiResponse;
+import org.nakhoda.apiserver.security.authn.UserInfo;
 
 /** Makes HTTP clients whose requests are one user's and go straight to the pipeline. */
 final class InVmHttpClientFactory implements HttpClient.Factory {

@@ -6,9 +6,9 @@ import jakarta.enterprise.inject.Produces;
 import java.net.URL;
 import java.util.List;
 import java.util.function.Supplier;
-import org.nakhoda.apiserver.hosting.ClassLoaderLeakCleaner;
-import org.nakhoda.apiserver.hosting.WarLifecycle;
 import org.nakhoda.apiserver.server.Master;
+import org.nakhoda.apiserver.server.hosting.ClassLoaderLeakCleaner;
+import org.nakhoda.apiserver.server.hosting.WarLifecycle;
 import org.nakhoda.client.component.ComponentHost;
 
 /** The application's one master, as its servlet and its EJBs find it. */

@@ -14,7 +14,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
 import java.util.List;
-import org.nakhoda.apiserver.hosting.IsolatedJersey;
+import org.nakhoda.apiserver.server.hosting.IsolatedJersey;
 
 /** Starts the master as soon as the container has this application's classes, and stops it before they go. */
 public class MasterListener implements ServletContextListener {

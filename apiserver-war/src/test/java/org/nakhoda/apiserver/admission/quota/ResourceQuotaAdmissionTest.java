@@ -13,8 +13,8 @@ import org.nakhoda.api.meta.GroupResource;
 import org.nakhoda.apiserver.admission.AdmissionPlugin.AdmissionRequest;
 import org.nakhoda.apiserver.admission.AdmissionPlugin.Operation;
 import org.nakhoda.apiserver.admission.WriteHook.Reservation;
-import org.nakhoda.apiserver.authn.UserInfo;
 import org.nakhoda.apiserver.memory.MemoryStore;
+import org.nakhoda.apiserver.security.authn.UserInfo;
 import tools.jackson.databind.node.ObjectNode;
 
 class ResourceQuotaAdmissionTest {

@@ -1,2 +1,0 @@
-/** What a caller may do: RBAC, default deny. */
-package org.nakhoda.apiserver.authz;

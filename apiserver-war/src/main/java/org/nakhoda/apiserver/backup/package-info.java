@@ -1,2 +1,0 @@
-/** Handing out the cluster's state as a backup. */
-package org.nakhoda.apiserver.backup;

@@ -1,0 +1,114 @@
+package org.nakhoda.apiserver.monitoring.resourcemetrics;
+
+import java.time.Duration;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executor;
+import java.util.concurrent.ScheduledExecutorService;
+import org.nakhoda.api.meta.ResourceKey;
+import org.nakhoda.apiserver.background.BackgroundLoop;
+import org.nakhoda.apiserver.registry.VirtualResourceHandler;
+import org.nakhoda.db.store.ClusterStore;
+import org.nakhoda.db.store.StoredObject;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import tools.jackson.databind.node.ObjectNode;
+
+/**
+ * Asks the agents of all ready nodes every ten seconds what their containers use. Only the leading master does, and the
+ * others send it what they are asked: so each node measures once, however many masters there are, and autoscalers, which work
+ * beside the leader, find the figures without a way. Were it only done once somebody asks, the first to ask would find
+ * nothing, and there would be no hour to look back on. A new leader has figures after two rounds.
+ *
+ * <pre>
+ *   resting --begin--> collecting --end--> resting
+ * </pre>
+ */
+public final class ResourceMetricsScraper {
+    private static final Logger LOG = LoggerFactory.getLogger(ResourceMetricsScraper.class);
+    private static final String PAGE = "/metrics/resource";
+    private static final Duration PERIOD = Duration.ofSeconds(10);
+    /** Shorter than the period, so that no node is asked twice at a time. */
+    private static final Duration LIMIT = Duration.ofSeconds(8);
+
+    private final ClusterStore store;
+    private final AgentMetricsSource agents;
+    private final InstantSource clock;
+    private final BackgroundLoop loop;
+    private final ScheduledExecutorService timer;
+    private final ResourceMetricsCache measurements = new ResourceMetricsCache();
+    private final Set<String> silent = ConcurrentHashMap.newKeySet();
+
+    /** @param executor for tasks that may wait */
+    public ResourceMetricsScraper(
+            ClusterStore store,
+            AgentMetricsSource agents,
+            InstantSource clock,
+            Executor executor,
+            ScheduledExecutorService timer) {
+        this.store = store;
+        this.agents = agents;
+        this.clock = clock;
+        this.loop = new BackgroundLoop("asking nodes what they use", executor, this::round);
+        this.timer = timer;
+    }
+
+    /** What is known now, as objects of the API. */
+    public VirtualResourceHandler.Source objects() {
+        return new MetricsObjects(store, measurements, clock);
+    }
+
+    /** What some nodes or pods have used together in the last hour: {@code times}, {@code cpu} and {@code memory}. */
+    public ObjectNode hour(List<StoredObject> measured) {
+        UsageCurve curve = new UsageCurve(clock.instant());
+        for (StoredObject object : measured) {
+            ResourceKey key = object.key();
+            if (key.resource().equals(ReadyNodes.RESOURCE)) {
+                measurements.addNode(key.name(), curve);
+            } else {
+                String node = object.fields().getOrDefault("spec.nodeName", "");
+                measurements.addPod(node, new PodName(key.namespace(), key.name()), curve);
+            }
+        }
+        return curve.json();
+    }
+
+    public void begin() {
+        loop.tick(timer, PERIOD);
+        loop.wake();
+    }
+
+    /** Asks all at once and waits for none. */
+    void round() {
+        List<StoredObject> nodes = store.list(ReadyNodes.RESOURCE, "").objects();
+        List<String> names = nodes.stream().map(node -> node.key().name()).toList();
+        measurements.retain(names);
+        silent.retainAll(names);
+        for (String node : ReadyNodes.among(nodes)) {
+            agents.read(node, PAGE, LIMIT)
+                    .thenAccept(
+                            page -> measurements.learn(node, AgentReport.of(page, clock.instant()), clock.instant()))
+                    .whenComplete((learnt, fault) -> note(node, fault));
+        }
+    }
+
+    private void note(String node, Throwable fault) {
+        if (fault == null) {
+            if (silent.remove(node)) {
+                LOG.info("node {} says again what it uses", node);
+            }
+        } else if (silent.add(node)) {
+            Throwable why = fault.getCause() == null ? fault : fault.getCause();
+            LOG.warn("node {} does not say what it uses; it is asked again and again: {}", node, why.toString());
+        }
+    }
+
+    /** Forgets everything: who leads next measures anew. */
+    public void end() {
+        loop.stopTicking();
+        measurements.retain(List.of());
+        silent.clear();
+    }
+}

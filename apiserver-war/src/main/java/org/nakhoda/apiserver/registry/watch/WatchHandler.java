@@ -1,0 +1,153 @@
+package org.nakhoda.apiserver.registry.watch;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.ThreadLocalRandom;
+import org.nakhoda.api.catalogue.ResourceType;
+import org.nakhoda.api.meta.GroupResource;
+import org.nakhoda.api.meta.Revision;
+import org.nakhoda.api.status.ApiException;
+import org.nakhoda.api.status.Reason;
+import org.nakhoda.api.status.StatusCause;
+import org.nakhoda.apiserver.request.ApiRequest;
+import org.nakhoda.apiserver.request.ApiResponse;
+import org.nakhoda.apiserver.request.ApiResponse.Body;
+import org.nakhoda.apiserver.request.RequestInfo;
+import org.nakhoda.apiserver.request.representation.Representation;
+import org.nakhoda.apiserver.request.representation.StoredShape;
+import org.nakhoda.apiserver.request.representation.WatchEventWriter;
+import org.nakhoda.db.store.ClusterStore;
+import org.nakhoda.db.store.CompactedException;
+import org.nakhoda.db.store.ListResult;
+import org.nakhoda.db.store.StoredObject;
+import org.nakhoda.db.store.WatchStream;
+
+/** Starts watches. */
+public final class WatchHandler {
+    /** Without timeoutSeconds a watch ends after this time to twice this time, so that not all end together. */
+    private static final Duration LEAST_TIMEOUT = Duration.ofMinutes(30);
+
+    private final ClusterStore store;
+    private final ReadBarrier barrier;
+    private final ScheduledExecutorService timer;
+
+    /** @param timer runs the short reminders of all watches */
+    public WatchHandler(ClusterStore store, ScheduledExecutorService timer) {
+        this.store = store;
+        this.barrier = new ReadBarrier(store);
+        this.timer = timer;
+    }
+
+    /**
+     * @throws ApiException if the request cannot be read
+     */
+    public ApiResponse handle(ApiRequest request, RequestInfo target, ResourceType type, WatchGuard guard) {
+        WatchEventWriter writer = Representation.negotiate(request, type).events(type, request);
+        RequestSelectors selection = RequestSelectors.of(request, type).named(target.name());
+        Optional<Revision> asked = ReadRevision.parameter(request);
+        boolean bookmarks = request.flag("allowWatchBookmarks");
+        InitialEvents initial = initialEvents(request, asked);
+        WatchEventEncoder frames = new WatchEventEncoder(type, writer, selection, guard);
+        WatchResponseStream watch = open(target, type, asked, initial, bookmarks, frames, guard, timeout(request));
+        return new ApiResponse(200, Map.of(), new Body.Frames(writer.contentType(), watch));
+    }
+
+    /** What a watcher gets before the changes. */
+    private enum InitialEvents {
+        NONE,
+        /** Every object as ADDED. */
+        OBJECTS,
+        /** Every object as ADDED, and then a bookmark that says so. */
+        OBJECTS_AND_MARK
+    }
+
+    private WatchResponseStream open(
+            RequestInfo target,
+            ResourceType type,
+            Optional<Revision> asked,
+            InitialEvents initial,
+            boolean bookmarks,
+            WatchEventEncoder frames,
+            WatchGuard guard,
+            Duration timeout) {
+        GroupResource resource = type.storageResource();
+        try {
+            barrier.await(asked);
+            if (initial == InitialEvents.NONE) {
+                asked.filter(from -> from.value() != 0).ifPresent(guard::requireAccessSince);
+            }
+        } catch (ApiException e) {
+            if (e.reason() == Reason.TIMEOUT || e.reason() == Reason.EXPIRED) {
+                return WatchResponseStream.failed(frames, e);
+            }
+            throw e;
+        }
+        Revision now = store.revision();
+        try {
+            if (initial != InitialEvents.NONE) {
+                ListResult listing = store.list(resource, target.namespace());
+                if (StoredShape.isReadTogether(type)) {
+                    StoredShape.readAll(
+                            type,
+                            listing.objects().stream().map(StoredObject::json).toList());
+                }
+                WatchStream stream = store.watch(resource, target.namespace(), listing.revision());
+                boolean mark = initial == InitialEvents.OBJECTS_AND_MARK;
+                return WatchResponseStream.after(listing, mark, stream, frames, bookmarks, timeout, timer);
+            }
+            Revision from = asked.filter(r -> r.value() != 0).orElse(now);
+            WatchStream stream = store.watch(resource, target.namespace(), from);
+            return WatchResponseStream.changes(stream, frames, bookmarks, timeout, timer);
+        } catch (CompactedException e) {
+            return WatchResponseStream.failed(frames, ApiException.of(Reason.EXPIRED, e.getMessage()));
+        }
+    }
+
+    private static InitialEvents initialEvents(ApiRequest request, Optional<Revision> asked) {
+        boolean fromNow = asked.isEmpty() || asked.get().value() == 0;
+        boolean sent = request.query().containsKey("sendInitialEvents");
+        String match = request.parameter("resourceVersionMatch").orElse("");
+        List<StatusCause> faults = new ArrayList<>(0);
+        if (sent && !match.equals("NotOlderThan")) {
+            faults.add(ReadRevision.forbidden(
+                    "resourceVersionMatch", "sendInitialEvents requires setting resourceVersionMatch to NotOlderThan"));
+        }
+        if (!sent && !match.isEmpty()) {
+            faults.add(ReadRevision.forbidden(
+                    "resourceVersionMatch",
+                    "resourceVersionMatch is forbidden for watch unless sendInitialEvents is provided"));
+        }
+        if (!faults.isEmpty()) {
+            throw ReadRevision.invalid(faults);
+        }
+        if (!sent) {
+            return fromNow ? InitialEvents.OBJECTS : InitialEvents.NONE;
+        }
+        if (!request.flag("sendInitialEvents")) {
+            return InitialEvents.NONE;
+        }
+        return request.flag("allowWatchBookmarks") ? InitialEvents.OBJECTS_AND_MARK : InitialEvents.OBJECTS;
+    }
+
+    /** @throws ApiException BAD_REQUEST if {@code timeoutSeconds} is not a number */
+    public static Duration timeout(ApiRequest request) {
+        String text = request.parameter("timeoutSeconds").orElse("");
+        if (!text.isEmpty()) {
+            try {
+                long seconds = Long.parseLong(text);
+                if (seconds > 0) {
+                    return Duration.ofSeconds(
+                            Math.min(seconds, Duration.ofDays(1).toSeconds()));
+                }
+            } catch (NumberFormatException e) {
+                throw ApiException.badRequest("timeoutSeconds \"" + text + "\" is not a number");
+            }
+        }
+        long least = LEAST_TIMEOUT.toMillis();
+        return Duration.ofMillis(least + ThreadLocalRandom.current().nextLong(least));
+    }
+}

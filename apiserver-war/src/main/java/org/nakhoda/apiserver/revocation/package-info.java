@@ -1,2 +1,0 @@
-/** Keeps the inventory of client certificates, and rejects those that are revoked. */
-package org.nakhoda.apiserver.revocation;

@@ -1,0 +1,2 @@
+/** Authentication, authorization, credentials and the audit log. */
+package org.nakhoda.apiserver.security;

@@ -1,0 +1,167 @@
+package org.nakhoda.apiserver.server.hosting;
+
+import java.net.URL;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Properties;
+import java.util.Queue;
+import java.util.concurrent.Callable;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import org.nakhoda.apiserver.extension.client.ExtensionClient;
+import org.nakhoda.apiserver.jaxrs.JerseyDispatcher;
+import org.nakhoda.apiserver.server.Master;
+import org.nakhoda.apiserver.server.ShutdownSequence;
+import org.nakhoda.apiserver.transport.http.JaxRsDispatcher;
+import org.nakhoda.client.ControlPlane;
+import org.nakhoda.client.component.ComponentHost;
+import org.nakhoda.client.component.ControlPlaneComponent;
+import org.nakhoda.config.resolver.HostDefaults;
+import org.nakhoda.config.resolver.ProcessSettings;
+import org.nakhoda.config.resolver.SettingsResolver;
+import org.nakhoda.config.scheduler.SchedulerConfiguration;
+import org.nakhoda.config.settings.InvalidSettingsException;
+import org.nakhoda.config.settings.Settings;
+import org.nakhoda.db.ClusterStores;
+import org.nakhoda.db.postgres.PooledPostgres;
+import org.nakhoda.host.UserErrorException;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The lifecycle of the WAR, from deployment to undeployment. By its settings it is the launcher's master, a master on its own, or the
+ * scheduler and the controllers of masters elsewhere. What time will not heal fails the deployment; a database that is away is waited for.
+ *
+ * <p>The server's threads do as little as can be: they outlive the application, with all that libraries leave in them.
+ */
+public final class WarLifecycle implements ComponentHost {
+    private static final Logger LOG = LoggerFactory.getLogger(WarLifecycle.class);
+
+    private final Master master = new Master();
+    private final Queue<Runnable> endings = new ConcurrentLinkedQueue<>();
+    private final AtomicBoolean stopped = new AtomicBoolean();
+    private volatile HostedDataDirectory folder;
+    private volatile Settings settings;
+
+    /**
+     * On the thread that deploys, which sees the server's names. Returns before the master is ready.
+     * @param jersey makes files of {@link IsolatedJersey#FOLDER}
+     *
+     * @throws DeploymentFailedException with what is wrong; {@link #stop} has to follow
+     */
+    public void start(Properties system, Map<String, String> environment, Supplier<List<URL>> jersey) {
+        ExtensionClient.allowNames();
+        try {
+            if (ProcessSettings.launched(system)) { // the launcher's server has Jersey among its archived classes
+                begin(ProcessSettings.load(system).orElseThrow(), Optional.empty(), JerseyDispatcher::new);
+                return;
+            }
+            SettingsResolver resolver = new SettingsResolver(environment, HostDefaults.current());
+            Stream.concat(resolver.unknownVariables().stream(), ProcessSettings.unknown(system).stream())
+                    .forEach(name -> LOG.warn("{} is no setting and has no effect", name));
+            Settings asked = ProcessSettings.resolve(system, resolver);
+            aside(() -> SchedulerConfiguration.of(asked));
+            if (asked.hosted().partsOnly()) {
+                settings = aside(() -> withParts(asked));
+                return;
+            }
+            Optional<PooledPostgres> pool = ClusterStores.pool(asked);
+            folder = aside(() -> prepare(asked, pool));
+            // a cluster that was joined may have named another
+            begin(
+                    folder.settings(),
+                    ClusterStores.pool(folder.settings()),
+                    () -> IsolatedJersey.dispatcher(jersey.get()));
+        } catch (InvalidSettingsException e) {
+            throw refusal(e);
+        } catch (CompletionException e) {
+            throw refusal(e.getCause());
+        }
+    }
+
+    private static Settings withParts(Settings asked) {
+        for (ControlPlaneComponent part : ControlPlaneComponent.values()) {
+            if (part.connection(asked).isPresent()) {
+                LOG.info("{} runs here, for masters elsewhere", part.component());
+            }
+        }
+        return asked;
+    }
+
+    private static HostedDataDirectory prepare(Settings asked, Optional<PooledPostgres> pool) throws Exception {
+        Optional<String> fault = pool.flatMap(ClusterStores::fault);
+        if (fault.isPresent()) {
+            throw new UserErrorException(fault.get());
+        }
+        return HostedDataDirectory.open(asked);
+    }
+
+    private void begin(Settings agreed, Optional<PooledPostgres> pool, Supplier<JaxRsDispatcher> jaxRs) {
+        master.start(agreed, pool, jaxRs);
+        settings = agreed;
+    }
+
+    private static DeploymentFailedException refusal(Throwable fault) {
+        if (fault instanceof InvalidSettingsException invalid) {
+            return new DeploymentFailedException(String.join(". Also: ", invalid.faults()));
+        }
+        if (fault instanceof UserErrorException) {
+            return new DeploymentFailedException(fault.getMessage());
+        }
+        LOG.warn("the data folder could not be prepared", fault);
+        return new DeploymentFailedException(fault.toString());
+    }
+
+    private static <T> T aside(Callable<T> work) {
+        return CompletableFuture.supplyAsync(
+                        () -> {
+                            try {
+                                return work.call();
+                            } catch (Exception e) {
+                                throw new CompletionException(e);
+                            }
+                        },
+                        task -> new Thread(task, "master-deployment").start())
+                .join();
+    }
+
+    public Master master() {
+        return master;
+    }
+
+    @Override
+    public Optional<Settings> settings() {
+        return Optional.ofNullable(settings);
+    }
+
+    @Override
+    public ControlPlane controlPlane() {
+        return master.controlPlane();
+    }
+
+    @Override
+    public void beforeStop(Runnable ending) {
+        endings.add(ending);
+    }
+
+    /**
+     * Idempotent.
+     *
+     * @param last is run when all has stopped
+     */
+    public void stop(Runnable last) {
+        if (stopped.compareAndSet(false, true)) {
+            settings = null;
+            aside(() -> {
+                endings.forEach(ending -> ShutdownSequence.all(ending::run));
+                ShutdownSequence.all(master::stop, folder, last::run);
+                return null;
+            });
+        }
+    }
+}

@@ -214,7 +214,7 @@
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-surefire-plugin</artifactId>
         <configuration>
-          <!-- the stories are told one after the other, for some change what others see; but two servers can be told them at once -->
+          <!-- Tests that share a server run serially, because some change cluster-wide state. Each fork has its own server. -->
           <forkCount>2</forkCount>
           <!-- Payara Micro is a server to start, no library; and JSON Binding's interfaces without a provider, which the
                platform's jars contain too, mislead Hibernate. -->

@@ -1,8 +1,8 @@
 package org.nakhoda.db;
 
-import static org.nakhoda.db.Samples.create;
-import static org.nakhoda.db.Samples.key;
-import static org.nakhoda.db.Samples.update;
+import static org.nakhoda.db.SampleObjects.create;
+import static org.nakhoda.db.SampleObjects.key;
+import static org.nakhoda.db.SampleObjects.update;
 
 import java.io.IOException;
 import java.nio.file.Path;
@@ -21,7 +21,7 @@ final class AcknowledgingWriter {
 
     public static void main(String[] arguments) throws IOException {
         ClusterStore store =
-                ClusterStores.openEmbedded(Path.of(arguments[0]), Samples.INDEXER, StoreOptions.defaults());
+                ClusterStores.openEmbedded(Path.of(arguments[0]), SampleObjects.INDEXER, StoreOptions.defaults());
         String run = "run" + store.revision();
         say("ready");
         for (int t = 0; t < THREADS; t++) {
@@ -40,7 +40,7 @@ final class AcknowledgingWriter {
 
     private static StoredObject acknowledged(WriteOutcome outcome) {
         StoredObject object = ((WriteOutcome.Committed) outcome).object();
-        say(object.key().name() + " " + object.revision() + " " + Samples.data(object));
+        say(object.key().name() + " " + object.revision() + " " + SampleObjects.data(object));
         return object;
     }
 

@@ -2,14 +2,14 @@ package org.nakhoda.db;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.nakhoda.db.Samples.CONFIG_MAPS;
-import static org.nakhoda.db.Samples.DEPLOYMENTS;
-import static org.nakhoda.db.Samples.PODS;
-import static org.nakhoda.db.Samples.create;
-import static org.nakhoda.db.Samples.data;
-import static org.nakhoda.db.Samples.delete;
-import static org.nakhoda.db.Samples.key;
-import static org.nakhoda.db.Samples.update;
+import static org.nakhoda.db.SampleObjects.CONFIG_MAPS;
+import static org.nakhoda.db.SampleObjects.DEPLOYMENTS;
+import static org.nakhoda.db.SampleObjects.PODS;
+import static org.nakhoda.db.SampleObjects.create;
+import static org.nakhoda.db.SampleObjects.data;
+import static org.nakhoda.db.SampleObjects.delete;
+import static org.nakhoda.db.SampleObjects.key;
+import static org.nakhoda.db.SampleObjects.update;
 
 import java.io.IOException;
 import java.io.OutputStream;
@@ -33,7 +33,7 @@ import org.nakhoda.db.store.StoredObject;
 import org.nakhoda.db.store.Write;
 
 /** A cluster's state leaves by one store's backup and comes back by another's first start. */
-class BackupTest extends BackupScene {
+class BackupTest extends BackupFixture {
     private static Document raw(String before, String after) {
         return new Document(
                 "raw",
@@ -91,7 +91,7 @@ class BackupTest extends BackupScene {
         assertThat(store.listAt(CONFIG_MAPS, "", old)).isEmpty();
         StoredObject next = committed(update(object, "two"));
         assertThat(next.revision()).isEqualTo(base.next());
-        assertThat(new Collector(store, CONFIG_MAPS, base).until(next.revision()))
+        assertThat(new CollectingWatcher(store, CONFIG_MAPS, base).until(next.revision()))
                 .extracting(StoreEvent::revision)
                 .containsExactly(next.revision());
     }
@@ -199,7 +199,7 @@ class BackupTest extends BackupScene {
         place(backup, "");
         store = open(OPTIONS);
 
-        assertThat(store.get(key("a"))).map(Samples::data).contains("two");
+        assertThat(store.get(key("a"))).map(SampleObjects::data).contains("two");
         assertThat(waiting()).doesNotExist();
     }
 

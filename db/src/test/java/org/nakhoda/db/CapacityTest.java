@@ -2,13 +2,13 @@ package org.nakhoda.db;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.nakhoda.db.Samples.CONFIG_MAPS;
-import static org.nakhoda.db.Samples.create;
-import static org.nakhoda.db.Samples.data;
-import static org.nakhoda.db.Samples.delete;
-import static org.nakhoda.db.Samples.document;
-import static org.nakhoda.db.Samples.key;
-import static org.nakhoda.db.Samples.update;
+import static org.nakhoda.db.SampleObjects.CONFIG_MAPS;
+import static org.nakhoda.db.SampleObjects.create;
+import static org.nakhoda.db.SampleObjects.data;
+import static org.nakhoda.db.SampleObjects.delete;
+import static org.nakhoda.db.SampleObjects.document;
+import static org.nakhoda.db.SampleObjects.key;
+import static org.nakhoda.db.SampleObjects.update;
 
 import java.nio.file.Path;
 import java.time.Duration;
@@ -17,8 +17,8 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.nakhoda.config.backup.WriteOrigin;
+import org.nakhoda.db.postgres.DatabaseTemplate;
 import org.nakhoda.db.postgres.EmbeddedPostgres;
-import org.nakhoda.db.postgres.NewDatabase;
 import org.nakhoda.db.store.ClusterStore;
 import org.nakhoda.db.store.StoreException;
 import org.nakhoda.db.store.StoredObject;
@@ -52,11 +52,11 @@ class CapacityTest {
     void disk_and_memory_are_guarded() throws Exception {
         try (SmallDisk disk = SmallDisk.at(directory, 400);
                 EmbeddedPostgres server = EmbeddedPostgres.start(
-                        NewDatabase.in(directory.resolve("postgres")),
+                        DatabaseTemplate.in(directory.resolve("postgres")),
                         directory.resolve("postgres.log"),
                         Duration.ofSeconds(30))) {
             StoreOptions options = StoreOptions.defaults().withObjectBytes(1 << 20);
-            store = ClusterStores.openOver(server, Samples.INDEXER, options);
+            store = ClusterStores.openOver(server, SampleObjects.INDEXER, options);
             try {
                 nearlyFullDisk(disk);
                 fullMemory();

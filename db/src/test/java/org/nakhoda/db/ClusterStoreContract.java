@@ -3,15 +3,15 @@ package org.nakhoda.db;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.tuple;
-import static org.nakhoda.db.Samples.CONFIG_MAPS;
-import static org.nakhoda.db.Samples.DEPLOYMENTS;
-import static org.nakhoda.db.Samples.PODS;
-import static org.nakhoda.db.Samples.create;
-import static org.nakhoda.db.Samples.data;
-import static org.nakhoda.db.Samples.delete;
-import static org.nakhoda.db.Samples.document;
-import static org.nakhoda.db.Samples.key;
-import static org.nakhoda.db.Samples.update;
+import static org.nakhoda.db.SampleObjects.CONFIG_MAPS;
+import static org.nakhoda.db.SampleObjects.DEPLOYMENTS;
+import static org.nakhoda.db.SampleObjects.PODS;
+import static org.nakhoda.db.SampleObjects.create;
+import static org.nakhoda.db.SampleObjects.data;
+import static org.nakhoda.db.SampleObjects.delete;
+import static org.nakhoda.db.SampleObjects.document;
+import static org.nakhoda.db.SampleObjects.key;
+import static org.nakhoda.db.SampleObjects.update;
 
 import java.nio.charset.StandardCharsets;
 import java.sql.SQLException;
@@ -66,7 +66,7 @@ abstract class ClusterStoreContract {
     }
 
     private ClusterStore open(StoreOptions options) {
-        ClusterStore fresh = ClusterStores.openOver(TestServers.shared(server()), Samples.INDEXER, options);
+        ClusterStore fresh = ClusterStores.openOver(TestServers.shared(server()), SampleObjects.INDEXER, options);
         opened.add(fresh);
         return fresh;
     }
@@ -362,7 +362,7 @@ abstract class ClusterStoreContract {
             committed(create(key(PODS, "default", "p" + i), "x"));
         }
         reopen(StoreOptions.defaults().withRing(10, 1 << 20).withWatchBuffer(7));
-        Collector watcher = new Collector(store, CONFIG_MAPS, begin);
+        CollectingWatcher watcher = new CollectingWatcher(store, CONFIG_MAPS, begin);
         StoredObject last = committed(create(key("last"), "x"));
 
         List<StoreEvent> events = watcher.until(last.revision());
@@ -394,13 +394,13 @@ abstract class ClusterStoreContract {
                 }
             }));
         }
-        List<Collector> collectors = new ArrayList<>();
+        List<CollectingWatcher> collectors = new ArrayList<>();
         List<Revision> starts = new ArrayList<>();
         for (int i = 0; i < 20; i++) {
             Revision now = store.revision();
             Revision start = i % 2 == 0 ? begin : new Revision(begin.value() + (now.value() - begin.value()) * i / 20);
             starts.add(start);
-            collectors.add(new Collector(store, CONFIG_MAPS, start));
+            collectors.add(new CollectingWatcher(store, CONFIG_MAPS, start));
             store.commit(create(key("between" + i), "x")).join();
         }
         for (Future<?> future : writing) {
@@ -443,7 +443,8 @@ abstract class ClusterStoreContract {
                 .isInstanceOf(CompactedException.class)
                 .satisfies(e -> assertThat(((CompactedException) e).oldest()).isBetween(new Revision(200), end));
         Revision retained = new Revision(end.value() - 90);
-        assertThat(new Collector(store, CONFIG_MAPS, retained).until(end)).hasSize(90);
+        assertThat(new CollectingWatcher(store, CONFIG_MAPS, retained).until(end))
+                .hasSize(90);
         assertThat(store.list(CONFIG_MAPS, "").objects()).hasSize(400);
     }
 
@@ -466,7 +467,7 @@ abstract class ClusterStoreContract {
                 .satisfies(e -> assertReason(e, StoreException.Reason.NOT_LEADING));
         assertThat(first.epoch()).isEmpty();
         assertThat(first.probe()).isPresent();
-        assertThat(second.get(key("a")).map(Samples::data)).contains("1");
+        assertThat(second.get(key("a")).map(SampleObjects::data)).contains("1");
         assertThat(second.commit(update(second.get(key("a")).orElseThrow(), "3"))
                         .join())
                 .isInstanceOf(WriteOutcome.Committed.class);
@@ -487,7 +488,7 @@ abstract class ClusterStoreContract {
 
         Revision acknowledged = store.revision();
         reopen(StoreOptions.defaults());
-        assertThat(store.get(key("a")).map(Samples::data)).contains("2");
+        assertThat(store.get(key("a")).map(SampleObjects::data)).contains("2");
         assertThat(store.revision()).isEqualTo(acknowledged);
     }
 
@@ -495,10 +496,10 @@ abstract class ClusterStoreContract {
     void aCommitWhoseAnswerIsLostShowsUpInMemoryAndToWatchersOnce() throws Exception {
         store.close();
         SeveringProxy line = new SeveringProxy(server());
-        store = ClusterStores.openOver(line, Samples.INDEXER, StoreOptions.defaults());
+        store = ClusterStores.openOver(line, SampleObjects.INDEXER, StoreOptions.defaults());
         opened.add(store);
         StoredObject before = committed(create(key("a"), "1"));
-        Collector watcher = new Collector(store, CONFIG_MAPS, before.revision());
+        CollectingWatcher watcher = new CollectingWatcher(store, CONFIG_MAPS, before.revision());
 
         line.severNextAnswer();
         CompletableFuture<WriteOutcome> unknown = store.commit(update(before, "2"));

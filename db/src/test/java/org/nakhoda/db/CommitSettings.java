@@ -26,7 +26,8 @@ final class CommitSettings {
     static String of(ClusterStore store, DatabaseServer server) throws SQLException {
         TestServers.execute(server, RECORD);
         for (int i = 0; i < 10; i++) {
-            store.commit(Samples.create(Samples.key("recorded" + i), "1")).join();
+            store.commit(SampleObjects.create(SampleObjects.key("recorded" + i), "1"))
+                    .join();
         }
         return TestServers.query(server, "select string_agg(distinct settings, ', ') from nakhoda.seen");
     }

@@ -1,11 +1,11 @@
 package org.nakhoda.db;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.nakhoda.db.Samples.CONFIG_MAPS;
-import static org.nakhoda.db.Samples.create;
-import static org.nakhoda.db.Samples.data;
-import static org.nakhoda.db.Samples.key;
-import static org.nakhoda.db.Samples.update;
+import static org.nakhoda.db.SampleObjects.CONFIG_MAPS;
+import static org.nakhoda.db.SampleObjects.create;
+import static org.nakhoda.db.SampleObjects.data;
+import static org.nakhoda.db.SampleObjects.key;
+import static org.nakhoda.db.SampleObjects.update;
 
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -32,8 +32,8 @@ import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.nakhoda.api.meta.Revision;
+import org.nakhoda.db.postgres.DatabaseTemplate;
 import org.nakhoda.db.postgres.EmbeddedPostgres;
-import org.nakhoda.db.postgres.NewDatabase;
 import org.nakhoda.db.store.ClusterStore;
 import org.nakhoda.db.store.StoreEvent;
 import org.nakhoda.db.store.StoreException;
@@ -80,7 +80,8 @@ class CrashTest {
             }
         }
 
-        try (ClusterStore store = ClusterStores.openEmbedded(directory, Samples.INDEXER, StoreOptions.defaults())) {
+        try (ClusterStore store =
+                ClusterStores.openEmbedded(directory, SampleObjects.INDEXER, StoreOptions.defaults())) {
             long newest = revisions.stream().mapToLong(r -> r).max().orElseThrow();
             assertThat(store.revision().value()).isGreaterThanOrEqualTo(newest);
             for (Acknowledged write : latest.values()) {
@@ -135,11 +136,11 @@ class CrashTest {
     void theStoreHealsWhenPostgresIsKilledAndNoAcknowledgedWriteIsLost() throws Exception {
         int threads = 8;
         EmbeddedPostgres server = EmbeddedPostgres.start(
-                NewDatabase.in(directory.resolve("postgres")),
+                DatabaseTemplate.in(directory.resolve("postgres")),
                 directory.resolve("postgres.log"),
                 Duration.ofSeconds(30));
-        ClusterStore store = ClusterStores.openOver(server, Samples.INDEXER, StoreOptions.defaults());
-        Collector watcher = new Collector(store, CONFIG_MAPS, Revision.NONE);
+        ClusterStore store = ClusterStores.openOver(server, SampleObjects.INDEXER, StoreOptions.defaults());
+        CollectingWatcher watcher = new CollectingWatcher(store, CONFIG_MAPS, Revision.NONE);
         Map<String, StoredObject> acknowledged = new ConcurrentHashMap<>();
         ConcurrentLinkedQueue<Long> revisions = new ConcurrentLinkedQueue<>();
         AtomicBoolean stop = new AtomicBoolean();
@@ -182,7 +183,8 @@ class CrashTest {
                 .doesNotHaveDuplicates()
                 .containsAll(revisions);
         store.close();
-        try (ClusterStore reopened = ClusterStores.openEmbedded(directory, Samples.INDEXER, StoreOptions.defaults())) {
+        try (ClusterStore reopened =
+                ClusterStores.openEmbedded(directory, SampleObjects.INDEXER, StoreOptions.defaults())) {
             assertThat(reopened.list(CONFIG_MAPS, "").objects())
                     .as("memory held what the database holds")
                     .usingRecursiveFieldByFieldElementComparator()

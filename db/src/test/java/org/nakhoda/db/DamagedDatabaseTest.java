@@ -1,10 +1,10 @@
 package org.nakhoda.db;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.nakhoda.db.Samples.create;
-import static org.nakhoda.db.Samples.delete;
-import static org.nakhoda.db.Samples.key;
-import static org.nakhoda.db.Samples.update;
+import static org.nakhoda.db.SampleObjects.create;
+import static org.nakhoda.db.SampleObjects.delete;
+import static org.nakhoda.db.SampleObjects.key;
+import static org.nakhoda.db.SampleObjects.update;
 
 import java.sql.Connection;
 import java.sql.ResultSet;
@@ -31,11 +31,11 @@ import org.nakhoda.db.store.WriteOutcome;
 @Order(1)
 @Timeout(240)
 class DamagedDatabaseTest {
-    private static final List<String> TABLES = List.of(DamagedDisk.OBJECTS, DamagedDisk.HISTORY);
+    private static final List<String> TABLES = List.of(DiskCorruptor.OBJECTS, DiskCorruptor.HISTORY);
 
     private final TestMasters masters = new TestMasters();
     private final List<Happening> toldAtFirst = new CopyOnWriteArrayList<>();
-    private DamagedDisk disk;
+    private DiskCorruptor disk;
 
     @BeforeEach
     void threeMastersWithAnObject() throws Exception {
@@ -45,7 +45,7 @@ class DamagedDatabaseTest {
         awaitAllWell();
         masters.get("m1").masters().orElseThrow().observe(toldAtFirst::add);
         masters.get("m1").commit(create(key("a"), "precious")).join();
-        disk = new DamagedDisk(masters.get("m1"));
+        disk = new DiskCorruptor(masters.get("m1"));
     }
 
     @AfterEach
@@ -57,7 +57,7 @@ class DamagedDatabaseTest {
     void aFollowerWithAnotherRowIsMadeAnew() throws Exception {
         for (String table : TABLES) {
             toldAtFirst.clear();
-            new DamagedDisk(masters.get("m1"))
+            new DiskCorruptor(masters.get("m1"))
                     .change(masters.get("m3"), masters.dataDir("m3"), table, "precious", "perverse");
 
             awaitMadeAnew("m3", table);
@@ -70,7 +70,7 @@ class DamagedDatabaseTest {
     void aFollowerWithAPageThatItsChecksumGivesAwayIsMadeAnew() throws Exception {
         for (String table : TABLES) {
             toldAtFirst.clear();
-            new DamagedDisk(masters.get("m1")).spoil(masters.get("m3"), masters.dataDir("m3"), table, "precious");
+            new DiskCorruptor(masters.get("m1")).spoil(masters.get("m3"), masters.dataDir("m3"), table, "precious");
 
             awaitMadeAnew("m3", table);
         }
@@ -80,38 +80,38 @@ class DamagedDatabaseTest {
     @Test
     @Tag("long")
     void aLeaderWithAnotherRowThanBothFollowersIsToldToHandOverAndMadeAnew() throws Exception {
-        disk.change(masters.get("m1"), masters.dataDir("m1"), DamagedDisk.OBJECTS, "precious", "perverse");
+        disk.change(masters.get("m1"), masters.dataDir("m1"), DiskCorruptor.OBJECTS, "precious", "perverse");
 
-        awaitMadeAnew("m1", DamagedDisk.OBJECTS);
+        awaitMadeAnew("m1", DiskCorruptor.OBJECTS);
 
         assertThat(toldAtFirst)
                 .as("neither of the followers is taken for the one that is wrong")
                 .noneMatch(happening -> happening.reason().equals("DatabaseDamaged")
                         && !happening.member().equals("m1"));
-        assertThat(documents("m1", DamagedDisk.OBJECTS)).contains("precious");
+        assertThat(documents("m1", DiskCorruptor.OBJECTS)).contains("precious");
     }
 
     @Test
     void aLeaderWithAPageThatItsChecksumGivesAwayHandsOverAndIsMadeAnew() throws Exception {
-        disk.spoil(masters.get("m1"), masters.dataDir("m1"), DamagedDisk.OBJECTS, "precious");
+        disk.spoil(masters.get("m1"), masters.dataDir("m1"), DiskCorruptor.OBJECTS, "precious");
 
-        awaitMadeAnew("m1", DamagedDisk.OBJECTS);
+        awaitMadeAnew("m1", DiskCorruptor.OBJECTS);
 
-        assertThat(documents("m1", DamagedDisk.OBJECTS)).contains("precious");
+        assertThat(documents("m1", DiskCorruptor.OBJECTS)).contains("precious");
     }
 
     @Test
     @Tag("long")
     void whileTheThirdMasterIsAwayNobodyIsThrownAway() throws Exception {
         masters.stop("m2");
-        disk.change(masters.get("m3"), masters.dataDir("m3"), DamagedDisk.OBJECTS, "precious", "perverse");
+        disk.change(masters.get("m3"), masters.dataDir("m3"), DiskCorruptor.OBJECTS, "precious", "perverse");
 
         Eventually.holds(() ->
                 toldAtFirst.stream().anyMatch(happening -> happening.reason().equals("DatabasesDiffer")));
-        assertThat(documents("m3", DamagedDisk.OBJECTS)).contains("perverse");
+        assertThat(documents("m3", DiskCorruptor.OBJECTS)).contains("perverse");
         masters.start("m2");
 
-        awaitMadeAnew("m3", DamagedDisk.OBJECTS);
+        awaitMadeAnew("m3", DiskCorruptor.OBJECTS);
     }
 
     @Test

@@ -2,11 +2,11 @@ package org.nakhoda.db;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.nakhoda.db.Samples.CONFIG_MAPS;
-import static org.nakhoda.db.Samples.create;
-import static org.nakhoda.db.Samples.delete;
-import static org.nakhoda.db.Samples.key;
-import static org.nakhoda.db.Samples.update;
+import static org.nakhoda.db.SampleObjects.CONFIG_MAPS;
+import static org.nakhoda.db.SampleObjects.create;
+import static org.nakhoda.db.SampleObjects.delete;
+import static org.nakhoda.db.SampleObjects.key;
+import static org.nakhoda.db.SampleObjects.update;
 
 import java.io.IOException;
 import java.time.Duration;
@@ -59,7 +59,7 @@ class DatabaseFailoverTest {
     void missingChangesAreWrittenAgainAndWatchersGoOn() throws Exception {
         ClusterStore store = firstOf(masters());
         StoredObject a = committed(store, create(key("a"), "1"));
-        Collector watcher = new Collector(store, CONFIG_MAPS, a.revision());
+        CollectingWatcher watcher = new CollectingWatcher(store, CONFIG_MAPS, a.revision());
         servers.stopReplication();
         committed(store, update(committed(store, create(key("b"), "1")), "2"));
         committed(store, delete(a));
@@ -74,7 +74,7 @@ class DatabaseFailoverTest {
         assertThat(store.usage().replayedChanges()).isEqualTo(3);
         assertThat(store.usage().dataLosses()).isZero();
         ClusterStore reopened = assertDatabaseHolds(store, "b", "c");
-        assertThat(new Collector(reopened, CONFIG_MAPS, a.revision()).until(end))
+        assertThat(new CollectingWatcher(reopened, CONFIG_MAPS, a.revision()).until(end))
                 .hasSize(4);
     }
 
@@ -82,7 +82,9 @@ class DatabaseFailoverTest {
     void aTakeoverDoesNotWaitForAnIdleConnectionThatNoLongerAnswers() throws Exception {
         Duration noSocketTimeout = Duration.ZERO;
         PostgresClusterStore store = ClusterStores.openOver(
-                new ExternalPostgres(servers.database(), noSocketTimeout), Samples.INDEXER, StoreOptions.defaults());
+                new ExternalPostgres(servers.database(), noSocketTimeout),
+                SampleObjects.INDEXER,
+                StoreOptions.defaults());
         opened.add(store);
         store.depose();
         store.settle();
@@ -200,7 +202,7 @@ class DatabaseFailoverTest {
         Eventually.current(follower);
         // Stands for the last change of a previous leader, which only this follower received.
         Revision next = follower.revision().next();
-        Document document = Samples.document(key("lost"), "1");
+        Document document = SampleObjects.document(key("lost"), "1");
         StoredObject lost = new StoredObject(key("lost"), document.uid(), next, document.at(next), Map.of(), Map.of());
         follower.feed().publish(List.of(new StoreEvent(StoreEvent.Type.ADDED, lost, null, true)));
         ClusterStore successor = masters.get("m2");
@@ -239,7 +241,7 @@ class DatabaseFailoverTest {
 
     private PostgresClusterStore open(StoreOptions options) throws IOException {
         PostgresClusterStore store = ClusterStores.openOver(
-                new ExternalPostgres(servers.database(), options.socketTimeout()), Samples.INDEXER, options);
+                new ExternalPostgres(servers.database(), options.socketTimeout()), SampleObjects.INDEXER, options);
         opened.add(store);
         return store;
     }
@@ -257,7 +259,7 @@ class DatabaseFailoverTest {
 
     private static List<String> contents(ClusterStore store) {
         return store.list(CONFIG_MAPS, "").objects().stream()
-                .map(object -> object.key().name() + "@" + object.revision() + "=" + Samples.data(object))
+                .map(object -> object.key().name() + "@" + object.revision() + "=" + SampleObjects.data(object))
                 .toList();
     }
 

@@ -6,8 +6,8 @@ import java.time.Duration;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.nakhoda.db.postgres.DatabaseServer;
+import org.nakhoda.db.postgres.DatabaseTemplate;
 import org.nakhoda.db.postgres.EmbeddedPostgres;
-import org.nakhoda.db.postgres.NewDatabase;
 
 /** The contract over the PostgreSQL that comes with Nakhoda. */
 class EmbeddedClusterStoreTest extends ClusterStoreContract {
@@ -18,7 +18,7 @@ class EmbeddedClusterStoreTest extends ClusterStoreContract {
     static void startServer() {
         directory = TestServers.directory("store-embedded-");
         server = EmbeddedPostgres.start(
-                NewDatabase.in(directory.resolve("postgres")),
+                DatabaseTemplate.in(directory.resolve("postgres")),
                 directory.resolve("postgres.log"),
                 Duration.ofSeconds(30));
     }

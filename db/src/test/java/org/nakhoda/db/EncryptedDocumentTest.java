@@ -6,7 +6,7 @@ import static org.nakhoda.db.SampleKeys.NEW;
 import static org.nakhoda.db.SampleKeys.provider;
 import static org.nakhoda.db.SampleKeys.secret;
 import static org.nakhoda.db.SampleKeys.secrets;
-import static org.nakhoda.db.Samples.key;
+import static org.nakhoda.db.SampleObjects.key;
 
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;

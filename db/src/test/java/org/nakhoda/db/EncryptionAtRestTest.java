@@ -10,11 +10,11 @@ import static org.nakhoda.db.SampleKeys.awaitRewritten;
 import static org.nakhoda.db.SampleKeys.forms;
 import static org.nakhoda.db.SampleKeys.secret;
 import static org.nakhoda.db.SampleKeys.secrets;
-import static org.nakhoda.db.Samples.create;
-import static org.nakhoda.db.Samples.data;
-import static org.nakhoda.db.Samples.delete;
-import static org.nakhoda.db.Samples.key;
-import static org.nakhoda.db.Samples.update;
+import static org.nakhoda.db.SampleObjects.create;
+import static org.nakhoda.db.SampleObjects.data;
+import static org.nakhoda.db.SampleObjects.delete;
+import static org.nakhoda.db.SampleObjects.key;
+import static org.nakhoda.db.SampleObjects.update;
 
 import java.nio.charset.StandardCharsets;
 import java.sql.Connection;
@@ -35,7 +35,7 @@ import org.nakhoda.db.store.StoredObject;
 import org.nakhoda.db.store.WriteOutcome;
 
 /** What the tables and the backups of one master hold under an encryption configuration, and after it changes. */
-class EncryptionAtRestTest extends BackupScene {
+class EncryptionAtRestTest extends BackupFixture {
     private void reopen(String... providers) {
         store.close();
         store = open(OPTIONS.withEncryption(secrets(providers)));
@@ -68,7 +68,7 @@ class EncryptionAtRestTest extends BackupScene {
         assertThat(number("select count(object->>'data') from nakhoda.events")).isOne();
         reopen(NEW);
         assertThat(read("a")).isEqualTo("treasure two");
-        List<StoreEvent> events = new Collector(store, SECRETS, begin).until(store.revision());
+        List<StoreEvent> events = new CollectingWatcher(store, SECRETS, begin).until(store.revision());
         assertThat(events)
                 .extracting(event -> data(event.object()))
                 .containsExactly("treasure one", "treasure two", "treasure three", "treasure three");
@@ -113,7 +113,9 @@ class EncryptionAtRestTest extends BackupScene {
         assertThat(forms(server)).containsOnly("new");
         reopen(NEW);
         assertThat(store.keyStatus().use().rewriting()).isFalse();
-        assertThat(store.list(SECRETS, "").objects()).extracting(Samples::data).containsOnly("beside");
+        assertThat(store.list(SECRETS, "").objects())
+                .extracting(SampleObjects::data)
+                .containsOnly("beside");
     }
 
     @Test

@@ -1,15 +1,15 @@
 package org.nakhoda.db;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.nakhoda.db.Samples.create;
-import static org.nakhoda.db.Samples.key;
+import static org.nakhoda.db.SampleObjects.create;
+import static org.nakhoda.db.SampleObjects.key;
 
 import java.nio.file.Path;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
 import org.nakhoda.api.meta.Revision;
+import org.nakhoda.db.postgres.DatabaseTemplate;
 import org.nakhoda.db.postgres.EmbeddedPostgres;
-import org.nakhoda.db.postgres.NewDatabase;
 import org.nakhoda.db.schema.SchemaMigration;
 import org.nakhoda.db.store.WriteOutcome;
 
@@ -20,10 +20,11 @@ class LostHistoryTest {
     @Test
     void whatTheDatabaseHasLostIsNotShownAnyMoreAndRevisionsDoNotGoBack() throws Exception {
         EmbeddedPostgres server = EmbeddedPostgres.start(
-                NewDatabase.in(directory.resolve("postgres")),
+                DatabaseTemplate.in(directory.resolve("postgres")),
                 directory.resolve("postgres.log"),
                 Duration.ofSeconds(30));
-        try (PostgresClusterStore store = ClusterStores.openOver(server, Samples.INDEXER, StoreOptions.defaults())) {
+        try (PostgresClusterStore store =
+                ClusterStores.openOver(server, SampleObjects.INDEXER, StoreOptions.defaults())) {
             store.commit(create(key("kept"), "1")).join();
             WriteOutcome.Committed lost = (WriteOutcome.Committed)
                     store.commit(create(key("lost"), "1")).join();

@@ -1,10 +1,10 @@
 package org.nakhoda.db;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.nakhoda.db.Samples.create;
-import static org.nakhoda.db.Samples.delete;
-import static org.nakhoda.db.Samples.key;
-import static org.nakhoda.db.Samples.update;
+import static org.nakhoda.db.SampleObjects.create;
+import static org.nakhoda.db.SampleObjects.delete;
+import static org.nakhoda.db.SampleObjects.key;
+import static org.nakhoda.db.SampleObjects.update;
 
 import java.io.IOException;
 import java.nio.file.Path;
@@ -23,8 +23,8 @@ import org.nakhoda.api.meta.Revision;
 import org.nakhoda.db.history.ObjectRange;
 import org.nakhoda.db.history.ObjectRange.Bounds;
 import org.nakhoda.db.history.ObjectRange.Row;
+import org.nakhoda.db.postgres.DatabaseTemplate;
 import org.nakhoda.db.postgres.EmbeddedPostgres;
-import org.nakhoda.db.postgres.NewDatabase;
 import org.nakhoda.db.store.ClusterStore;
 import org.nakhoda.db.store.StoredObject;
 import org.nakhoda.db.store.Write;
@@ -45,7 +45,7 @@ class ObjectRangeTest {
     static void startServer() {
         directory = TestServers.directory("store-objects-");
         server = EmbeddedPostgres.start(
-                NewDatabase.in(directory.resolve("postgres")),
+                DatabaseTemplate.in(directory.resolve("postgres")),
                 directory.resolve("postgres.log"),
                 Duration.ofSeconds(30));
     }
@@ -145,7 +145,7 @@ class ObjectRangeTest {
     }
 
     private static ClusterStore open() {
-        return ClusterStores.openOver(TestServers.shared(server), Samples.INDEXER, StoreOptions.defaults());
+        return ClusterStores.openOver(TestServers.shared(server), SampleObjects.INDEXER, StoreOptions.defaults());
     }
 
     private static StoredObject committed(ClusterStore store, Write write) {

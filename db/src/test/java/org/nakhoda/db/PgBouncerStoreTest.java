@@ -3,8 +3,8 @@ package org.nakhoda.db;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
-import static org.nakhoda.db.Samples.create;
-import static org.nakhoda.db.Samples.key;
+import static org.nakhoda.db.SampleObjects.create;
+import static org.nakhoda.db.SampleObjects.key;
 
 import java.nio.file.Path;
 import java.sql.Connection;
@@ -66,8 +66,8 @@ class PgBouncerStoreTest extends ClusterStoreContract {
     @Test
     void everyCommitIsDurableAndWaitsForLocksOnlyBriefly() throws Exception {
         TestServers.forget(server());
-        try (ClusterStore store =
-                ClusterStores.openExternal(pooler.database(""), dataDir, Samples.INDEXER, StoreOptions.defaults())) {
+        try (ClusterStore store = ClusterStores.openExternal(
+                pooler.database(""), dataDir, SampleObjects.INDEXER, StoreOptions.defaults())) {
             assertThat(CommitSettings.of(store, servers.primary())).isEqualTo(CommitSettings.DURABLE);
         }
     }
@@ -105,7 +105,7 @@ class PgBouncerStoreTest extends ClusterStoreContract {
         try (PrimaryAndStandby database = new PrimaryAndStandby();
                 PgBouncer own = poolerOf(database);
                 ClusterStore store = ClusterStores.openExternal(
-                        own.database(""), dataDir, Samples.INDEXER, StoreOptions.defaults())) {
+                        own.database(""), dataDir, SampleObjects.INDEXER, StoreOptions.defaults())) {
             store.commit(create(key("a"), "1")).join();
             database.stopReplication();
             store.commit(create(key("b"), "1")).join();

@@ -6,16 +6,16 @@ import java.nio.file.Path;
 import java.sql.SQLException;
 import java.time.Duration;
 import org.nakhoda.config.settings.Settings;
+import org.nakhoda.db.postgres.DatabaseTemplate;
 import org.nakhoda.db.postgres.EmbeddedPostgres;
-import org.nakhoda.db.postgres.NewDatabase;
 
 /** An external PostgreSQL with an asynchronous streaming standby, as managed databases have them. */
 final class PrimaryAndStandby implements AutoCloseable {
     private static final Duration TIMEOUT = Duration.ofSeconds(30);
 
     private final Path directory = TestServers.directory("nakhoda-failover-");
-    private final Path primaryHome = NewDatabase.in(directory.resolve("primary"));
-    private final Path standbyHome = NewDatabase.in(directory.resolve("standby"));
+    private final Path primaryHome = DatabaseTemplate.in(directory.resolve("primary"));
+    private final Path standbyHome = DatabaseTemplate.in(directory.resolve("standby"));
     private final EmbeddedPostgres primary;
     private final EmbeddedPostgres standby;
 

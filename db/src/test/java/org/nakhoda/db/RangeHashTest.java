@@ -1,10 +1,10 @@
 package org.nakhoda.db;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.nakhoda.db.Samples.create;
-import static org.nakhoda.db.Samples.delete;
-import static org.nakhoda.db.Samples.key;
-import static org.nakhoda.db.Samples.update;
+import static org.nakhoda.db.SampleObjects.create;
+import static org.nakhoda.db.SampleObjects.delete;
+import static org.nakhoda.db.SampleObjects.key;
+import static org.nakhoda.db.SampleObjects.update;
 
 import java.io.IOException;
 import java.nio.file.Path;
@@ -19,8 +19,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.nakhoda.api.meta.Revision;
 import org.nakhoda.db.history.RangeHash;
+import org.nakhoda.db.postgres.DatabaseTemplate;
 import org.nakhoda.db.postgres.EmbeddedPostgres;
-import org.nakhoda.db.postgres.NewDatabase;
 import org.nakhoda.db.store.ClusterStore;
 import org.nakhoda.db.store.StoredObject;
 import org.nakhoda.db.store.Write;
@@ -39,7 +39,7 @@ class RangeHashTest {
     static void startServer() {
         directory = TestServers.directory("store-hash-");
         server = EmbeddedPostgres.start(
-                NewDatabase.in(directory.resolve("postgres")),
+                DatabaseTemplate.in(directory.resolve("postgres")),
                 directory.resolve("postgres.log"),
                 Duration.ofSeconds(30));
     }
@@ -58,7 +58,7 @@ class RangeHashTest {
     /** One history, in a database with partitions of that width. */
     private static RangeHash write(long partitionWidth) throws SQLException {
         StoreOptions options = StoreOptions.defaults().withHistory(Duration.ofHours(1), 1000, partitionWidth);
-        try (ClusterStore store = ClusterStores.openOver(TestServers.shared(server), Samples.INDEXER, options)) {
+        try (ClusterStore store = ClusterStores.openOver(TestServers.shared(server), SampleObjects.INDEXER, options)) {
             StoredObject object = committed(store, create(key("a"), "one"));
             committed(store, create(key("b"), "{\"quoted\", (or) \\ not}"));
             committed(store, delete(committed(store, update(object, "two"))));

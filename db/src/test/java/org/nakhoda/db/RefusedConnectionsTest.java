@@ -1,8 +1,8 @@
 package org.nakhoda.db;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.nakhoda.db.Samples.create;
-import static org.nakhoda.db.Samples.key;
+import static org.nakhoda.db.SampleObjects.create;
+import static org.nakhoda.db.SampleObjects.key;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -18,8 +18,8 @@ import org.junit.jupiter.api.Timeout;
 import org.nakhoda.config.settings.Settings;
 import org.nakhoda.db.membership.MasterStatus;
 import org.nakhoda.db.membership.MastersException;
+import org.nakhoda.db.postgres.DatabaseTemplate;
 import org.nakhoda.db.postgres.EmbeddedPostgres;
-import org.nakhoda.db.postgres.NewDatabase;
 import org.nakhoda.db.store.ClusterStore;
 
 /** Three masters over an external database that refuses new connections. Each master has a role of its own. */
@@ -34,7 +34,7 @@ class RefusedConnectionsTest {
 
     @BeforeEach
     void start() throws Exception {
-        Path home = NewDatabase.in(directory.resolve("postgres"));
+        Path home = DatabaseTemplate.in(directory.resolve("postgres"));
         postgres = EmbeddedPostgres.start(home, directory.resolve("postgres.log"), Duration.ofSeconds(30));
         execute("create role m1 login password 'first'; grant create on database postgres to m1;"
                 + " create role others login password 'first' in role m1");

@@ -1,7 +1,7 @@
 package org.nakhoda.db;
 
-import static org.nakhoda.db.Samples.create;
-import static org.nakhoda.db.Samples.key;
+import static org.nakhoda.db.SampleObjects.create;
+import static org.nakhoda.db.SampleObjects.key;
 
 import java.io.PrintStream;
 import java.nio.file.Path;
@@ -33,15 +33,15 @@ final class StoreBenchmark {
         try (ClusterStore store = open(directory, "open, loading")) {
             OUT.printf(
                     "objects %d%n",
-                    store.list(Samples.CONFIG_MAPS, "").objects().size()
-                            + store.list(Samples.PODS, "").objects().size());
+                    store.list(SampleObjects.CONFIG_MAPS, "").objects().size()
+                            + store.list(SampleObjects.PODS, "").objects().size());
         }
     }
 
     private static ClusterStore open(Path directory, String what) {
         long cpuBegin = cpuNanos();
         long begin = System.nanoTime();
-        ClusterStore store = ClusterStores.openEmbedded(directory, Samples.INDEXER, StoreOptions.defaults());
+        ClusterStore store = ClusterStores.openEmbedded(directory, SampleObjects.INDEXER, StoreOptions.defaults());
         OUT.printf(
                 "%s: %d ms, %d ms of this process's CPU%n",
                 what, (System.nanoTime() - begin) / 1_000_000, (cpuNanos() - cpuBegin) / 1_000_000);
@@ -81,7 +81,7 @@ final class StoreBenchmark {
         long begin = System.nanoTime();
         for (int i = 0; i < OBJECTS; i++) {
             slots.acquire();
-            store.commit(create(key(Samples.PODS, "ns" + i % 50, "fill-" + i), document))
+            store.commit(create(key(SampleObjects.PODS, "ns" + i % 50, "fill-" + i), document))
                     .whenComplete((outcome, failure) -> slots.release());
         }
         slots.acquire(256);

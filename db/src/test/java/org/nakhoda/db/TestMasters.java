@@ -20,21 +20,21 @@ import org.nakhoda.api.x509.Pem;
 import org.nakhoda.config.encryption.EncryptionConfiguration;
 import org.nakhoda.config.settings.FreePorts;
 import org.nakhoda.config.settings.Settings;
-import org.nakhoda.db.ha.Comparisons;
+import org.nakhoda.db.ha.ConsistencyChecks;
 import org.nakhoda.db.identity.MasterIdentity;
 import org.nakhoda.db.membership.MasterAdministration;
 import org.nakhoda.db.membership.MastersException;
 import org.nakhoda.db.membership.Member;
 import org.nakhoda.db.peer.PeerClient;
 import org.nakhoda.db.peer.PeerRequest;
+import org.nakhoda.db.postgres.DatabaseTemplate;
 import org.nakhoda.db.postgres.ExternalPostgres;
-import org.nakhoda.db.postgres.NewDatabase;
 import tools.jackson.databind.node.ObjectNode;
 
 /** Masters in this process, each with its own address, folder, Raft server and PostgreSQL. Closed, they leave nothing. */
 final class TestMasters implements AutoCloseable {
     private final Path base = TestServers.directory("nakhoda-masters-");
-    private final MastersAuthority authority = new MastersAuthority();
+    private final TestMastersCa authority = new TestMastersCa();
     private Optional<Settings.Database> shared;
     private final Map<String, StoreMasters.Place> places = new LinkedHashMap<>();
     private final Map<String, PostgresClusterStore> open = Collections.synchronizedMap(new LinkedHashMap<>());
@@ -57,11 +57,11 @@ final class TestMasters implements AutoCloseable {
     PostgresClusterStore first() {
         StoreMasters.Place place = place("m1");
         if (shared.isEmpty()) {
-            NewDatabase.in(postgres(place));
+            DatabaseTemplate.in(postgres(place));
         }
         PostgresClusterStore store = (PostgresClusterStore) shared.map(database ->
-                        ClusterStores.openExternal(database, place.dataDir(), Samples.INDEXER, place.options()))
-                .orElseGet(() -> ClusterStores.openEmbedded(place.dataDir(), Samples.INDEXER, place.options()));
+                        ClusterStores.openExternal(database, place.dataDir(), SampleObjects.INDEXER, place.options()))
+                .orElseGet(() -> ClusterStores.openEmbedded(place.dataDir(), SampleObjects.INDEXER, place.options()));
         store.with(new StoreMasters(store, place));
         open.put("m1", store);
         return store;
@@ -77,7 +77,7 @@ final class TestMasters implements AutoCloseable {
         if (shared.isPresent()) {
             return start(name);
         }
-        NewDatabase.programsIn(postgres(place));
+        DatabaseTemplate.programsIn(postgres(place));
         return start(name);
     }
 
@@ -89,7 +89,7 @@ final class TestMasters implements AutoCloseable {
     PostgresClusterStore start(String name) throws IOException {
         StoreMasters.Place place = places.get(name);
         UUID group = org.nakhoda.db.ha.GroupFiles.in(place.dataDir()).group().orElseThrow();
-        PostgresClusterStore store = ClusterStores.openGrouped(place, group, Samples.INDEXER);
+        PostgresClusterStore store = ClusterStores.openGrouped(place, group, SampleObjects.INDEXER);
         open.put(name, store);
         return store;
     }
@@ -185,11 +185,11 @@ final class TestMasters implements AutoCloseable {
         }
     }
 
-    /** See {@link Comparisons#of}. */
+    /** See {@link ConsistencyChecks#of}. */
     List<String> compare(String follower, String leader) throws IOException, SQLException {
         try (PeerClient peers =
                 new PeerClient(MasterIdentity.context(place(follower).pki()), Duration.ofSeconds(30))) {
-            return Comparisons.of(get(follower), peers, place(leader).self());
+            return ConsistencyChecks.of(get(follower), peers, place(leader).self());
         }
     }
 

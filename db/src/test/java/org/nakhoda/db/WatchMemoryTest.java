@@ -1,11 +1,11 @@
 package org.nakhoda.db;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.nakhoda.db.Samples.CONFIG_MAPS;
-import static org.nakhoda.db.Samples.PODS;
-import static org.nakhoda.db.Samples.create;
-import static org.nakhoda.db.Samples.key;
-import static org.nakhoda.db.Samples.update;
+import static org.nakhoda.db.SampleObjects.CONFIG_MAPS;
+import static org.nakhoda.db.SampleObjects.PODS;
+import static org.nakhoda.db.SampleObjects.create;
+import static org.nakhoda.db.SampleObjects.key;
+import static org.nakhoda.db.SampleObjects.update;
 
 import java.time.Duration;
 import java.util.ArrayList;
@@ -18,7 +18,7 @@ import org.nakhoda.db.store.WatchStream;
 import org.nakhoda.db.watch.WatchCache;
 
 /** Watchers of large objects hold a bounded number of bytes, each and all together, and still see every change once. */
-class WatchMemoryTest extends BackupScene {
+class WatchMemoryTest extends BackupFixture {
     private static final long RING = 4 << 20;
     private static final String LARGE = "x".repeat(200_000);
 

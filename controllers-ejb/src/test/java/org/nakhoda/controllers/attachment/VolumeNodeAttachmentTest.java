@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 import org.nakhoda.client.volume.CsiVolumeId;
 import org.nakhoda.controllers.attachment.VolumeNodeAttachment.Step;
 
-/** What depends on time; the rest is told against an API server, in {@code AttachmentsTest}. */
+/** The rules that depend on time. {@code AttachDetachControllerTest} in apiserver-war tests the rest against an API server. */
 class VolumeNodeAttachmentTest {
     private static final CsiVolumeId VOLUME = new CsiVolumeId("disks.example.com", "7");
 

@@ -10,13 +10,13 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.nakhoda.client.queue.ObjectName;
 import org.nakhoda.client.reconcile.ControllerRunner;
-import org.nakhoda.controllers.LaggingApi;
+import org.nakhoda.controllers.LaggingApiServer;
 import tools.jackson.databind.JsonNode;
 
 class DeploymentControllerTest {
     private static final String PATH = "/apis/apps/v1/namespaces/shop/deployments/web";
 
-    private final LaggingApi api = new LaggingApi();
+    private final LaggingApiServer api = new LaggingApiServer();
     private final ControllerRunner<ObjectName> controller = DeploymentController.runner(api.context());
 
     private static Deployment deployment() {

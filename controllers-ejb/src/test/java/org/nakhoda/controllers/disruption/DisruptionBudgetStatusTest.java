@@ -1,9 +1,9 @@
 package org.nakhoda.controllers.disruption;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.nakhoda.controllers.pod.Some.NOON;
-import static org.nakhoda.controllers.pod.Some.pod;
-import static org.nakhoda.controllers.pod.Some.readyPod;
+import static org.nakhoda.controllers.pod.PodFixtures.NOON;
+import static org.nakhoda.controllers.pod.PodFixtures.pod;
+import static org.nakhoda.controllers.pod.PodFixtures.readyPod;
 
 import io.fabric8.kubernetes.api.model.IntOrString;
 import io.fabric8.kubernetes.api.model.Pod;

@@ -19,15 +19,15 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
-import org.nakhoda.controllers.LaggingApi;
-import org.nakhoda.controllers.pod.Some;
+import org.nakhoda.controllers.LaggingApiServer;
+import org.nakhoda.controllers.pod.PodFixtures;
 import tools.jackson.databind.JsonNode;
 
 class EndpointSliceControllerTest {
-    private final LaggingApi api = new LaggingApi();
+    private final LaggingApiServer api = new LaggingApiServer();
 
     private static Pod at(String name, String... addresses) {
-        return new PodBuilder(Some.readyPod(name, "n1", Some.NOON))
+        return new PodBuilder(PodFixtures.readyPod(name, "n1", PodFixtures.NOON))
                 .editStatus()
                 .withPodIP(addresses[0])
                 .withPodIPs(Stream.of(addresses).map(PodIP::new).toList())

@@ -16,7 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
-import org.nakhoda.controllers.pod.Some;
+import org.nakhoda.controllers.pod.PodFixtures;
 
 class EndpointSlicePlanTest {
     private static final List<EndpointPort> HTTP = List.of(new EndpointPortBuilder()
@@ -137,7 +137,7 @@ class EndpointSlicePlanTest {
 
     @Test
     void aNamedPortIsLookedUpInEachPod() {
-        Pod pod = new PodBuilder(Some.pod("a"))
+        Pod pod = new PodBuilder(PodFixtures.pod("a"))
                 .editSpec()
                 .addNewContainer()
                 .withName("main")

@@ -10,14 +10,14 @@ import java.util.Map;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 import org.nakhoda.api.net.IpRange;
-import org.nakhoda.controllers.LaggingApi;
+import org.nakhoda.controllers.LaggingApiServer;
 import org.nakhoda.controllers.context.ControllerManagerConfig.NodeCidrs;
 
 class NodeCidrControllerTest {
     private static final IpRange IPV4 = IpRange.parse("10.244.0.0/16");
     private static final IpRange IPV6 = IpRange.parse("fd00:10:244::/56");
 
-    private final LaggingApi api = new LaggingApi();
+    private final LaggingApiServer api = new LaggingApiServer();
 
     private static Node node(String name, String... cidrs) {
         return new NodeBuilder()

@@ -1,9 +1,9 @@
 package org.nakhoda.controllers.pod;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.nakhoda.controllers.pod.Some.NOON;
-import static org.nakhoda.controllers.pod.Some.pod;
-import static org.nakhoda.controllers.pod.Some.readyPod;
+import static org.nakhoda.controllers.pod.PodFixtures.NOON;
+import static org.nakhoda.controllers.pod.PodFixtures.pod;
+import static org.nakhoda.controllers.pod.PodFixtures.readyPod;
 
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodBuilder;
@@ -29,7 +29,7 @@ class PodDeletionOrderTest {
                 .withNodeName("n1")
                 .endSpec()
                 .build();
-        Pod notReady = Some.inPhase(
+        Pod notReady = PodFixtures.inPhase(
                 new PodBuilder(pending)
                         .editMetadata()
                         .withName("not-ready")

@@ -1,8 +1,8 @@
 package org.nakhoda.controllers.pod;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.nakhoda.controllers.pod.Some.inPhase;
-import static org.nakhoda.controllers.pod.Some.pod;
+import static org.nakhoda.controllers.pod.PodFixtures.inPhase;
+import static org.nakhoda.controllers.pod.PodFixtures.pod;
 
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodBuilder;

@@ -1,8 +1,8 @@
 package org.nakhoda.controllers.replicaset;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.nakhoda.controllers.pod.Some.NOON;
-import static org.nakhoda.controllers.pod.Some.readyPod;
+import static org.nakhoda.controllers.pod.PodFixtures.NOON;
+import static org.nakhoda.controllers.pod.PodFixtures.readyPod;
 
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.apps.ReplicaSet;

@@ -1,7 +1,7 @@
 package org.nakhoda.controllers.resourceclaim;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.nakhoda.controllers.pod.Some.NOON;
+import static org.nakhoda.controllers.pod.PodFixtures.NOON;
 
 import io.fabric8.kubernetes.api.model.resource.v1.DeviceTaint;
 import io.fabric8.kubernetes.api.model.resource.v1.DeviceTaintBuilder;

@@ -1,7 +1,7 @@
 package org.nakhoda.controllers.serviceaccount;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.nakhoda.controllers.pod.Some.NOON;
+import static org.nakhoda.controllers.pod.PodFixtures.NOON;
 
 import io.fabric8.kubernetes.api.model.Secret;
 import io.fabric8.kubernetes.api.model.SecretBuilder;

@@ -25,8 +25,8 @@ import org.nakhoda.db.identity.MasterIdentity;
 import org.nakhoda.db.membership.Member;
 import org.nakhoda.db.peer.PeerClient;
 import org.nakhoda.db.peer.PeerRequest;
-import org.nakhoda.db.postgres.Replicas;
 import org.nakhoda.db.postgres.ReplicatedPostgres;
+import org.nakhoda.db.postgres.TestReplicas;
 
 /**
  * What becomes of member b, elected after a: over its own real database, a copy of a's. What the other members say is the
@@ -41,7 +41,7 @@ class PromotionTest {
 
     private final ExecutorService executor = Executors.newCachedThreadPool();
     private final AgreeingConsensus consensus = new AgreeingConsensus(TERM);
-    private Replicas replicas;
+    private TestReplicas replicas;
     private ReplicatedPostgres primary;
     private ScriptedMaster a;
     private ScriptedMaster c;
@@ -52,7 +52,7 @@ class PromotionTest {
 
     @BeforeEach
     void begin() throws Exception {
-        replicas = new Replicas();
+        replicas = new TestReplicas();
         primary = replicas.startPrimary("a");
         replica = new PostgresReplica(replicas.startStandby("b", "a"));
         keeper = new StandbyManager(replica, FencingRecord.in(directory), directory, "b");
@@ -176,7 +176,7 @@ class PromotionTest {
                     .roster
                     .with(new MembershipChange.Joined(1, further.member()))
                     .orElseThrow();
-            Replicas.write(primary, 1);
+            TestReplicas.write(primary, 1);
 
             assertThat(promotion()).isInstanceOf(Outcome.Promoted.class);
         }

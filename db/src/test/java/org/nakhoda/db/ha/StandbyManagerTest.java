@@ -16,8 +16,8 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.nakhoda.db.Eventually;
 import org.nakhoda.db.membership.Member;
-import org.nakhoda.db.postgres.Replicas;
 import org.nakhoda.db.postgres.ReplicatedPostgres;
+import org.nakhoda.db.postgres.TestReplicas;
 
 /** Whose orders a member's database takes, and when its copy counts: over real databases. */
 @Timeout(120)
@@ -26,11 +26,11 @@ class StandbyManagerTest {
     @TempDir
     private Path directory;
 
-    private Replicas replicas;
+    private TestReplicas replicas;
 
     @BeforeEach
     void begin() throws IOException {
-        replicas = new Replicas();
+        replicas = new TestReplicas();
     }
 
     @AfterEach
@@ -126,7 +126,7 @@ class StandbyManagerTest {
         keeper.follow(5, 1, member("a"), agreed);
         Eventually.holds(replica::streaming);
 
-        Replicas.kill(standby);
+        TestReplicas.kill(standby);
         keeper.follow(5, 1, member("a"), agreed);
 
         Eventually.holds(replica::streaming);

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.nakhoda.api.x509.Pem;
-import org.nakhoda.db.MastersAuthority;
+import org.nakhoda.db.TestMastersCa;
 
 /** A server whose certificate is renewed while it runs. It sends back what it is sent. */
 @Timeout(60)
@@ -28,7 +28,7 @@ class RenewedIdentityTest {
     @TempDir
     private Path directory;
 
-    private final MastersAuthority authority = new MastersAuthority();
+    private final TestMastersCa authority = new TestMastersCa();
     private final ExecutorService threads = Executors.newCachedThreadPool();
     private Path pki;
     private SSLServerSocket server;
@@ -70,8 +70,8 @@ class RenewedIdentityTest {
 
     /** A connection of somebody who has never been here. */
     private final class Caller implements AutoCloseable {
-        private final ShownCertificate shown =
-                new ShownCertificate(authority.issue(directory.resolve("b"), "b", ADDRESS));
+        private final CertificateCapturingClient shown =
+                new CertificateCapturingClient(authority.issue(directory.resolve("b"), "b", ADDRESS));
         private final SSLSocket socket;
 
         Caller() throws IOException {

@@ -39,13 +39,13 @@ class PeerClientTest {
     @TempDir
     private Path directory;
 
-    private Port port;
+    private PeerServerFixture port;
     private PeerClient peers;
 
     @BeforeEach
     void begin() throws Exception {
-        port = Port.warm(directory);
-        peers = new PeerClient(port.certified("b"), Port.TOO_LONG);
+        port = PeerServerFixture.warm(directory);
+        peers = new PeerClient(port.certified("b"), PeerServerFixture.TOO_LONG);
     }
 
     @AfterEach
@@ -81,7 +81,7 @@ class PeerClientTest {
 
     @Test
     void another_master_than_the_one_that_is_meant_is_asked_nothing() throws Exception {
-        Member other = Port.at("c", port.member().peerPort());
+        Member other = PeerServerFixture.at("c", port.member().peerPort());
 
         assertThatThrownBy(() -> peers.ask(other, PeerRequest.of("anything"), LIMIT))
                 .isInstanceOf(IOException.class)
@@ -92,7 +92,7 @@ class PeerClientTest {
 
     @Test
     void a_master_of_another_authority_is_asked_nothing() throws Exception {
-        try (PeerClient suspicious = new PeerClient(port.suspicious("b"), Port.TOO_LONG)) {
+        try (PeerClient suspicious = new PeerClient(port.suspicious("b"), PeerServerFixture.TOO_LONG)) {
             assertThatThrownBy(() -> suspicious.ask(port.member(), PeerRequest.of("anything"), LIMIT))
                     .isInstanceOf(SSLHandshakeException.class);
         }
@@ -103,7 +103,8 @@ class PeerClientTest {
     @Test
     void who_takes_the_connection_and_says_nothing_is_given_up() throws Exception {
         try (ServerSocket silent = new ServerSocket(0, 1, InetAddress.getByName("127.0.0.1"))) {
-            assertThatThrownBy(() -> peers.ask(Port.at("a", silent.getLocalPort()), PeerRequest.of("anything"), SHORT))
+            assertThatThrownBy(() -> peers.ask(
+                            PeerServerFixture.at("a", silent.getLocalPort()), PeerRequest.of("anything"), SHORT))
                     .isInstanceOf(SocketTimeoutException.class);
         }
     }
@@ -207,7 +208,7 @@ class PeerClientTest {
         }
 
         Member member() {
-            return Port.at("a", listener.getLocalPort());
+            return PeerServerFixture.at("a", listener.getLocalPort());
         }
 
         @Override

@@ -30,11 +30,11 @@ class PeerServerTest {
     @TempDir
     private Path directory;
 
-    private Port port;
+    private PeerServerFixture port;
 
     @BeforeEach
     void begin() throws Exception {
-        port = Port.warm(directory);
+        port = PeerServerFixture.warm(directory);
     }
 
     @AfterEach
@@ -49,14 +49,14 @@ class PeerServerTest {
 
     @Test
     void a_member_is_answered() throws Exception {
-        try (PeerClient peers = new PeerClient(port.certified("b"), Port.TOO_LONG)) {
+        try (PeerClient peers = new PeerClient(port.certified("b"), PeerServerFixture.TOO_LONG)) {
             isServed(peers);
         }
     }
 
     @Test
     void a_certificate_of_another_authority_is_refused() throws Exception {
-        try (PeerClient peers = new PeerClient(port.forged("b"), Port.TOO_LONG)) {
+        try (PeerClient peers = new PeerClient(port.forged("b"), PeerServerFixture.TOO_LONG)) {
             assertThatThrownBy(() -> peers.ask(port.member(), PeerRequest.of("anything"), LIMIT))
                     .isInstanceOf(IOException.class)
                     .isNotInstanceOf(PeerException.class);
@@ -69,7 +69,7 @@ class PeerServerTest {
     void a_certificate_of_the_masters_authority_that_is_no_masters_is_refused() throws Exception {
         port.members.add("unknown");
         port.members.add("scheduler");
-        try (PeerClient peers = new PeerClient(port.certifiedAs("nakhoda:scheduler"), Port.TOO_LONG)) {
+        try (PeerClient peers = new PeerClient(port.certifiedAs("nakhoda:scheduler"), PeerServerFixture.TOO_LONG)) {
             assertThatThrownBy(() -> peers.ask(port.member(), PeerRequest.of("anything"), LIMIT))
                     .isInstanceOf(IOException.class);
         }
@@ -80,10 +80,10 @@ class PeerServerTest {
     @Test
     void who_shows_no_certificate_is_refused() throws Exception {
         SSLContext nobody = SSLContext.getInstance("TLSv1.3");
-        nobody.init(null, new TrustManager[] {new Credulous()}, null);
+        nobody.init(null, new TrustManager[] {new TrustAllManager()}, null);
 
         try (SSLSocket socket = port.call(nobody)) {
-            assertThat(Port.ends(socket)).isTrue();
+            assertThat(PeerServerFixture.ends(socket)).isTrue();
         }
         assertThat(port.asked).isEmpty();
     }
@@ -99,7 +99,7 @@ class PeerServerTest {
 
     @Test
     void who_is_no_member_is_refused_and_told_why() throws Exception {
-        try (PeerClient peers = new PeerClient(port.certified("c"), Port.TOO_LONG)) {
+        try (PeerClient peers = new PeerClient(port.certified("c"), PeerServerFixture.TOO_LONG)) {
             assertThatThrownBy(() -> peers.ask(port.member(), PeerRequest.of("anything"), LIMIT))
                     .isInstanceOf(PeerException.class)
                     .hasMessage("c is no member of this group");
@@ -111,7 +111,7 @@ class PeerServerTest {
     @Test
     void a_member_that_is_removed_gets_no_answer_over_its_old_connection_and_one_that_is_taken_in_gets_one()
             throws Exception {
-        try (PeerClient peers = new PeerClient(port.certified("b"), Port.TOO_LONG)) {
+        try (PeerClient peers = new PeerClient(port.certified("b"), PeerServerFixture.TOO_LONG)) {
             isServed(peers);
             port.members.remove("b");
             assertThatThrownBy(() -> peers.ask(port.member(), PeerRequest.of("anything"), LIMIT))
@@ -144,17 +144,17 @@ class PeerServerTest {
     @MethodSource("broken")
     void a_broken_frame_ends_its_connection_and_no_other(String what, int length, byte[] rest) throws Exception {
         SSLContext tls = port.certified("b");
-        try (PeerClient peers = new PeerClient(tls, Port.TOO_LONG);
+        try (PeerClient peers = new PeerClient(tls, PeerServerFixture.TOO_LONG);
                 SSLSocket broken = port.call(tls)) {
             isServed(peers);
 
-            Port.say(broken, length, rest);
+            PeerServerFixture.say(broken, length, rest);
 
-            assertThat(Port.ends(broken)).isTrue();
+            assertThat(PeerServerFixture.ends(broken)).isTrue();
             assertThat(port.asked).hasSize(1);
             isServed(peers);
         }
-        try (PeerClient later = new PeerClient(tls, Port.TOO_LONG)) {
+        try (PeerClient later = new PeerClient(tls, PeerServerFixture.TOO_LONG)) {
             isServed(later);
         }
     }
@@ -163,10 +163,10 @@ class PeerServerTest {
     void a_question_that_breaks_off_is_nobodys() throws Exception {
         SSLContext tls = port.certified("b");
         try (SSLSocket broken = port.call(tls)) {
-            Port.say(broken, 100, utf8("\1{\"ask\":"));
+            PeerServerFixture.say(broken, 100, utf8("\1{\"ask\":"));
         }
 
-        try (PeerClient later = new PeerClient(tls, Port.TOO_LONG)) {
+        try (PeerClient later = new PeerClient(tls, PeerServerFixture.TOO_LONG)) {
             isServed(later);
         }
         assertThat(port.asked).hasSize(1);
@@ -174,7 +174,8 @@ class PeerServerTest {
 
     @Test
     void who_does_not_say_who_it_is_is_let_go() throws Exception {
-        try (Port impatient = new Port(directory.resolve("impatient"), Duration.ofMillis(100), LIMIT);
+        try (PeerServerFixture impatient =
+                        new PeerServerFixture(directory.resolve("impatient"), Duration.ofMillis(100), LIMIT);
                 Socket caller = new Socket("127.0.0.1", impatient.member().peerPort())) {
             // after the alert that says so
             caller.getInputStream().readAllBytes();
@@ -184,16 +185,17 @@ class PeerServerTest {
 
     @Test
     void who_says_nothing_more_is_let_go_between_questions_and_within_one_and_may_come_back() throws Exception {
-        try (Port impatient = new Port(directory.resolve("impatient"), LIMIT, Duration.ofSeconds(1))) {
+        try (PeerServerFixture impatient =
+                new PeerServerFixture(directory.resolve("impatient"), LIMIT, Duration.ofSeconds(1))) {
             SSLContext tls = impatient.certified("b");
-            try (PeerClient peers = new PeerClient(tls, Port.TOO_LONG);
+            try (PeerClient peers = new PeerClient(tls, PeerServerFixture.TOO_LONG);
                     SSLSocket idle = impatient.call(tls)) {
                 peers.ask(impatient.member(), PeerRequest.of("anything"), LIMIT);
                 idle.startHandshake();
-                assertThat(Port.ends(idle)).isTrue();
+                assertThat(PeerServerFixture.ends(idle)).isTrue();
                 try (SSLSocket halfway = impatient.call(tls)) {
-                    Port.say(halfway, 100, utf8("\1{\"ask\":"));
-                    assertThat(Port.ends(halfway)).isTrue();
+                    PeerServerFixture.say(halfway, 100, utf8("\1{\"ask\":"));
+                    assertThat(PeerServerFixture.ends(halfway)).isTrue();
                 }
 
                 peers.ask(impatient.member(), PeerRequest.of("anything"), LIMIT);

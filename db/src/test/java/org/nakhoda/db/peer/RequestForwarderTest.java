@@ -32,13 +32,13 @@ class RequestForwarderTest {
     @TempDir
     private Path directory;
 
-    private Port port;
+    private PeerServerFixture port;
     private RequestForwarder delegations;
 
     @BeforeEach
     void begin() throws Exception {
-        port = Port.warm(directory);
-        delegations = new RequestForwarder(port.certified("b"), Port.TOO_LONG, Duration.ofMillis(500));
+        port = PeerServerFixture.warm(directory);
+        delegations = new RequestForwarder(port.certified("b"), PeerServerFixture.TOO_LONG, Duration.ofMillis(500));
     }
 
     @AfterEach
@@ -70,7 +70,7 @@ class RequestForwarderTest {
     @Test
     void a_connection_is_not_used_again_when_its_certificate_is_about_to_end() throws Exception {
         try (RequestForwarder longLived =
-                new RequestForwarder(port.nearlyEnded("b"), Port.TOO_LONG, Duration.ofMillis(500))) {
+                new RequestForwarder(port.nearlyEnded("b"), PeerServerFixture.TOO_LONG, Duration.ofMillis(500))) {
             for (int i = 0; i < 2; i++) {
                 assertThat(longLived.send(port.member(), new byte[1], () -> true))
                         .isInstanceOf(ForwardingResult.Done.class);
@@ -140,7 +140,8 @@ class RequestForwarderTest {
 
     @Test
     void a_master_that_is_not_there_has_not_begun_it() {
-        ForwardingResult sent = delegations.send(Port.at("a", FreePorts.on("127.0.0.1")), new byte[1], () -> true);
+        ForwardingResult sent =
+                delegations.send(PeerServerFixture.at("a", FreePorts.on("127.0.0.1")), new byte[1], () -> true);
 
         assertThat(sent).isInstanceOfSatisfying(ForwardingResult.NotTaken.class, not -> assertThat(not.why())
                 .contains("cannot be reached"));
@@ -204,7 +205,7 @@ class RequestForwarderTest {
         }
 
         Member member() {
-            return Port.at("c", listener.getLocalPort());
+            return PeerServerFixture.at("c", listener.getLocalPort());
         }
 
         private void serve() {

@@ -18,7 +18,7 @@ class BrokenDatabaseTest {
     @Test
     void aServerThatGivesUpAtItsStartSaysWhyAndNobodyWaitsForIt() throws Exception {
         Files.setPosixFilePermissions(directory, PosixFilePermissions.fromString("rwxr-xr-x"));
-        Path home = NewDatabase.in(directory.resolve("postgres"));
+        Path home = DatabaseTemplate.in(directory.resolve("postgres"));
         Files.delete(home.resolve("data/PG_VERSION"));
 
         assertThatThrownBy(

@@ -3,13 +3,13 @@ package org.nakhoda.db.postgres;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.nakhoda.db.postgres.Replicas.execute;
-import static org.nakhoda.db.postgres.Replicas.kill;
-import static org.nakhoda.db.postgres.Replicas.numbers;
-import static org.nakhoda.db.postgres.Replicas.waits;
-import static org.nakhoda.db.postgres.Replicas.write;
-import static org.nakhoda.db.postgres.Replicas.writing;
-import static org.nakhoda.db.postgres.Replicas.written;
+import static org.nakhoda.db.postgres.TestReplicas.execute;
+import static org.nakhoda.db.postgres.TestReplicas.kill;
+import static org.nakhoda.db.postgres.TestReplicas.numbers;
+import static org.nakhoda.db.postgres.TestReplicas.waits;
+import static org.nakhoda.db.postgres.TestReplicas.write;
+import static org.nakhoda.db.postgres.TestReplicas.writing;
+import static org.nakhoda.db.postgres.TestReplicas.written;
 
 import java.io.EOFException;
 import java.io.IOException;
@@ -32,17 +32,17 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.nakhoda.db.Eventually;
-import org.nakhoda.db.MastersAuthority;
+import org.nakhoda.db.TestMastersCa;
+import org.nakhoda.db.identity.CertificateCapturingClient;
 import org.nakhoda.db.identity.MasterIdentity;
-import org.nakhoda.db.identity.ShownCertificate;
 
 @Timeout(120)
 class ReplicatedPostgresTest {
-    private Replicas replicas;
+    private TestReplicas replicas;
 
     @BeforeEach
     void begin() throws IOException {
-        replicas = new Replicas();
+        replicas = new TestReplicas();
     }
 
     @AfterEach
@@ -54,10 +54,10 @@ class ReplicatedPostgresTest {
     @Tag("long")
     void a_slow_copy_gets_the_log_that_checkpoints_would_have_removed_meanwhile() throws Exception {
         ReplicatedPostgres primary = replicas.startPrimary("a");
-        Replicas.execute(primary, "alter system set wal_keep_size = 0");
-        Replicas.execute(primary, "select pg_reload_conf()");
+        TestReplicas.execute(primary, "alter system set wal_keep_size = 0");
+        TestReplicas.execute(primary, "select pg_reload_conf()");
         // more than the sockets buffer, so that the source has to wait for the receiver
-        Replicas.execute(
+        TestReplicas.execute(
                 primary,
                 "create table ballast as select gen_random_uuid() a, gen_random_uuid() b from generate_series(1, 700000)");
         ReplicatedPostgres standby = replicas.start("b");
@@ -68,8 +68,8 @@ class ReplicatedPostgresTest {
                 assertThatCode(() -> {
                             for (int i = 1; i <= 3; i++) {
                                 write(primary, i);
-                                Replicas.execute(primary, "select pg_switch_wal()");
-                                Replicas.execute(primary, "checkpoint");
+                                TestReplicas.execute(primary, "select pg_switch_wal()");
+                                TestReplicas.execute(primary, "checkpoint");
                             }
                         })
                         .doesNotThrowAnyException();
@@ -77,7 +77,7 @@ class ReplicatedPostgresTest {
         });
 
         Eventually.holds(() -> written(standby).equals(List.of(1, 2, 3)));
-        Eventually.holds(() -> Replicas.numbers(primary, "select count(*) from pg_replication_slots")
+        Eventually.holds(() -> TestReplicas.numbers(primary, "select count(*) from pg_replication_slots")
                 .equals(List.of(0)));
     }
 
@@ -109,7 +109,7 @@ class ReplicatedPostgresTest {
     void another_master_needs_a_masters_certificate() throws Exception {
         replicas.startPrimary("a");
         Path stranger = Files.createDirectory(replicas.home("a").resolveSibling("stranger"));
-        new MastersAuthority().issue(stranger, "b", "127.0.0.3");
+        new TestMastersCa().issue(stranger, "b", "127.0.0.3");
         Files.copy(
                 replicas.pki("a").resolve("masters-ca.crt"),
                 stranger.resolve("masters-ca.crt"),
@@ -150,7 +150,7 @@ class ReplicatedPostgresTest {
     }
 
     private X509Certificate shown(String name) throws IOException {
-        ShownCertificate shown = new ShownCertificate(replicas.pki("b"));
+        CertificateCapturingClient shown = new CertificateCapturingClient(replicas.pki("b"));
         ReplicationConnection.open(
                         replicas.at(name), shown.context(), Map.of("replication", "true"), Duration.ofSeconds(10))
                 .close();

@@ -21,7 +21,7 @@ class PeerDisconnectDetectorTest {
 
     @BeforeEach
     void another_master_listens() throws Exception {
-        port = new ServerSocket(0, 10, InetAddress.getByName(Voyage.ADDRESS));
+        port = new ServerSocket(0, 10, InetAddress.getByName(TestRaftGroup.ADDRESS));
     }
 
     @AfterEach
@@ -31,7 +31,7 @@ class PeerDisconnectDetectorTest {
     }
 
     private Optional<String> other() {
-        return Optional.of(Voyage.ADDRESS + ":" + port.getLocalPort());
+        return Optional.of(TestRaftGroup.ADDRESS + ":" + port.getLocalPort());
     }
 
     private CompletableFuture<Boolean> watch() {

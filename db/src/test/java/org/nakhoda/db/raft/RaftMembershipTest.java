@@ -2,9 +2,9 @@ package org.nakhoda.db.raft;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.nakhoda.db.raft.Voyage.LIMIT;
-import static org.nakhoda.db.raft.Voyage.confirmed;
-import static org.nakhoda.db.raft.Voyage.until;
+import static org.nakhoda.db.raft.TestRaftGroup.LIMIT;
+import static org.nakhoda.db.raft.TestRaftGroup.confirmed;
+import static org.nakhoda.db.raft.TestRaftGroup.until;
 
 import java.nio.file.Path;
 import java.time.Duration;
@@ -26,11 +26,11 @@ class RaftMembershipTest {
     @TempDir
     private Path directory;
 
-    private Voyage voyage;
+    private TestRaftGroup voyage;
 
     @BeforeEach
     void begin() throws Exception {
-        voyage = new Voyage(directory);
+        voyage = new TestRaftGroup(directory);
     }
 
     @AfterEach

@@ -2,7 +2,7 @@ package org.nakhoda.db.raft;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.nakhoda.db.raft.Voyage.confirmed;
+import static org.nakhoda.db.raft.TestRaftGroup.confirmed;
 
 import java.io.IOException;
 import java.io.InputStream;
@@ -32,9 +32,9 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
-import org.nakhoda.db.MastersAuthority;
+import org.nakhoda.db.TestMastersCa;
 import org.nakhoda.db.ha.ConsensusException;
-import org.nakhoda.db.identity.ShownCertificate;
+import org.nakhoda.db.identity.CertificateCapturingClient;
 
 /** Who may speak to a master, and to whom a master speaks. */
 @Timeout(120)
@@ -42,16 +42,16 @@ class RaftTlsTest {
     @TempDir
     private Path directory;
 
-    private Voyage voyage;
+    private TestRaftGroup voyage;
     private RatisConsensus leader;
     private volatile boolean allRevoked;
 
     @BeforeEach
     void begin() throws Exception {
-        voyage = new Voyage(directory);
+        voyage = new TestRaftGroup(directory);
         leader = voyage.open(
                 "a", Optional.of(List.of(voyage.member("a"))), voyage.tls("a").withRevoked(any -> allRevoked));
-        Voyage.until(() -> leader.leadingTerm().isPresent());
+        TestRaftGroup.until(() -> leader.leadingTerm().isPresent());
     }
 
     @AfterEach
@@ -84,7 +84,7 @@ class RaftTlsTest {
     }
 
     private RaftTls ofAnotherAuthority() {
-        return RaftTls.in(new MastersAuthority().issue(directory.resolve("other"), "b", Voyage.ADDRESS));
+        return RaftTls.in(new TestMastersCa().issue(directory.resolve("other"), "b", TestRaftGroup.ADDRESS));
     }
 
     @Test
@@ -106,11 +106,11 @@ class RaftTlsTest {
             GroupManagementApi port = client.getGroupManagementApi(RaftPeerId.valueOf("a"));
             assertThat(port.list().getGroupIds()).as("unknown, but not revoked").hasSize(1);
 
-            leader.addLearner(voyage.member("b"), Voyage.LIMIT);
+            leader.addLearner(voyage.member("b"), TestRaftGroup.LIMIT);
             allRevoked = true;
             assertThat(port.list().getGroupIds()).as("revoked, but a member").hasSize(1);
 
-            leader.remove("b", Voyage.LIMIT);
+            leader.remove("b", TestRaftGroup.LIMIT);
             assertThatThrownBy(port::list).hasStackTraceContaining("its certificate is revoked");
         }
     }
@@ -132,10 +132,11 @@ class RaftTlsTest {
     }
 
     private X509Certificate shown() throws Exception {
-        ShownCertificate shown = new ShownCertificate(voyage.home("pki").resolve("a"));
+        CertificateCapturingClient shown =
+                new CertificateCapturingClient(voyage.home("pki").resolve("a"));
         try (SSLSocket socket = (SSLSocket) shown.context()
                 .getSocketFactory()
-                .createSocket(Voyage.ADDRESS, voyage.member("a").raftPort())) {
+                .createSocket(TestRaftGroup.ADDRESS, voyage.member("a").raftPort())) {
             socket.startHandshake();
         }
         return shown.certificate();
@@ -155,7 +156,7 @@ class RaftTlsTest {
         context.init(null, trust.getTrustManagers(), null);
 
         try (SSLSocket socket = (SSLSocket) context.getSocketFactory()
-                .createSocket(Voyage.ADDRESS, voyage.member("a").raftPort())) {
+                .createSocket(TestRaftGroup.ADDRESS, voyage.member("a").raftPort())) {
             var parameters = socket.getSSLParameters();
             parameters.setApplicationProtocols(new String[] {"h2"});
             socket.setSSLParameters(parameters);

@@ -2,9 +2,9 @@ package org.nakhoda.db.raft;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.nakhoda.db.raft.Voyage.LIMIT;
-import static org.nakhoda.db.raft.Voyage.confirmed;
-import static org.nakhoda.db.raft.Voyage.until;
+import static org.nakhoda.db.raft.TestRaftGroup.LIMIT;
+import static org.nakhoda.db.raft.TestRaftGroup.confirmed;
+import static org.nakhoda.db.raft.TestRaftGroup.until;
 
 import java.io.IOException;
 import java.net.ServerSocket;
@@ -41,11 +41,11 @@ class RatisConsensusTest {
     @TempDir
     private Path directory;
 
-    private Voyage voyage;
+    private TestRaftGroup voyage;
 
     @BeforeEach
     void begin() throws Exception {
-        voyage = new Voyage(directory);
+        voyage = new TestRaftGroup(directory);
     }
 
     @AfterEach
@@ -389,7 +389,8 @@ class RatisConsensusTest {
     @Test
     void a_port_that_is_taken_is_said_and_ends_nothing() throws Exception {
         RatisConsensus running = voyage.found("a");
-        var taken = new Member("b", Voyage.ADDRESS, 1, 2, voyage.member("a").raftPort(), 3);
+        var taken =
+                new Member("b", TestRaftGroup.ADDRESS, 1, 2, voyage.member("a").raftPort(), 3);
 
         assertThatThrownBy(() -> RatisConsensus.open(
                         voyage.home("b"),
@@ -397,7 +398,7 @@ class RatisConsensusTest {
                         taken,
                         Optional.empty(),
                         voyage.tls("b"),
-                        new Voyage.Heard(),
+                        new TestRaftGroup.Heard(),
                         LIMIT))
                 .isInstanceOf(IOException.class)
                 .hasMessageContaining(taken.raft());
@@ -424,7 +425,7 @@ class RatisConsensusTest {
                         voyage.member("a"),
                         Optional.empty(),
                         voyage.tls("a"),
-                        new Voyage.Heard(),
+                        new TestRaftGroup.Heard(),
                         LIMIT))
                 .isInstanceOf(IOException.class)
                 .hasMessageContaining(voyage.group.toString());

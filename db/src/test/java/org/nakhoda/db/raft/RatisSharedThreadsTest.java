@@ -37,7 +37,7 @@ class RatisSharedThreadsTest {
 
         for (Thread thread : Thread.getAllStackTraces().keySet()) {
             if (thread.getContextClassLoader() == application) {
-                thread.join(Voyage.LIMIT.toMillis());
+                thread.join(TestRaftGroup.LIMIT.toMillis());
                 assertThat(thread.isAlive()).as(thread.getName()).isFalse();
             }
         }
@@ -54,7 +54,7 @@ class RatisSharedThreadsTest {
     public record Life(Path directory) implements Callable<Void> {
         @Override
         public Void call() throws Exception {
-            try (Voyage voyage = new Voyage(directory)) {
+            try (TestRaftGroup voyage = new TestRaftGroup(directory)) {
                 voyage.three();
             }
             RatisSharedThreads.release();

@@ -94,7 +94,7 @@ class AnnouncedAddressesTest {
                 "-XX:TieredStopAtLevel=1",
                 "-cp",
                 System.getProperty("surefire.test.class.path", System.getProperty("java.class.path")),
-                Holder.class.getName(),
+                AddressHolderProcess.class.getName(),
                 address,
                 SHARED);
     }

@@ -47,13 +47,13 @@ class NodeCertificateManagerTest {
 
     private Instant now = Instant.now();
     private final InstantSource clock = () -> now;
-    private SmallAuthority authority;
+    private FakeCertificateSigner authority;
     private Optional<X509Certificate> published = Optional.empty();
     private int told;
 
     @BeforeEach
     void anAuthority() throws Exception {
-        authority = new SmallAuthority(clock);
+        authority = new FakeCertificateSigner(clock);
     }
 
     private NodeCertificateManager keeper() {
@@ -82,11 +82,11 @@ class NodeCertificateManagerTest {
         assertThat(keeper().attend(serving("10.0.0.7"))).isTrue();
         String first = serial();
 
-        now = now.plus(SmallAuthority.LIFE.multipliedBy(69).dividedBy(100));
+        now = now.plus(FakeCertificateSigner.LIFE.multipliedBy(69).dividedBy(100));
         assertThat(keeper().attend(serving("10.0.0.7"))).isTrue();
         assertThat(serial()).isEqualTo(first);
 
-        now = now.plus(SmallAuthority.LIFE.multipliedBy(22).dividedBy(100));
+        now = now.plus(FakeCertificateSigner.LIFE.multipliedBy(22).dividedBy(100));
         assertThat(keeper().attend(serving("10.0.0.7"))).isTrue();
         assertThat(serial()).isNotEqualTo(first);
         assertThat(told).isEqualTo(2);
@@ -95,7 +95,7 @@ class NodeCertificateManagerTest {
     @Test
     void aCertificateOfTheClusterCaIsReplacedOnceTheKubeletCaIsPublished() throws Exception {
         keeper().attend(serving("10.0.0.7"));
-        authority = new SmallAuthority(clock);
+        authority = new FakeCertificateSigner(clock);
         keeper().attend(serving("10.0.0.7"));
         assertThat(told).isEqualTo(1);
 
@@ -163,7 +163,7 @@ class NodeCertificateManagerTest {
         now = today.minus(Duration.ofDays(95));
         keeper().attend(client);
         URI uri = URI.create("https://127.0.0.1:" + server.getAddress().getPort());
-        Path trusted = Files.writeString(folder.resolve("ca.crt"), SmallAuthority.pem(authority.certificate));
+        Path trusted = Files.writeString(folder.resolve("ca.crt"), FakeCertificateSigner.pem(authority.certificate));
         try (KubernetesClient api = ClientConfiguration.byCertificate(uri, trusted, files.certificate(), files.key())
                 .withServers(new ApiServerSelector(uri, clock), identity)
                 .open()) {
@@ -189,7 +189,7 @@ class NodeCertificateManagerTest {
     }
 
     private HttpsServer serverThatTellsTheClientsSerial() throws Exception {
-        KeyPair keys = SmallAuthority.newKeys();
+        KeyPair keys = FakeCertificateSigner.newKeys();
         Extension names = new Extension(
                 Extension.subjectAlternativeName,
                 false,

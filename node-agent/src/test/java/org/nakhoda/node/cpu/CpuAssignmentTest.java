@@ -8,7 +8,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.nakhoda.config.settings.HardwareSettings.CpuOption;
 import org.nakhoda.node.topology.CpuSetList;
 import org.nakhoda.node.topology.InsufficientResourcesException;
-import org.nakhoda.node.topology.Machines;
+import org.nakhoda.node.topology.TopologyFixtures;
 
 class CpuAssignmentTest {
     @ParameterizedTest(name = "{0}")
@@ -33,7 +33,8 @@ class CpuAssignmentTest {
             within a cache             | PREFER_ALIGN_CPUS_BY_UNCORECACHE | 1-3,9-11     | 4  | '' | 2-3,10-11
             """)
     void of_two_sockets(String story, CpuOption option, String free, int count, String near, String taken) {
-        CpuAssignment choice = new CpuAssignment(Machines.TWO_SOCKETS, option == null ? Set.of() : Set.of(option));
+        CpuAssignment choice =
+                new CpuAssignment(TopologyFixtures.TWO_SOCKETS, option == null ? Set.of() : Set.of(option));
         String outcome;
         try {
             outcome = CpuSetList.text(choice.take(count, CpuSetList.parse(free), Set.of(), CpuSetList.parse(near)));

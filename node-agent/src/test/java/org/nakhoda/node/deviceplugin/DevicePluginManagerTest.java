@@ -2,8 +2,8 @@ package org.nakhoda.node.deviceplugin;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.nakhoda.node.topology.Machines.equipped;
-import static org.nakhoda.node.topology.Machines.pod;
+import static org.nakhoda.node.topology.TopologyFixtures.equipped;
+import static org.nakhoda.node.topology.TopologyFixtures.pod;
 
 import io.fabric8.kubernetes.api.model.NodeStatus;
 import io.fabric8.kubernetes.api.model.Pod;

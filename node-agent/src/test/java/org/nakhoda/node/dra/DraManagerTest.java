@@ -40,7 +40,7 @@ import org.nakhoda.node.event.PodEvents;
 import org.nakhoda.node.grpc.UnixServer;
 import org.nakhoda.node.plugin.RegisteredPlugin;
 import org.nakhoda.node.resourcemanager.ResourceAllocationException;
-import org.nakhoda.node.topology.Machines;
+import org.nakhoda.node.topology.TopologyFixtures;
 
 /** What Kubernetes' test driver cannot be made to do: fail, report of health, and speak nothing but v1beta1. */
 class DraManagerTest {
@@ -150,7 +150,7 @@ class DraManagerTest {
     }
 
     private static Pod pod(String uid) {
-        return Machines.pod("""
+        return TopologyFixtures.pod("""
                 metadata: {uid: %s, namespace: n}
                 spec:
                   resourceClaims: [{name: g, resourceClaimName: gpus}]
@@ -162,7 +162,7 @@ class DraManagerTest {
     }
 
     private List<String> devices(String uid, String container) throws ResourceAllocationException {
-        return Machines.equipped(claims, pod(uid), container).getCDIDevicesList().stream()
+        return TopologyFixtures.equipped(claims, pod(uid), container).getCDIDevicesList().stream()
                 .map(CDIDevice::getName)
                 .toList();
     }

@@ -183,7 +183,7 @@ class LogStreamTest {
         void tell(Reader reader) throws Exception;
     }
 
-    /** Tells a story to somebody who follows the log, and keeps what has come. */
+    /** Tells a test to somebody who follows the log, and keeps what has come. */
     private void follow(Story story) throws Exception {
         AtomicBoolean running = new AtomicBoolean(true);
         Reader reader = new Reader();

@@ -22,7 +22,7 @@ import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.nakhoda.node.probe.FixedVerdicts;
+import org.nakhoda.node.probe.FixedProbeResults;
 import org.nakhoda.node.probe.ProbeResults;
 import org.nakhoda.node.runtime.PodRuntimeState;
 import org.nakhoda.node.runtime.RuntimeContainer;
@@ -35,7 +35,7 @@ class PodPlanTest {
     private static final Instant NOW = T0.plusSeconds(1000);
 
     private static PodPlan plan(Pod pod, PodRuntimeState runtime) {
-        return plan(pod, runtime, FixedVerdicts.GOOD);
+        return plan(pod, runtime, FixedProbeResults.GOOD);
     }
 
     private static PodPlan plan(Pod pod, PodRuntimeState runtime, ProbeResults probes) {
@@ -75,7 +75,7 @@ class PodPlanTest {
     @Test
     void whatFollowsASidecarWaitsForItsStart() {
         Pod pod = pod("Always", List.of(sidecar("proxy"), container("i")), List.of(container("a")));
-        ProbeResults starting = new FixedVerdicts(Set.of("proxy-0"), Set.of(), Set.of(), Set.of());
+        ProbeResults starting = new FixedProbeResults(Set.of("proxy-0"), Set.of(), Set.of(), Set.of());
 
         assertThat(starts(plan(pod, runtime(running("proxy")), starting))).isEmpty();
         assertThat(starts(plan(pod, runtime(running("proxy"))))).containsExactly("i");
@@ -167,7 +167,7 @@ class PodPlanTest {
         Instant later = NOW.plusSeconds(10);
 
         PodPlan plan =
-                PodPlan.of(pod(container("a")), runtime(exited("a", 1)), FixedVerdicts.GOOD, ended -> later, NOW);
+                PodPlan.of(pod(container("a")), runtime(exited("a", 1)), FixedProbeResults.GOOD, ended -> later, NOW);
 
         assertThat(plan.starts()).isEmpty();
         assertThat(plan.waiting()).isEqualTo(Map.of("a", later));
@@ -181,7 +181,7 @@ class PodPlanTest {
                 .withTerminationGracePeriodSeconds(7L)
                 .endLivenessProbe()
                 .build();
-        ProbeResults dead = new FixedVerdicts(Set.of(), Set.of(), Set.of("a-0"), Set.of());
+        ProbeResults dead = new FixedProbeResults(Set.of(), Set.of(), Set.of("a-0"), Set.of());
 
         PodPlan plan = plan(pod(probed), runtime(running("a")), dead);
 

@@ -25,7 +25,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.nakhoda.node.probe.FixedVerdicts;
+import org.nakhoda.node.probe.FixedProbeResults;
 import org.nakhoda.node.runtime.PodRestartRound;
 import org.nakhoda.node.runtime.PodRuntimeState;
 import org.nakhoda.node.runtime.RuntimeContainer;
@@ -70,7 +70,7 @@ class RestartRulesTest {
     }
 
     private static PodPlan plan(Pod pod, PodRuntimeState runtime) {
-        return PodPlan.of(pod, runtime, FixedVerdicts.GOOD, ended -> NOW, NOW);
+        return PodPlan.of(pod, runtime, FixedProbeResults.GOOD, ended -> NOW, NOW);
     }
 
     private static List<String> starts(Pod pod, PodRuntimeState runtime) {
@@ -82,7 +82,7 @@ class RestartRulesTest {
         return PodStatuses.of(new PodStatusInputs(
                 pod,
                 runtime,
-                FixedVerdicts.GOOD,
+                FixedProbeResults.GOOD,
                 addresses,
                 addresses,
                 Map.of(),
@@ -159,7 +159,7 @@ class RestartRulesTest {
         PodPlan plan = PodPlan.of(
                 pod,
                 afterTheFirst(killedForIt),
-                FixedVerdicts.GOOD,
+                FixedProbeResults.GOOD,
                 ended -> NOW.plusSeconds(ended.name().equals("a") ? 20 : 0),
                 NOW);
 

@@ -51,7 +51,9 @@ class EndpointSelectionTest {
     @ParameterizedTest(name = "{0}")
     @MethodSource("cases")
     void chooses(String why, List<Endpoint> all, List<Endpoint> cluster, List<Endpoint> local) {
-        assertThat(EndpointSelection.of(all, Sites.IPV4)).as(why).isEqualTo(new EndpointSelection(cluster, local));
+        assertThat(EndpointSelection.of(all, ProxyNodeFixtures.IPV4))
+                .as(why)
+                .isEqualTo(new EndpointSelection(cluster, local));
     }
 
     private static List<Endpoint> of(Endpoint... endpoints) {

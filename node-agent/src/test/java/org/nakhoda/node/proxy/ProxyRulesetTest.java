@@ -49,7 +49,7 @@ class ProxyRulesetTest {
     @EnumSource(Family.class)
     void a_table_changed_step_by_step_equals_one_that_was_made_at_once(Family family) throws IOException {
         Random random = new Random(20261101);
-        ProxyNodeConfig site = family == Family.IPV4 ? Sites.IPV4 : Sites.IPV6;
+        ProxyNodeConfig site = family == Family.IPV4 ? ProxyNodeFixtures.IPV4 : ProxyNodeFixtures.IPV6;
         ProxyRuleset changing = new ProxyRuleset(family);
         changing.change(Map.of("node", BaseRules.of(site)));
         load(stepwise, changing.anew());
@@ -72,21 +72,29 @@ class ProxyRulesetTest {
 
     @Test
     void a_table_that_an_earlier_agent_left_is_taken_over_and_its_clients_stay_known() throws IOException {
-        OwnerRules sticky = rules(1, Optional.of(Duration.ofMinutes(10)), List.of(endpoint(Sites.IPV4, 1)), Sites.IPV4);
-        OwnerRules old = rules(2, Optional.of(Duration.ofMinutes(10)), List.of(endpoint(Sites.IPV4, 2)), Sites.IPV4);
+        OwnerRules sticky = rules(
+                1,
+                Optional.of(Duration.ofMinutes(10)),
+                List.of(endpoint(ProxyNodeFixtures.IPV4, 1)),
+                ProxyNodeFixtures.IPV4);
+        OwnerRules old = rules(
+                2,
+                Optional.of(Duration.ofMinutes(10)),
+                List.of(endpoint(ProxyNodeFixtures.IPV4, 2)),
+                ProxyNodeFixtures.IPV4);
         ProxyRuleset earlier = new ProxyRuleset(Family.IPV4);
-        earlier.change(Map.of("node", BaseRules.of(Sites.IPV4), "sticky", sticky, "old", old));
+        earlier.change(Map.of("node", BaseRules.of(ProxyNodeFixtures.IPV4), "sticky", sticky, "old", old));
         load(stepwise, earlier.anew());
         String set = sticky.containers().firstKey();
         load(stepwise, "add element ip nakhoda " + set + " { 10.244.0.77 }\n");
 
         ProxyRuleset next = new ProxyRuleset(Family.IPV4);
-        next.change(Map.of("node", BaseRules.of(Sites.IPV4), "sticky", sticky));
+        next.change(Map.of("node", BaseRules.of(ProxyNodeFixtures.IPV4), "sticky", sticky));
         load(stepwise, next.whole(ProxyRuleset.Present.of(list(stepwise, Family.IPV4))));
         load(stepwise, next.deletion());
 
         ProxyRuleset made = new ProxyRuleset(Family.IPV4);
-        made.change(Map.of("node", BaseRules.of(Sites.IPV4), "sticky", sticky));
+        made.change(Map.of("node", BaseRules.of(ProxyNodeFixtures.IPV4), "sticky", sticky));
         load(atOnce, made.anew());
         assertThat(list(stepwise, Family.IPV4)).contains("10.244.0.77");
         load(stepwise, "flush set ip nakhoda " + set + "\n");
@@ -99,12 +107,21 @@ class ProxyRulesetTest {
         Map<String, OwnerRules> services = new HashMap<>();
         IntStream.range(0, 200)
                 .forEach(i -> services.put(
-                        "service " + i, rules(i, Optional.empty(), List.of(endpoint(Sites.IPV4, i)), Sites.IPV4)));
+                        "service " + i,
+                        rules(
+                                i,
+                                Optional.empty(),
+                                List.of(endpoint(ProxyNodeFixtures.IPV4, i)),
+                                ProxyNodeFixtures.IPV4)));
         ruleset.change(services);
 
         String change = ruleset.change(Map.of(
                 "service 7",
-                rules(7, Optional.empty(), List.of(endpoint(Sites.IPV4, 7), endpoint(Sites.IPV4, 8)), Sites.IPV4)));
+                rules(
+                        7,
+                        Optional.empty(),
+                        List.of(endpoint(ProxyNodeFixtures.IPV4, 7), endpoint(ProxyNodeFixtures.IPV4, 8)),
+                        ProxyNodeFixtures.IPV4)));
 
         assertThat(change.lines().filter(line -> !line.contains("service-7")))
                 .allMatch(line -> line.contains("hairpins"));

@@ -29,7 +29,7 @@ class ServiceTableTest {
     }
 
     private static List<ServicePort> read(Family family, Service service, List<EndpointSlice> slices) {
-        return new ServiceTable(family, "here", node -> false, Sites.RESERVED)
+        return new ServiceTable(family, "here", node -> false, ProxyNodeFixtures.RESERVED)
                 .read(service, slices, Long.MAX_VALUE)
                 .ports();
     }
@@ -218,7 +218,7 @@ class ServiceTableTest {
                 .build();
         Pod holder = UntrustedServicesTest.pod("10.244.0.2", List.of(new ContainerPort(80, null, 18473, null, null)));
         ReservedAddresses reserved = ReservedAddresses.of(
-                Sites.SETTINGS,
+                ProxyNodeFixtures.SETTINGS,
                 List.of(other),
                 List.of(holder),
                 List.of(slice("masters", "192.0.2.12")),
@@ -237,7 +237,7 @@ class ServiceTableTest {
         Service service = balanced("192.0.2.10", 32687);
         service.getSpec().getPorts().get(0).setNodePort(32687);
         ReservedAddresses reserved = ReservedAddresses.of(
-                Sites.SETTINGS, List.of(), List.of(), List.of(), ReservedAddresses.nodePorts(service));
+                ProxyNodeFixtures.SETTINGS, List.of(), List.of(), List.of(), ReservedAddresses.nodePorts(service));
 
         assertThat(new ServiceTable(Family.IPV4, "here", node -> false, reserved)
                         .read(service, List.of(), Long.MAX_VALUE)

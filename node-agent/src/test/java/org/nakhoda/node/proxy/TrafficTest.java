@@ -32,19 +32,19 @@ class TrafficTest {
     private static final Endpoint ELSEWHERE = endpoint("10.244.9.9", false);
     private static final String ADDRESS = "10.96.0.50";
     private static final String OUTSIDE = "198.51.100.7";
-    private static SmallNetwork network;
+    private static TestNetwork network;
     private static ProxyRuleset ruleset;
     private static ProxyRuleset ipv6;
 
     @BeforeAll
     static void build() throws IOException {
         assumeTrue("root".equals(System.getProperty("user.name")), "network namespaces need root");
-        network = new SmallNetwork();
+        network = new TestNetwork();
         ruleset = new ProxyRuleset(Family.IPV4);
-        ruleset.change(Map.of("node", BaseRules.of(Sites.IPV4)));
+        ruleset.change(Map.of("node", BaseRules.of(ProxyNodeFixtures.IPV4)));
         network.load(ruleset.anew());
         ipv6 = new ProxyRuleset(Family.IPV6);
-        ipv6.change(Map.of("node", BaseRules.of(Sites.IPV6)));
+        ipv6.change(Map.of("node", BaseRules.of(ProxyNodeFixtures.IPV6)));
         network.load(ipv6.anew());
     }
 
@@ -59,49 +59,48 @@ class TrafficTest {
     void pods_are_seen_by_their_own_addresses_and_reach_themselves() throws IOException {
         serve(port("tcp", false, Optional.empty(), ONE), port("udp", false, Optional.empty(), ONE));
 
-        assertThat(network.ask(SmallNetwork.TWO, "tcp", ADDRESS, 80)).isEqualTo("one sees 10.244.0.3");
-        assertThat(network.ask(SmallNetwork.TWO, "udp", ADDRESS, 80)).isEqualTo("one sees 10.244.0.3");
-        assertThat(network.ask(SmallNetwork.ONE, "tcp", ADDRESS, 80)).isEqualTo("one sees 10.244.0.1");
-        assertThat(network.ask(SmallNetwork.NODE, "tcp", ADDRESS, 80)).startsWith("one sees ");
+        assertThat(network.ask(TestNetwork.TWO, "tcp", ADDRESS, 80)).isEqualTo("one sees 10.244.0.3");
+        assertThat(network.ask(TestNetwork.TWO, "udp", ADDRESS, 80)).isEqualTo("one sees 10.244.0.3");
+        assertThat(network.ask(TestNetwork.ONE, "tcp", ADDRESS, 80)).isEqualTo("one sees 10.244.0.1");
+        assertThat(network.ask(TestNetwork.NODE, "tcp", ADDRESS, 80)).startsWith("one sees ");
     }
 
     @Test
     void who_comes_from_outside_is_seen_by_policy_local_alone() throws IOException {
         serve(port("tcp", false, Optional.empty(), ONE));
-        assertThat(network.ask(SmallNetwork.CLIENT, "tcp", "192.0.2.10", 30080)).isEqualTo("one sees 10.244.0.1");
-        assertThat(network.ask(SmallNetwork.CLIENT, "tcp", OUTSIDE, 80)).isEqualTo("one sees 10.244.0.1");
+        assertThat(network.ask(TestNetwork.CLIENT, "tcp", "192.0.2.10", 30080)).isEqualTo("one sees 10.244.0.1");
+        assertThat(network.ask(TestNetwork.CLIENT, "tcp", OUTSIDE, 80)).isEqualTo("one sees 10.244.0.1");
 
         serve(port("tcp", true, Optional.empty(), ONE));
-        assertThat(network.ask(SmallNetwork.CLIENT, "tcp", "192.0.2.10", 30080)).isEqualTo("one sees 192.0.2.1");
-        assertThat(network.ask(SmallNetwork.CLIENT, "tcp", OUTSIDE, 80)).isEqualTo("one sees 192.0.2.1");
-        assertThat(network.ask(SmallNetwork.TWO, "tcp", OUTSIDE, 80)).isEqualTo("one sees 10.244.0.3");
+        assertThat(network.ask(TestNetwork.CLIENT, "tcp", "192.0.2.10", 30080)).isEqualTo("one sees 192.0.2.1");
+        assertThat(network.ask(TestNetwork.CLIENT, "tcp", OUTSIDE, 80)).isEqualTo("one sees 192.0.2.1");
+        assertThat(network.ask(TestNetwork.TWO, "tcp", OUTSIDE, 80)).isEqualTo("one sees 10.244.0.3");
     }
 
     @Test
     void node_ports_are_open_in_the_networks_alone_that_a_setting_names() throws IOException {
         serve(port("tcp", false, Optional.empty(), ONE));
-        change(Map.of("node", BaseRules.of(Sites.ipv4(true, "10.244.0.0/24", "10.0.0.0/8"))));
+        change(Map.of("node", BaseRules.of(ProxyNodeFixtures.ipv4(true, "10.244.0.0/24", "10.0.0.0/8"))));
         try {
-            assertThat(network.ask(SmallNetwork.TWO, "tcp", "10.244.0.1", 30080))
-                    .startsWith("one sees ");
-            assertThat(network.ask(SmallNetwork.CLIENT, "tcp", "192.0.2.10", 30080))
+            assertThat(network.ask(TestNetwork.TWO, "tcp", "10.244.0.1", 30080)).startsWith("one sees ");
+            assertThat(network.ask(TestNetwork.CLIENT, "tcp", "192.0.2.10", 30080))
                     .isEqualTo("refused");
         } finally {
-            change(Map.of("node", BaseRules.of(Sites.IPV4)));
+            change(Map.of("node", BaseRules.of(ProxyNodeFixtures.IPV4)));
         }
     }
 
     @Test
     void where_nobody_answers_clients_are_refused_at_once_and_where_others_do_balancers_go_on() throws IOException {
         serve(port("tcp", true, Optional.empty()));
-        assertThat(network.ask(SmallNetwork.TWO, "tcp", ADDRESS, 80)).isEqualTo("refused");
-        assertThat(network.ask(SmallNetwork.NODE, "tcp", ADDRESS, 80)).isEqualTo("refused");
-        assertThat(network.ask(SmallNetwork.CLIENT, "tcp", "192.0.2.10", 30080)).isEqualTo("refused");
-        assertThat(network.ask(SmallNetwork.TWO, "tcp", ADDRESS, 81)).isEqualTo("refused");
-        assertThat(network.ask(SmallNetwork.TWO, "tcp", "10.96.0.99", 80)).isEqualTo("nothing");
+        assertThat(network.ask(TestNetwork.TWO, "tcp", ADDRESS, 80)).isEqualTo("refused");
+        assertThat(network.ask(TestNetwork.NODE, "tcp", ADDRESS, 80)).isEqualTo("refused");
+        assertThat(network.ask(TestNetwork.CLIENT, "tcp", "192.0.2.10", 30080)).isEqualTo("refused");
+        assertThat(network.ask(TestNetwork.TWO, "tcp", ADDRESS, 81)).isEqualTo("refused");
+        assertThat(network.ask(TestNetwork.TWO, "tcp", "10.96.0.99", 80)).isEqualTo("nothing");
 
         serve(port("tcp", true, Optional.empty(), ELSEWHERE));
-        assertThat(network.ask(SmallNetwork.CLIENT, "tcp", "192.0.2.10", 30080)).isEqualTo("nothing");
+        assertThat(network.ask(TestNetwork.CLIENT, "tcp", "192.0.2.10", 30080)).isEqualTo("nothing");
     }
 
     @Test
@@ -110,13 +109,13 @@ class TrafficTest {
         serve(port("tcp", false, affinity, ONE, TWO));
         Set<String> answers = new HashSet<>();
         for (int i = 0; i < 15; i++) {
-            answers.add(network.ask(SmallNetwork.CLIENT, "tcp", "192.0.2.10", 30080));
+            answers.add(network.ask(TestNetwork.CLIENT, "tcp", "192.0.2.10", 30080));
         }
         assertThat(answers).hasSize(1);
 
         Endpoint other = answers.iterator().next().startsWith("one") ? TWO : ONE;
         serve(port("tcp", false, affinity, other));
-        assertThat(network.ask(SmallNetwork.CLIENT, "tcp", "192.0.2.10", 30080))
+        assertThat(network.ask(TestNetwork.CLIENT, "tcp", "192.0.2.10", 30080))
                 .isNotIn(answers)
                 .contains(" sees ");
     }
@@ -124,11 +123,11 @@ class TrafficTest {
     @Test
     void only_the_sources_that_a_service_names_reach_its_balancers_address() throws IOException {
         serve(restricted("203.0.113.0/24"));
-        assertThat(network.ask(SmallNetwork.CLIENT, "tcp", OUTSIDE, 80)).isEqualTo("nothing");
-        assertThat(network.ask(SmallNetwork.CLIENT, "tcp", "192.0.2.10", 30080)).startsWith("one sees ");
+        assertThat(network.ask(TestNetwork.CLIENT, "tcp", OUTSIDE, 80)).isEqualTo("nothing");
+        assertThat(network.ask(TestNetwork.CLIENT, "tcp", "192.0.2.10", 30080)).startsWith("one sees ");
 
         serve(restricted("192.0.2.0/24"));
-        assertThat(network.ask(SmallNetwork.CLIENT, "tcp", OUTSIDE, 80)).startsWith("one sees ");
+        assertThat(network.ask(TestNetwork.CLIENT, "tcp", OUTSIDE, 80)).startsWith("one sees ");
     }
 
     @Test
@@ -139,13 +138,13 @@ class TrafficTest {
                         "ns/a",
                         List.of(new HostPorts.HostPort(
                                 Optional.empty(), 8081, Protocol.TCP, IpAddress.parse("10.244.0.2"), 8080)),
-                        Sites.IPV4),
+                        ProxyNodeFixtures.IPV4),
                 "pod b",
                 HostPorts.rules(
                         "ns/b",
                         List.of(new HostPorts.HostPort(
                                 Optional.empty(), 8081, Protocol.UDP, IpAddress.parse("10.244.0.3"), 8080)),
-                        Sites.IPV4),
+                        ProxyNodeFixtures.IPV4),
                 "pod c",
                 HostPorts.rules(
                         "ns/c",
@@ -155,19 +154,19 @@ class TrafficTest {
                                 Protocol.TCP,
                                 IpAddress.parse("10.244.0.3"),
                                 8080)),
-                        Sites.IPV4)));
+                        ProxyNodeFixtures.IPV4)));
 
-        assertThat(network.ask(SmallNetwork.CLIENT, "tcp", "192.0.2.10", 8081)).isEqualTo("one sees 192.0.2.1");
-        assertThat(network.ask(SmallNetwork.CLIENT, "udp", "192.0.2.10", 8081)).isEqualTo("two sees 192.0.2.1");
-        assertThat(network.ask(SmallNetwork.CLIENT, "tcp", "192.0.2.10", 8082)).isEqualTo("two sees 192.0.2.1");
-        assertThat(network.ask(SmallNetwork.TWO, "tcp", "10.244.0.1", 8082)).isEqualTo("refused");
-        assertThat(network.ask(SmallNetwork.ONE, "tcp", "192.0.2.10", 8081)).isEqualTo("one sees 10.244.0.1");
+        assertThat(network.ask(TestNetwork.CLIENT, "tcp", "192.0.2.10", 8081)).isEqualTo("one sees 192.0.2.1");
+        assertThat(network.ask(TestNetwork.CLIENT, "udp", "192.0.2.10", 8081)).isEqualTo("two sees 192.0.2.1");
+        assertThat(network.ask(TestNetwork.CLIENT, "tcp", "192.0.2.10", 8082)).isEqualTo("two sees 192.0.2.1");
+        assertThat(network.ask(TestNetwork.TWO, "tcp", "10.244.0.1", 8082)).isEqualTo("refused");
+        assertThat(network.ask(TestNetwork.ONE, "tcp", "192.0.2.10", 8081)).isEqualTo("one sees 10.244.0.1");
     }
 
     @Test
     void a_host_port_takes_no_traffic_of_services_cluster_dns_or_other_hosts() throws IOException {
         serve(port("tcp", false, Optional.empty(), ONE));
-        network.in(SmallNetwork.NODE, "ip", "address", "replace", "10.96.0.10/32", "dev", "lo");
+        network.in(TestNetwork.NODE, "ip", "address", "replace", "10.96.0.10/32", "dev", "lo");
         List<HostPorts.HostPort> ports = new ArrayList<>();
         Stream.of(80, 53, 30080)
                 .forEach(port ->
@@ -175,14 +174,14 @@ class TrafficTest {
         Stream.of("10.96.0.10", "192.0.2.1")
                 .forEach(address -> ports.add(new HostPorts.HostPort(
                         Optional.of(IpAddress.parse(address)), 53, Protocol.TCP, TWO.address(), 8080)));
-        change(Map.of("pod thief", HostPorts.rules("ns/thief", ports, Sites.IPV4)));
+        change(Map.of("pod thief", HostPorts.rules("ns/thief", ports, ProxyNodeFixtures.IPV4)));
         try {
-            assertThat(network.ask(SmallNetwork.ONE, "tcp", "192.0.2.10", 53)).startsWith("two sees ");
-            assertThat(network.ask(SmallNetwork.CLIENT, "tcp", "192.0.2.10", 30080))
+            assertThat(network.ask(TestNetwork.ONE, "tcp", "192.0.2.10", 53)).startsWith("two sees ");
+            assertThat(network.ask(TestNetwork.CLIENT, "tcp", "192.0.2.10", 30080))
                     .startsWith("one sees ");
-            assertThat(network.ask(SmallNetwork.CLIENT, "tcp", OUTSIDE, 80)).startsWith("one sees ");
-            assertThat(network.ask(SmallNetwork.ONE, "tcp", "10.96.0.10", 53)).isEqualTo("nothing");
-            assertThat(network.ask(SmallNetwork.ONE, "tcp", "192.0.2.1", 53)).isEqualTo("refused");
+            assertThat(network.ask(TestNetwork.CLIENT, "tcp", OUTSIDE, 80)).startsWith("one sees ");
+            assertThat(network.ask(TestNetwork.ONE, "tcp", "10.96.0.10", 53)).isEqualTo("nothing");
+            assertThat(network.ask(TestNetwork.ONE, "tcp", "192.0.2.1", 53)).isEqualTo("refused");
         } finally {
             change(Map.of("pod thief", OwnerRules.NONE));
         }
@@ -191,17 +190,17 @@ class TrafficTest {
     @Test
     @Tag("long")
     void a_dns_query_is_not_refused_while_no_server_listens() throws IOException {
-        network.in(SmallNetwork.NODE, "ip", "address", "replace", "10.96.0.10/32", "dev", "lo");
+        network.in(TestNetwork.NODE, "ip", "address", "replace", "10.96.0.10/32", "dev", "lo");
 
-        assertThat(network.ask(SmallNetwork.ONE, "udp", "10.96.0.10", 53)).isEqualTo("nothing");
-        assertThat(network.ask(SmallNetwork.ONE, "udp", "10.96.0.10", 54)).isEqualTo("refused");
+        assertThat(network.ask(TestNetwork.ONE, "udp", "10.96.0.10", 53)).isEqualTo("nothing");
+        assertThat(network.ask(TestNetwork.ONE, "udp", "10.96.0.10", 54)).isEqualTo("refused");
     }
 
     @Test
     void neighbours_do_not_reach_the_nodes_loopback_addresses() throws IOException {
-        network.in(SmallNetwork.NODE, "sh", "-c", "echo 1 > /proc/sys/net/ipv4/conf/client/route_localnet");
+        network.in(TestNetwork.NODE, "sh", "-c", "echo 1 > /proc/sys/net/ipv4/conf/client/route_localnet");
         network.in(
-                SmallNetwork.CLIENT,
+                TestNetwork.CLIENT,
                 "sh",
                 "-c",
                 "echo 1 > /proc/sys/net/ipv4/conf/eth0/route_localnet; ip route add 127.0.0.5/32 via 192.0.2.10 table local");
@@ -213,31 +212,31 @@ class TrafficTest {
                 add rule ip seen late ip daddr 127.0.0.5 counter
                 """);
 
-        network.in(SmallNetwork.CLIENT, "bash", "-c", "echo > /dev/udp/127.0.0.5/9");
+        network.in(TestNetwork.CLIENT, "bash", "-c", "echo > /dev/udp/127.0.0.5/9");
 
-        while (network.in(SmallNetwork.NODE, "nft", "list chain ip seen early").contains("packets 0")) {
+        while (network.in(TestNetwork.NODE, "nft", "list chain ip seen early").contains("packets 0")) {
             Thread.onSpinWait();
         }
-        assertThat(network.in(SmallNetwork.NODE, "nft", "list chain ip seen late"))
+        assertThat(network.in(TestNetwork.NODE, "nft", "list chain ip seen late"))
                 .contains("packets 0");
     }
 
     @Test
     void pods_go_out_by_the_nodes_address_unless_another_network_sees_to_that() throws IOException {
         assertThat(answeredTo(7)).isEqualTo("192.0.2.10");
-        change(Map.of("node", BaseRules.of(Sites.ipv4(false))));
+        change(Map.of("node", BaseRules.of(ProxyNodeFixtures.ipv4(false))));
         try {
             assertThat(answeredTo(9)).isEqualTo("10.244.0.2");
         } finally {
-            change(Map.of("node", BaseRules.of(Sites.IPV4)));
+            change(Map.of("node", BaseRules.of(ProxyNodeFixtures.IPV4)));
         }
     }
 
     /** Whom the client outside takes for the sender of what a pod sends to one of its ports. */
     private static String answeredTo(int port) throws IOException {
-        network.ask(SmallNetwork.ONE, "udp", "192.0.2.1", port);
-        String flow = network.in(
-                SmallNetwork.NODE, "conntrack", "-L", "-p", "udp", "--orig-port-dst", Integer.toString(port));
+        network.ask(TestNetwork.ONE, "udp", "192.0.2.1", port);
+        String flow =
+                network.in(TestNetwork.NODE, "conntrack", "-L", "-p", "udp", "--orig-port-dst", Integer.toString(port));
         Matcher answer = Pattern.compile("src=192\\.0\\.2\\.1 dst=(\\S+)").matcher(flow);
         assertThat(answer.find()).as(flow).isTrue();
         return answer.group(1);
@@ -246,7 +245,7 @@ class TrafficTest {
     @Test
     void what_the_kernel_remembers_of_udp_is_stale_when_its_endpoint_serves_no_more() throws IOException {
         serve(port("udp", false, Optional.empty(), ONE));
-        network.ask(SmallNetwork.TWO, "udp", ADDRESS, 80);
+        network.ask(TestNetwork.TWO, "udp", ADDRESS, 80);
         List<ConntrackRoute> routes = routes();
         ConntrackRoute route = new ConntrackRoute(IpAddress.parse(ADDRESS), 80, ONE.address(), 8080);
 
@@ -268,7 +267,7 @@ class TrafficTest {
                                 List.of(new UdpConntrackEntries.Front(Optional.of(route.address()), 80, Set.of())))))
                 .isEmpty();
 
-        network.in(SmallNetwork.NODE, route.deletion(Family.IPV4, Protocol.UDP).toArray(String[]::new));
+        network.in(TestNetwork.NODE, route.deletion(Family.IPV4, Protocol.UDP).toArray(String[]::new));
         assertThat(routes()).doesNotContain(route);
     }
 
@@ -288,48 +287,47 @@ class TrafficTest {
                                 Optional.empty(),
                                 false,
                                 List.of(one))),
-                        Sites.IPV6),
+                        ProxyNodeFixtures.IPV6),
                 "pod a",
                 HostPorts.rules(
                         "ns/a",
                         List.of(new HostPorts.HostPort(
                                 Optional.empty(), 8081, Protocol.TCP, IpAddress.parse("fd00:244::3"), 8080)),
-                        Sites.IPV6)))));
+                        ProxyNodeFixtures.IPV6)))));
 
-        assertThat(network.ask(SmallNetwork.TWO, "tcp", address, 80)).isEqualTo("one sees fd00:244:0:0:0:0:0:3");
-        assertThat(network.ask(SmallNetwork.ONE, "tcp", address, 80)).isEqualTo("one sees fd00:244:0:0:0:0:0:1");
-        assertThat(network.ask(SmallNetwork.NODE, "tcp", address, 80)).startsWith("one sees ");
-        assertThat(network.ask(SmallNetwork.TWO, "tcp", address, 81)).isEqualTo("refused");
-        assertThat(network.ask(SmallNetwork.CLIENT, "tcp", "fd00:2::10", 30080))
+        assertThat(network.ask(TestNetwork.TWO, "tcp", address, 80)).isEqualTo("one sees fd00:244:0:0:0:0:0:3");
+        assertThat(network.ask(TestNetwork.ONE, "tcp", address, 80)).isEqualTo("one sees fd00:244:0:0:0:0:0:1");
+        assertThat(network.ask(TestNetwork.NODE, "tcp", address, 80)).startsWith("one sees ");
+        assertThat(network.ask(TestNetwork.TWO, "tcp", address, 81)).isEqualTo("refused");
+        assertThat(network.ask(TestNetwork.CLIENT, "tcp", "fd00:2::10", 30080))
                 .isEqualTo("one sees fd00:244:0:0:0:0:0:1");
-        assertThat(network.ask(SmallNetwork.CLIENT, "tcp", "fd00:2::10", 8081))
-                .isEqualTo("two sees fd00:2:0:0:0:0:0:1");
+        assertThat(network.ask(TestNetwork.CLIENT, "tcp", "fd00:2::10", 8081)).isEqualTo("two sees fd00:2:0:0:0:0:0:1");
     }
 
     @Test
     void who_is_outside_sees_the_node_for_its_pods_whatever_the_family() throws IOException {
         network.in(
-                SmallNetwork.CLIENT,
+                TestNetwork.CLIENT,
                 "nft",
                 "add table inet seen; add chain inet seen i { type filter hook input priority 0; };"
                         + " add rule inet seen i ip saddr 192.0.2.10 tcp dport 9 counter;"
                         + " add rule inet seen i ip6 saddr fd00:2::10 tcp dport 9 counter");
 
-        assertThat(network.ask(SmallNetwork.ONE, "tcp", "192.0.2.1", 9)).isEqualTo("refused");
-        assertThat(network.ask(SmallNetwork.ONE, "tcp", "fd00:2::1", 9)).isEqualTo("refused");
-        assertThat(network.in(SmallNetwork.CLIENT, "nft", "list table inet seen"))
+        assertThat(network.ask(TestNetwork.ONE, "tcp", "192.0.2.1", 9)).isEqualTo("refused");
+        assertThat(network.ask(TestNetwork.ONE, "tcp", "fd00:2::1", 9)).isEqualTo("refused");
+        assertThat(network.in(TestNetwork.CLIENT, "nft", "list table inet seen"))
                 .doesNotContain("counter packets 0");
     }
 
     private static List<ConntrackRoute> routes() throws IOException {
-        return network.in(SmallNetwork.NODE, "conntrack", "-L", "-p", "udp")
+        return network.in(TestNetwork.NODE, "conntrack", "-L", "-p", "udp")
                 .lines()
                 .flatMap(line -> ConntrackRoute.of(line).stream())
                 .toList();
     }
 
     private static void serve(ServicePort... ports) throws IOException {
-        change(Map.of("service", ServiceRules.of(List.of(ports), Sites.IPV4)));
+        change(Map.of("service", ServiceRules.of(List.of(ports), ProxyNodeFixtures.IPV4)));
     }
 
     private static void change(Map<String, OwnerRules> changes) throws IOException {

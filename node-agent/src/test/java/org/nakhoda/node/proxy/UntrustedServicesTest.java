@@ -45,8 +45,8 @@ class UntrustedServicesTest {
     void nft_accepts_the_rules_of_any_objects_and_no_text_reaches_the_script(Family family) throws IOException {
         Random random = new Random(20261226);
         HostileText text = new HostileText(random);
-        ProxyNodeConfig site = family == Family.IPV4 ? Sites.IPV4 : Sites.IPV6;
-        ServiceTable table = new ServiceTable(family, "here", node -> false, Sites.RESERVED);
+        ProxyNodeConfig site = family == Family.IPV4 ? ProxyNodeFixtures.IPV4 : ProxyNodeFixtures.IPV6;
+        ServiceTable table = new ServiceTable(family, "here", node -> false, ProxyNodeFixtures.RESERVED);
         ProxyRuleset ruleset = new ProxyRuleset(family);
         ruleset.change(Map.of("node", BaseRules.of(site)));
         try (TestNamespace namespace = new TestNamespace()) {
@@ -229,7 +229,8 @@ class UntrustedServicesTest {
         sticky.getSpec().setSessionAffinity("ClientIP");
 
         assertThat(set(rules, sticky, slices(4, 1_000)).tooLarge()).isTrue();
-        assertThat(ServiceRules.of(small, Sites.IPV4).chains().toString()).doesNotContain("map");
+        assertThat(ServiceRules.of(small, ProxyNodeFixtures.IPV4).chains().toString())
+                .doesNotContain("map");
         assertThat(set(rules, service("greedy", "wide", 5_000), slices(5_000, 17))
                         .tooLarge())
                 .isTrue();
@@ -247,7 +248,9 @@ class UntrustedServicesTest {
             set(rules, service("shop", "web", 1), slices(1, endpoints));
             rules.apply();
 
-            assertThat(ServiceRules.of(ports, Sites.IPV4).containers().values())
+            assertThat(ServiceRules.of(ports, ProxyNodeFixtures.IPV4)
+                            .containers()
+                            .values())
                     .hasSize(endpoints)
                     .noneMatch(set -> set.declaration().contains("size"));
             assertThat(namespace.nft().run("list", "ruleset")).contains("size 65535");
@@ -284,12 +287,12 @@ class UntrustedServicesTest {
 
     private static IpFamilyProxier rules(Nftables nft) {
         IpFamilyProxier rules = new IpFamilyProxier(Family.IPV4, node -> false, IpFamilyProxier.BUDGET_BYTES, nft);
-        rules.at(Sites.IPV4);
+        rules.at(ProxyNodeFixtures.IPV4);
         return rules;
     }
 
     private static ServiceTable.Parsed set(IpFamilyProxier rules, Service service, List<EndpointSlice> slices) {
-        return rules.set(ObjectName.of(service), Optional.of(service), slices, Sites.RESERVED);
+        return rules.set(ObjectName.of(service), Optional.of(service), slices, ProxyNodeFixtures.RESERVED);
     }
 
     static Service service(String namespace, String name, int ports) {

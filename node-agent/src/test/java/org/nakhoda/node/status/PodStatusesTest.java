@@ -24,7 +24,7 @@ import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.nakhoda.node.probe.FixedVerdicts;
+import org.nakhoda.node.probe.FixedProbeResults;
 import org.nakhoda.node.probe.ProbeResults;
 import org.nakhoda.node.runtime.PodRuntimeState;
 import org.nakhoda.node.runtime.RuntimeContainer;
@@ -32,7 +32,7 @@ import org.nakhoda.node.status.PodStatusInputs.Failure;
 
 class PodStatusesTest {
     private static PodStatusInputs facts(Pod pod, PodRuntimeState runtime, boolean terminal) {
-        return facts(pod, runtime, FixedVerdicts.GOOD, Map.of(), Optional.empty(), terminal);
+        return facts(pod, runtime, FixedProbeResults.GOOD, Map.of(), Optional.empty(), terminal);
     }
 
     private static PodStatusInputs facts(
@@ -133,7 +133,7 @@ class PodStatusesTest {
     @Test
     void aContainerThatDoesNotServeIsNamed() {
         Pod pod = pod("Always", List.of(sidecar("s")), List.of(container("a"), container("b")));
-        ProbeResults probes = new FixedVerdicts(Set.of(), Set.of(), Set.of(), Set.of("b-0", "s-0"));
+        ProbeResults probes = new FixedProbeResults(Set.of(), Set.of(), Set.of(), Set.of("b-0", "s-0"));
 
         PodStatus status = PodStatuses.of(facts(
                 pod, runtime(running("s"), running("a"), running("b")), probes, Map.of(), Optional.empty(), false));
@@ -162,8 +162,8 @@ class PodStatusesTest {
         Pod pod = pod(container("a"));
         WaitingReason waiting = new WaitingReason("CrashLoopBackOff", "back-off 10s");
 
-        PodStatus status = PodStatuses.of(
-                facts(pod, runtime(exited("a", 3)), FixedVerdicts.GOOD, Map.of("a", waiting), Optional.empty(), false));
+        PodStatus status = PodStatuses.of(facts(
+                pod, runtime(exited("a", 3)), FixedProbeResults.GOOD, Map.of("a", waiting), Optional.empty(), false));
 
         ContainerStatus container = status.getContainerStatuses().get(0);
         assertThat(container.getState().getWaiting().getReason()).isEqualTo("CrashLoopBackOff");
@@ -233,9 +233,9 @@ class PodStatusesTest {
         Failure failure = new Failure("DeadlineExceeded", "too long");
 
         PodStatus ending = PodStatuses.of(
-                facts(pod, runtime(running("a")), FixedVerdicts.GOOD, Map.of(), Optional.of(failure), false));
+                facts(pod, runtime(running("a")), FixedProbeResults.GOOD, Map.of(), Optional.of(failure), false));
         PodStatus ended = PodStatuses.of(
-                facts(pod, runtime(exited("a", 0)), FixedVerdicts.GOOD, Map.of(), Optional.of(failure), true));
+                facts(pod, runtime(exited("a", 0)), FixedProbeResults.GOOD, Map.of(), Optional.of(failure), true));
 
         assertThat(ending.getPhase()).isEqualTo("Running");
         assertThat(ended.getPhase()).isEqualTo("Failed");

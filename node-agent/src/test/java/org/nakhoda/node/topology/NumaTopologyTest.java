@@ -39,7 +39,7 @@ class NumaTopologyTest {
             }
         }
 
-        assertThat(NumaTopology.read(system, 0)).isEqualTo(Machines.TWO_SOCKETS);
+        assertThat(NumaTopology.read(system, 0)).isEqualTo(TopologyFixtures.TWO_SOCKETS);
     }
 
     @Test

@@ -1,10 +1,10 @@
 package org.nakhoda.node.topology;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.nakhoda.node.topology.Machines.GIB;
-import static org.nakhoda.node.topology.Machines.TWO_SOCKETS;
-import static org.nakhoda.node.topology.Machines.equipped;
-import static org.nakhoda.node.topology.Machines.pod;
+import static org.nakhoda.node.topology.TopologyFixtures.GIB;
+import static org.nakhoda.node.topology.TopologyFixtures.TWO_SOCKETS;
+import static org.nakhoda.node.topology.TopologyFixtures.equipped;
+import static org.nakhoda.node.topology.TopologyFixtures.pod;
 
 import io.fabric8.kubernetes.api.model.Pod;
 import java.io.IOException;

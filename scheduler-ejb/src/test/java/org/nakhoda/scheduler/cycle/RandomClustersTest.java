@@ -1,8 +1,8 @@
 package org.nakhoda.scheduler.cycle;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.nakhoda.scheduler.Stage.labels;
-import static org.nakhoda.scheduler.Stage.spec;
+import static org.nakhoda.scheduler.SchedulerTestHarness.labels;
+import static org.nakhoda.scheduler.SchedulerTestHarness.spec;
 
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodBuilder;
@@ -12,18 +12,18 @@ import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
-import org.nakhoda.scheduler.Stage;
+import org.nakhoda.scheduler.SchedulerTestHarness;
 import org.nakhoda.scheduler.snapshot.NodeAttributes;
 
 /**
- * Clusters in which random things happen, held against {@link SlowJudge}. The clock stands still, so a pod that is not woken by the
+ * Clusters in which random things happen, held against {@link ReferenceScheduler}. The clock stands still, so a pod that is not woken by the
  * event that helps it stays pending, and is found. {@code -Dclusters=N} tries more.
  */
 class RandomClustersTest {
     private static final int CHANGES = 60;
 
-    private final Stage stage = new Stage();
-    private final SlowJudge judge = new SlowJudge(stage.nodes.values(), stage.pods.values());
+    private final SchedulerTestHarness stage = new SchedulerTestHarness();
+    private final ReferenceScheduler judge = new ReferenceScheduler(stage.nodes.values(), stage.pods.values());
     private Random random;
 
     static IntStream seeds() {

@@ -2,19 +2,19 @@ package org.nakhoda.scheduler.explain;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.nakhoda.scheduler.Stage.labels;
-import static org.nakhoda.scheduler.Stage.on;
-import static org.nakhoda.scheduler.Stage.requests;
-import static org.nakhoda.scheduler.Stage.spec;
+import static org.nakhoda.scheduler.SchedulerTestHarness.labels;
+import static org.nakhoda.scheduler.SchedulerTestHarness.on;
+import static org.nakhoda.scheduler.SchedulerTestHarness.requests;
+import static org.nakhoda.scheduler.SchedulerTestHarness.spec;
 
 import java.util.List;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
-import org.nakhoda.scheduler.Stage;
+import org.nakhoda.scheduler.SchedulerTestHarness;
 import org.nakhoda.scheduler.snapshot.NodeAttributes;
 
 class SchedulingSimulationTest {
-    private final Stage stage = new Stage()
+    private final SchedulerTestHarness stage = new SchedulerTestHarness()
             .node("a", labels(NodeAttributes.ZONE + ": east"))
             .node("b", labels(NodeAttributes.ZONE + ": west"));
 

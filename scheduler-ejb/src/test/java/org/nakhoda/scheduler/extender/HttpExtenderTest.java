@@ -1,9 +1,9 @@
 package org.nakhoda.scheduler.extender;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.nakhoda.scheduler.Stage.on;
-import static org.nakhoda.scheduler.Stage.requests;
-import static org.nakhoda.scheduler.Stage.spec;
+import static org.nakhoda.scheduler.SchedulerTestHarness.on;
+import static org.nakhoda.scheduler.SchedulerTestHarness.requests;
+import static org.nakhoda.scheduler.SchedulerTestHarness.spec;
 
 import com.sun.net.httpserver.HttpServer;
 import java.io.IOException;
@@ -21,7 +21,7 @@ import org.nakhoda.api.json.Json;
 import org.nakhoda.api.json.Yaml;
 import org.nakhoda.config.settings.Settings;
 import org.nakhoda.host.pki.ClusterPki;
-import org.nakhoda.scheduler.Stage;
+import org.nakhoda.scheduler.SchedulerTestHarness;
 import tools.jackson.databind.JsonNode;
 
 /** With a real server on loopback, which answers as it is told. */
@@ -49,8 +49,8 @@ class HttpExtenderTest {
         server.stop(0);
     }
 
-    private Stage stage(String extender) {
-        return new Stage("extenders: [{urlPrefix: 'http://127.0.0.1:%d/x/', %s}]"
+    private SchedulerTestHarness stage(String extender) {
+        return new SchedulerTestHarness("extenders: [{urlPrefix: 'http://127.0.0.1:%d/x/', %s}]"
                         .formatted(server.getAddress().getPort(), extender))
                 .node("a")
                 .node("b")
@@ -64,7 +64,7 @@ class HttpExtenderTest {
                 "{nodes: {items: [{metadata: {name: b}}, {metadata: {name: c}}]}, failedNodes: {a: too warm}}");
         answers.put("rank", "[{Host: c, Score: 3}]");
 
-        Stage stage =
+        SchedulerTestHarness stage =
                 stage("filterVerb: filter, prioritizeVerb: rank, weight: 2").pod("p");
 
         assertThat(stage.where("p")).isEqualTo("c");
@@ -79,7 +79,8 @@ class HttpExtenderTest {
         answers.put(
                 "filter",
                 "{NodeNames: [], FailedNodes: {a: too warm, b: too warm}, FailedAndUnresolvableNodes: {c: too old}}");
-        Stage stage = stage("filterVerb: filter, nodeCacheCapable: true").pod("p");
+        SchedulerTestHarness stage =
+                stage("filterVerb: filter, nodeCacheCapable: true").pod("p");
         assertThat(stage.why("p"))
                 .startsWith("0/3 nodes are available: 1 too old, 2 too warm.")
                 .contains("1 Preemption is not helpful");
@@ -97,8 +98,9 @@ class HttpExtenderTest {
                         Settings.of(Map.of("data-dir", pki.toString(), "node-name", "m", "node-address", "127.0.0.1")));
         answers.put("filter", "{NodeNames: [b]}");
 
-        Stage stage = stage("filterVerb: filter, nodeCacheCapable: true, tlsConfig: {certFile: %s, keyFile: %s}"
-                .formatted(pki.resolve("scheduler.crt"), pki.resolve("scheduler.key")));
+        SchedulerTestHarness stage =
+                stage("filterVerb: filter, nodeCacheCapable: true, tlsConfig: {certFile: %s, keyFile: %s}"
+                        .formatted(pki.resolve("scheduler.crt"), pki.resolve("scheduler.key")));
 
         assertThat(stage.pod("p").where("p")).isEqualTo("b");
     }
@@ -113,7 +115,8 @@ class HttpExtenderTest {
     @Test
     void it_binds_the_pods_that_ask_for_its_resource_and_hears_of_no_others() {
         answers.put("bind", "{}");
-        Stage stage = stage("bindVerb: bind, managedResources: [{name: example.com/card, ignoredByScheduler: true}]");
+        SchedulerTestHarness stage =
+                stage("bindVerb: bind, managedResources: [{name: example.com/card, ignoredByScheduler: true}]");
 
         stage.pod("theirs", requests("example.com/card: 1")).pod("ours");
 
@@ -125,7 +128,7 @@ class HttpExtenderTest {
     @Test
     void it_has_a_say_about_victims() {
         answers.put("preempt", "{NodeNameToMetaVictims: {c: {Pods: [{UID: uid-on-c}]}}}");
-        Stage stage = stage("preemptVerb: preempt");
+        SchedulerTestHarness stage = stage("preemptVerb: preempt");
         stage.nodes.keySet().forEach(node -> stage.pod("on-" + node, on(node), requests("cpu: 4")));
 
         stage.pod("urgent", spec("priority: 1"), requests("cpu: 1"));

@@ -8,7 +8,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
-import org.nakhoda.scheduler.Stage;
+import org.nakhoda.scheduler.SchedulerTestHarness;
 import org.nakhoda.scheduler.framework.ClusterEvent;
 import org.nakhoda.scheduler.snapshot.PodInfo;
 
@@ -36,7 +36,7 @@ class SchedulingQueueTest implements SchedulingQueue.Rules {
     }
 
     private static PodInfo pod(String name, int priority) {
-        return PodInfo.of(Stage.read(
+        return PodInfo.of(SchedulerTestHarness.read(
                 Pod.class,
                 "{metadata: {name: %1$s, namespace: a, uid: %1$s}, spec: {priority: %2$d}}".formatted(name, priority)));
     }

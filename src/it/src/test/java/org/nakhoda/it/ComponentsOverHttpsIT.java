@@ -131,7 +131,7 @@ class ComponentsOverHttpsIT {
         }
     }
 
-    /** Stands in for the node's agent, whose heartbeat this story is not about. */
+    /** Stands in for the node's agent, whose heartbeat this test is not about. */
     private static void keepReady(KubernetesClient admin) {
         admin.nodes().withName("remote").editStatus(node -> new NodeBuilder(node)
                 .withNewStatus()

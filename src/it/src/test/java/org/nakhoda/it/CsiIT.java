@@ -28,7 +28,7 @@ import tools.jackson.databind.JsonNode;
 
 /**
  * Volumes of a CSI driver, from its registration to the node's end. The provisioner, the resizer and the registrar are Kubernetes'
- * own; the driver, which makes loop devices, and the attacher are those of {@code src/it/storage}. Each story goes on from the last.
+ * own; the driver, which makes loop devices, and the attacher are those of {@code src/it/storage}. Each test goes on from the last.
  */
 @Tag("long")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)

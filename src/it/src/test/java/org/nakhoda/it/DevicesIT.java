@@ -26,7 +26,7 @@ import org.nakhoda.it.cluster.TestCluster;
 import tools.jackson.databind.JsonNode;
 
 /**
- * A node with Kubernetes' sample device plugin, its test driver of dynamic resources, and the static managers. The stories follow upon
+ * A node with Kubernetes' sample device plugin, its test driver of dynamic resources, and the static managers. The tests follow upon
  * each other: pods get their devices and processors, everybody is killed, and the pods end.
  */
 @Tag("long")

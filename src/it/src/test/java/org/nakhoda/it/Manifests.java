@@ -4,7 +4,7 @@ import java.time.Duration;
 import java.util.List;
 import org.nakhoda.it.cluster.Shell;
 
-/** The objects of the stories, and how a page is fetched. */
+/** The objects of the tests, and how a page is fetched. */
 public final class Manifests {
     public static final String IMAGE = "localhost/nakhoda/demo:1";
 

@@ -62,8 +62,8 @@ class AuditLogTest {
             resources: [{resources: [nodes], resourceNames: [a]}] | /api/v1/nodes             | false
             """)
     void a_rule_matches_if_all_its_lists_do(String lists, String path, boolean matches) throws IOException {
-        try (AuditLog audit = Audits.open(folder, "rules: [{level: Metadata, " + lists + "}]")) {
-            Audits.arrive(audit, path);
+        try (AuditLog audit = AuditFixtures.open(folder, "rules: [{level: Metadata, " + lists + "}]")) {
+            AuditFixtures.arrive(audit, path);
         }
 
         assertThat(logged("/stage")).hasSize(matches ? 1 : 0);
@@ -80,7 +80,7 @@ class AuditLogTest {
                 """;
 
         assertThatIllegalArgumentException()
-                .isThrownBy(() -> Audits.open(
+                .isThrownBy(() -> AuditFixtures.open(
                         folder,
                         policy,
                         "audit-log-path",
@@ -103,14 +103,14 @@ class AuditLogTest {
                         "audit-log-path " + folder + ": must be a file",
                         "none: there is no such file");
         assertThatIllegalArgumentException()
-                .isThrownBy(() -> Audits.open(folder, ""))
+                .isThrownBy(() -> AuditFixtures.open(folder, ""))
                 .withMessageContaining("rules: must have at least one");
     }
 
     @Test
     void without_a_policy_there_is_no_trail() throws IOException {
-        try (AuditLog audit = Audits.open(folder, "", "audit-policy-file", "", "audit-log-path", "")) {
-            assertThat(Audits.arrive(audit, LOGS)).isSameAs(AuditTrail.NONE);
+        try (AuditLog audit = AuditFixtures.open(folder, "", "audit-policy-file", "", "audit-log-path", "")) {
+            assertThat(AuditFixtures.arrive(audit, LOGS)).isSameAs(AuditTrail.NONE);
         }
     }
 
@@ -118,8 +118,8 @@ class AuditLogTest {
     @CsvSource({"blocking, /api/v1/nodes/a, true", "blocking, /version, false", "batch, /api/v1/nodes/a, false"})
     void only_what_may_be_written_at_once_may_block(String mode, String path, boolean blocks) throws IOException {
         String policy = "rules: [{level: None, users: [joe]}, {level: None, nonResourceURLs: ['*']}, {level: Request}]";
-        try (AuditLog audit = Audits.open(folder, policy, "audit-log-mode", mode)) {
-            assertThat(audit.mayBlock(Audits.get(path), RequestInfo.of(Audits.get(path))))
+        try (AuditLog audit = AuditFixtures.open(folder, policy, "audit-log-mode", mode)) {
+            assertThat(audit.mayBlock(AuditFixtures.get(path), RequestInfo.of(AuditFixtures.get(path))))
                     .isEqualTo(blocks);
         }
     }
@@ -127,21 +127,21 @@ class AuditLogTest {
     @Test
     void only_the_strict_mode_refuses_what_a_full_disk_keeps_from_the_log() throws IOException {
         String policy = "rules: [{level: Metadata}]";
-        try (AuditLog lenient = Audits.open(folder, policy, "audit-log-path", "/dev/full");
-                AuditLog strict = Audits.open(
+        try (AuditLog lenient = AuditFixtures.open(folder, policy, "audit-log-path", "/dev/full");
+                AuditLog strict = AuditFixtures.open(
                         folder, policy, "audit-log-path", "/dev/full", "audit-log-mode", "blocking-strict")) {
-            Audits.arrive(lenient, LOGS);
-            assertThatThrownBy(() -> Audits.arrive(strict, LOGS)).isInstanceOf(ApiException.class);
+            AuditFixtures.arrive(lenient, LOGS);
+            assertThatThrownBy(() -> AuditFixtures.arrive(strict, LOGS)).isInstanceOf(ApiException.class);
 
-            assertThat(Audits.count(lenient, "error", "plugin", "log")).isOne();
-            assertThat(Audits.count(strict, "requests.rejected")).isOne();
+            assertThat(AuditFixtures.count(lenient, "error", "plugin", "log")).isOne();
+            assertThat(AuditFixtures.count(strict, "requests.rejected")).isOne();
         }
     }
 
     @Test
     void a_stream_is_complete_once_also_if_it_breaks_and_a_fault_of_the_server_is_a_panic() throws IOException {
-        try (AuditLog audit = Audits.open(folder, ALL, "audit-log-mode", "batch")) {
-            AuditTrail stream = Audits.arrive(audit, LOGS);
+        try (AuditLog audit = AuditFixtures.open(folder, ALL, "audit-log-mode", "batch")) {
+            AuditTrail stream = AuditFixtures.arrive(audit, LOGS);
             Body breaking = new Body.Streamed("text/plain", out -> {
                 throw new IOException("gone");
             });
@@ -149,7 +149,7 @@ class AuditLogTest {
                     stream.answered(new ApiResponse(200, Map.of(), breaking)).body();
             assertThatThrownBy(() -> sent.writer().write(new ByteArrayOutputStream()))
                     .hasMessage("gone");
-            AuditTrail failing = Audits.arrive(audit, LOGS);
+            AuditTrail failing = AuditFixtures.arrive(audit, LOGS);
             failing.panicked();
             failing.answered(ApiResponse.text(500, ""));
             stream.ended();
@@ -160,8 +160,8 @@ class AuditLogTest {
 
     @Test
     void an_answer_that_is_too_large_is_left_out_and_that_is_said() throws IOException {
-        try (AuditLog audit = Audits.open(folder, ALL)) {
-            Audits.arrive(audit, "/api/v1/pods")
+        try (AuditLog audit = AuditFixtures.open(folder, ALL)) {
+            AuditFixtures.arrive(audit, "/api/v1/pods")
                     .answered(ApiResponse.json(200, Json.object().put("kind", "x".repeat(AuditEventBodies.LARGEST))));
         }
 

@@ -50,7 +50,7 @@ class AuditWebhookTest {
                 parameters.setSSLParameters(mutual);
             }
         });
-        server.setExecutor(Audits.THREADS);
+        server.setExecutor(AuditFixtures.THREADS);
         server.createContext("/events", exchange -> {
             try (exchange) {
                 JsonNode list = Json.parse(exchange.getRequestBody().readAllBytes());
@@ -86,7 +86,7 @@ class AuditWebhookTest {
     }
 
     private AuditLog open(String wait) throws IOException {
-        return Audits.open(
+        return AuditFixtures.open(
                 folder,
                 "rules: [{level: Metadata}]",
                 "audit-webhook-config-file",
@@ -104,15 +104,15 @@ class AuditWebhookTest {
     @Test
     void a_slow_server_holds_up_nobody_and_gets_what_the_buffer_held() throws Exception {
         try (AuditLog audit = open("1h")) {
-            List.of("/a", "/b").forEach(path -> Audits.arrive(audit, path));
+            List.of("/a", "/b").forEach(path -> AuditFixtures.arrive(audit, path));
             assertThat(batches.take()).isEqualTo("Bearer one EventList[/a, /b]");
 
-            List.of("/c", "/d", "/e", "/lost").forEach(path -> Audits.arrive(audit, path));
+            List.of("/c", "/d", "/e", "/lost").forEach(path -> AuditFixtures.arrive(audit, path));
             Files.writeString(folder.resolve("token"), "two");
             answers.addAll(List.of(200, 200, 200));
 
             assertThat(batches.take()).isEqualTo("Bearer two EventList[/c, /d]");
-            assertThat(Audits.count(audit, "error", "plugin", "webhook")).isOne();
+            assertThat(AuditFixtures.count(audit, "error", "plugin", "webhook")).isOne();
         }
         assertThat(batches.take()).endsWith("[/e]");
     }
@@ -121,16 +121,16 @@ class AuditWebhookTest {
     @CsvSource({"503 429 204, 0", "400, 1", "500 500 500 500 500, 1"})
     void a_batch_is_sent_again_while_that_may_help(String statuses, int lost) throws Exception {
         try (AuditLog audit = open("1ms")) {
-            Audits.arrive(audit, "/a");
+            AuditFixtures.arrive(audit, "/a");
             for (String status : statuses.split(" ", -1)) {
                 assertThat(batches.take()).endsWith("[/a]");
                 answers.add(Integer.valueOf(status));
             }
-            Audits.arrive(audit, "/b");
+            AuditFixtures.arrive(audit, "/b");
             answers.add(200);
 
             assertThat(batches.take()).endsWith("[/b]");
-            assertThat(Audits.count(audit, "error", "plugin", "webhook")).isEqualTo(lost);
+            assertThat(AuditFixtures.count(audit, "error", "plugin", "webhook")).isEqualTo(lost);
         }
     }
 

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import org.junit.jupiter.api.Test;
 import org.nakhoda.api.catalogue.Scope;
-import org.nakhoda.api.catalogue.Story;
+import org.nakhoda.api.catalogue.StrategyHarness;
 import org.nakhoda.api.json.Json;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -13,7 +13,7 @@ class FinalizerWarningsTest {
             new CustomResourceStrategy(Scope.NAMESPACED, true, Json.object(), (object, old, errors) -> {});
 
     private static ObjectNode widget(String finalizers) {
-        return Story.json("{'metadata':{'name':'w','finalizers':[" + finalizers + "]}}");
+        return StrategyHarness.json("{'metadata':{'name':'w','finalizers':[" + finalizers + "]}}");
     }
 
     @Test
@@ -30,7 +30,7 @@ class FinalizerWarningsTest {
     @Test
     void aCustomResourceHasNoStatusUntilSomebodyWritesOne() {
         ObjectNode widget = widget("");
-        widgets.prepareForCreate(widget, Story.NOW);
+        widgets.prepareForCreate(widget, StrategyHarness.NOW);
         assertThat(widget.has("status")).isFalse();
     }
 }

@@ -1,10 +1,10 @@
 package org.nakhoda.api.autoscaling;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.nakhoda.api.catalogue.Story.json;
+import static org.nakhoda.api.catalogue.StrategyHarness.json;
 
 import org.junit.jupiter.api.Test;
-import org.nakhoda.api.catalogue.Story;
+import org.nakhoda.api.catalogue.StrategyHarness;
 import tools.jackson.databind.node.ObjectNode;
 
 class HorizontalPodAutoscalerConversionTest {
@@ -98,9 +98,9 @@ class HorizontalPodAutoscalerConversionTest {
 
     @Test
     void targetsAreShownTwoAtMost() {
-        Story autoscalers = Story.of("autoscaling", "v2", "HorizontalPodAutoscaler");
+        StrategyHarness autoscalers = StrategyHarness.of("autoscaling", "v2", "HorizontalPodAutoscaler");
         assertThat(autoscalers.cell("Targets", STORED)).isEqualTo("cpu: 42%/50%, memory: <unknown>/1Gi + 2 more...");
-        assertThat(Story.of("autoscaling", "v1", "HorizontalPodAutoscaler")
+        assertThat(StrategyHarness.of("autoscaling", "v1", "HorizontalPodAutoscaler")
                         .cell("Reference", CONVERSION.fromStorage(STORED)))
                 .isEqualTo("Deployment/d");
     }

@@ -227,7 +227,7 @@ class KindTableTest {
         ObjectNode created = object.deepCopy();
         created.put("apiVersion", type.apiVersion()).put("kind", type.kind());
         type.strategy().setDefaults(created);
-        type.strategy().prepareForCreate(created, Story.NOW);
+        type.strategy().prepareForCreate(created, StrategyHarness.NOW);
         type.strategy().setDefaults(created);
         return created;
     }

@@ -3,11 +3,11 @@ package org.nakhoda.api.core;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import org.junit.jupiter.api.Test;
-import org.nakhoda.api.catalogue.Story;
+import org.nakhoda.api.catalogue.StrategyHarness;
 import tools.jackson.databind.node.ObjectNode;
 
 class NamespaceDeletionTest {
-    private static final Story NAMESPACES = Story.of("", "v1", "Namespace");
+    private static final StrategyHarness NAMESPACES = StrategyHarness.of("", "v1", "Namespace");
 
     @Test
     void aNamespaceUnderDeletionShowsItAndWaitsForItsFinalizer() {

@@ -1,18 +1,18 @@
 package org.nakhoda.api.core;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.nakhoda.api.catalogue.Story.json;
+import static org.nakhoda.api.catalogue.StrategyHarness.json;
 
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
-import org.nakhoda.api.catalogue.Story;
+import org.nakhoda.api.catalogue.StrategyHarness;
 import tools.jackson.databind.node.ObjectNode;
 
 class PodColumnsTest {
-    private static final Story PODS = Story.of("", "v1", "Pod");
+    private static final StrategyHarness PODS = StrategyHarness.of("", "v1", "Pod");
     private static final String ONE = "'containers':[{'name':'a'}]";
     private static final String INIT = "'initContainers':[{'name':'i'}]," + ONE;
     private static final String SIDECAR = "'initContainers':[{'name':'s','restartPolicy':'Always'}]," + ONE;

@@ -1,10 +1,10 @@
 package org.nakhoda.api.events;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.nakhoda.api.catalogue.Story.json;
+import static org.nakhoda.api.catalogue.StrategyHarness.json;
 
 import org.junit.jupiter.api.Test;
-import org.nakhoda.api.catalogue.Story;
+import org.nakhoda.api.catalogue.StrategyHarness;
 import tools.jackson.databind.node.ObjectNode;
 
 class EventConversionTest {
@@ -21,7 +21,7 @@ class EventConversionTest {
         assertThat(newer.get("note").asString()).isEqualTo("m");
         assertThat(newer.get("deprecatedCount").asInt()).isEqualTo(2);
         assertThat(conversion.toStorage(newer)).isEqualTo(stored);
-        assertThat(Story.of("events.k8s.io", "v1", "Event").cell("Object", newer))
+        assertThat(StrategyHarness.of("events.k8s.io", "v1", "Event").cell("Object", newer))
                 .isEqualTo("pod/p");
     }
 }

@@ -35,18 +35,18 @@ class ApiServerSelectorTest {
 
     private final ExecutorService executor = Executors.newCachedThreadPool();
     private volatile Instant now = Instant.parse("2026-01-01T00:00:00Z");
-    private SmallServer own;
-    private SmallServer other;
+    private StubApiServer own;
+    private StubApiServer other;
     private ApiServerSelector servers;
     private KubernetesClient client;
 
     @BeforeEach
     void open() throws Exception {
-        KeyStore identity = SmallServer.identity(folder);
-        own = new SmallServer("own", identity);
-        other = new SmallServer("other", identity);
+        KeyStore identity = StubApiServer.identity(folder);
+        own = new StubApiServer("own", identity);
+        other = new StubApiServer("other", identity);
         servers = new ApiServerSelector(own.uri(), () -> now);
-        client = ClientConfiguration.byToken(own.uri(), SmallServer.authority(folder, identity), () -> "me")
+        client = ClientConfiguration.byToken(own.uri(), StubApiServer.authority(folder, identity), () -> "me")
                 .withServers(servers)
                 .named("tester")
                 .open();
@@ -205,8 +205,8 @@ class ApiServerSelectorTest {
 
     @Test
     void a_server_with_a_certificate_of_another_authority_gets_no_request() throws Exception {
-        KeyStore foreign = SmallServer.identity(Files.createDirectory(folder.resolve("foreign")));
-        try (SmallServer stranger = new SmallServer("stranger", foreign)) {
+        KeyStore foreign = StubApiServer.identity(Files.createDirectory(folder.resolve("foreign")));
+        try (StubApiServer stranger = new StubApiServer("stranger", foreign)) {
             servers.know(List.of(stranger.uri(), other.uri()));
             stopOwnAndMoveOn();
 

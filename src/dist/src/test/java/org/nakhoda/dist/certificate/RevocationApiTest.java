@@ -10,7 +10,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.nakhoda.api.json.Json;
 import org.nakhoda.api.revocation.Revocation;
 import org.nakhoda.api.revocation.RevocationKind;
-import org.nakhoda.dist.masters.SpeakingServer;
+import org.nakhoda.dist.masters.StubHttpsServer;
 import org.nakhoda.host.join.JoinApiClient;
 
 class RevocationApiTest {
@@ -21,8 +21,8 @@ class RevocationApiTest {
     @Test
     void revokingAgainExtendsTheRevocationToTheCertificatesExpiryAndKeepsItsReason(@TempDir Path directory)
             throws Exception {
-        try (SpeakingServer server = new SpeakingServer(directory)) {
-            server.says("POST " + RevocationKind.PATH, 409, SpeakingServer.status("already exists"))
+        try (StubHttpsServer server = new StubHttpsServer(directory)) {
+            server.says("POST " + RevocationKind.PATH, 409, StubHttpsServer.status("already exists"))
                     .says(
                             "GET " + STORED,
                             200,

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.nakhoda.config.settings.FreePorts;
-import org.nakhoda.dist.masters.SpeakingServer;
+import org.nakhoda.dist.masters.StubHttpsServer;
 import org.nakhoda.host.join.BootstrapToken;
 
 /** Somebody asks before the first start, and before joining. */
@@ -66,7 +66,7 @@ class DoctorCommandTest {
     void whoWantsToJoinHearsWhatTheClusterWouldSay() throws Exception {
         String token = BootstrapToken.random().toString();
         String port = Integer.toString(FreePorts.on("127.0.0.1"));
-        try (SpeakingServer master = new SpeakingServer(directory.resolve("one"))) {
+        try (StubHttpsServer master = new StubHttpsServer(directory.resolve("one"))) {
             String[] join = {
                 master.uri().toString(),
                 "--token",

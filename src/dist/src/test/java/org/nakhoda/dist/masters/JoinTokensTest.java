@@ -29,12 +29,12 @@ class JoinTokensTest {
     @TempDir
     Path directory;
 
-    private SpeakingServer server;
+    private StubHttpsServer server;
     private JoinTokens tokens;
 
     @BeforeEach
     void start() throws Exception {
-        server = new SpeakingServer(directory);
+        server = new StubHttpsServer(directory);
         tokens = new JoinTokens(server.uri(), server.pki(), Clock.fixed(NOW, ZoneOffset.UTC));
     }
 
@@ -88,7 +88,7 @@ class JoinTokensTest {
 
     @Test
     void whileNoMasterLeadsATokenIsAskedForAgain() throws Exception {
-        server.says("POST " + SECRETS, 503, SpeakingServer.status("no master leads at present"))
+        server.says("POST " + SECRETS, 503, StubHttpsServer.status("no master leads at present"))
                 .says("POST " + SECRETS, 201, "{}");
 
         tokens.create(Joiner.MASTER, Optional.empty(), Duration.ofHours(1), "for two");

@@ -38,13 +38,13 @@ class LeadershipHandoverTest {
     private final ByteArrayOutputStream said = new ByteArrayOutputStream();
     private final ProgressReporter progress =
             new ProgressReporter(new PrintStream(said, true, StandardCharsets.UTF_8), false);
-    private SpeakingServer server;
+    private StubHttpsServer server;
     private DataDirectoryLayout layout;
     private Process master;
 
     @BeforeEach
     void start() throws Exception {
-        server = new SpeakingServer(directory);
+        server = new StubHttpsServer(directory);
         layout = new DataDirectoryLayout(directory);
         master = new ProcessBuilder("sleep", "600").start();
     }
@@ -91,7 +91,7 @@ class LeadershipHandoverTest {
 
     @Test
     void aHandOverThatIsRefusedDoesNotKeepItFromStopping() throws Exception {
-        server.says("GET " + MASTERS, 200, LIST).says(TRANSFER, 409, SpeakingServer.status("two is not up to date"));
+        server.says("GET " + MASTERS, 200, LIST).says(TRANSFER, 409, StubHttpsServer.status("two is not up to date"));
         running("one");
         Files.createDirectory(layout.masters());
 

@@ -28,11 +28,11 @@ class MasterJoinProgressTest {
     private final ByteArrayOutputStream said = new ByteArrayOutputStream();
     private final ProgressReporter progress =
             new ProgressReporter(new PrintStream(said, true, StandardCharsets.UTF_8), false);
-    private SpeakingServer server;
+    private StubHttpsServer server;
 
     @BeforeEach
     void start() throws Exception {
-        server = new SpeakingServer(directory);
+        server = new StubHttpsServer(directory);
     }
 
     @AfterEach

@@ -35,12 +35,12 @@ class MastersApiTest {
     @TempDir
     Path directory;
 
-    private SpeakingServer server;
+    private StubHttpsServer server;
     private DataDirectoryLayout layout;
 
     @BeforeEach
     void start() throws Exception {
-        server = new SpeakingServer(directory);
+        server = new StubHttpsServer(directory);
         layout = new DataDirectoryLayout(directory);
         ownServerAt(server.uri().getPort());
     }
@@ -73,7 +73,7 @@ class MastersApiTest {
         Files.createDirectory(layout.masters());
         MasterGroupFile.of(layout)
                 .write(
-                        SpeakingServer.GROUP,
+                        StubHttpsServer.GROUP,
                         List.of(
                                 new MasterAddress("mine", "127.0.0.1", 1, 2, 3, 4),
                                 new MasterAddress(
@@ -86,7 +86,7 @@ class MastersApiTest {
     void whatOneMasterToldIsKnownWhenItDoesNotAnswer() throws Exception {
         Files.createDirectory(layout.masters());
         Files.writeString(
-                layout.masters().resolve("group.properties"), "group=" + SpeakingServer.GROUP + "\nfounder=true\n");
+                layout.masters().resolve("group.properties"), "group=" + StubHttpsServer.GROUP + "\nfounder=true\n");
         server.says(
                 "GET " + MASTERS,
                 200,
@@ -107,7 +107,7 @@ class MastersApiTest {
         Files.createDirectory(layout.masters());
         Files.writeString(
                 layout.masters().resolve("group.properties"),
-                "group=" + SpeakingServer.GROUP + "\nmember.one=127.0.0.1:"
+                "group=" + StubHttpsServer.GROUP + "\nmember.one=127.0.0.1:"
                         + (server.uri().getPort() + 1));
 
         assertThat(MastersApi.of(layout).list()).hasSize(3);
@@ -144,7 +144,7 @@ class MastersApiTest {
 
     @Test
     void whatTheServerRefusesIsSaidInItsWords() throws Exception {
-        server.says("DELETE " + MASTERS + "/two", 409, SpeakingServer.status("too few would be left alive"));
+        server.says("DELETE " + MASTERS + "/two", 409, StubHttpsServer.status("too few would be left alive"));
 
         assertThatThrownBy(() -> MastersApi.of(layout).remove("two"))
                 .isInstanceOf(UserErrorException.class)

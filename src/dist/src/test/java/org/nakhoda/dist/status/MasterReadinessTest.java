@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.nakhoda.dist.apiclient.LauncherApiClient;
-import org.nakhoda.dist.masters.SpeakingServer;
+import org.nakhoda.dist.masters.StubHttpsServer;
 import org.nakhoda.dist.status.ReadinessWaiter.Sight;
 
 @Timeout(60)
@@ -19,11 +19,11 @@ class MasterReadinessTest {
     @TempDir
     Path directory;
 
-    private SpeakingServer server;
+    private StubHttpsServer server;
 
     @BeforeEach
     void start() throws Exception {
-        server = new SpeakingServer(directory);
+        server = new StubHttpsServer(directory);
     }
 
     @AfterEach
@@ -33,7 +33,7 @@ class MasterReadinessTest {
 
     @Test
     void aMasterTellsWhatItWaitsForUntilItIsReady() throws Exception {
-        server.says(READY, 503, SpeakingServer.status("the API server is starting"))
+        server.says(READY, 503, StubHttpsServer.status("the API server is starting"))
                 .says(READY, 500, "[+]ping ok\n[-]store failed: reason withheld\nreadyz check failed\n")
                 .says(READY, 200, "ok");
         MasterReadiness master = new MasterReadiness(new LauncherApiClient(server.uri(), server.pki()), false);
@@ -56,7 +56,7 @@ class MasterReadinessTest {
 
     @Test
     void oneOfSeveralRemindsOfTheOthers() throws Exception {
-        server.says(READY, 503, SpeakingServer.status("the API server is starting"));
+        server.says(READY, 503, StubHttpsServer.status("the API server is starting"));
 
         assertThat(new MasterReadiness(new LauncherApiClient(server.uri(), server.pki()), true).now())
                 .satisfies(sight -> assertThat(sight.lacks()).contains("a majority of the masters"));

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.nakhoda.config.datadir.DataDirectoryLayout;
 import org.nakhoda.config.settings.Settings;
 import org.nakhoda.dist.apiclient.LauncherApiClient;
-import org.nakhoda.dist.masters.SpeakingServer;
+import org.nakhoda.dist.masters.StubHttpsServer;
 import org.nakhoda.dist.status.ReadinessWaiter.Sight;
 
 /** A worker that waits for its node asks a master with real certificates, which says what it is told to. */
@@ -27,11 +27,11 @@ class NodeReadinessTest {
     Path directory;
 
     private final Instant begin = Instant.parse("2026-12-01T10:00:00Z");
-    private SpeakingServer server;
+    private StubHttpsServer server;
 
     @BeforeEach
     void start() throws Exception {
-        server = new SpeakingServer(directory.resolve("one"));
+        server = new StubHttpsServer(directory.resolve("one"));
     }
 
     @AfterEach
@@ -65,7 +65,7 @@ class NodeReadinessTest {
 
     @Test
     void anAgentThatIsRefusedHasToJoinAgain() throws Exception {
-        server.says(NODE, 401, SpeakingServer.status("the certificate is not known"));
+        server.says(NODE, 401, StubHttpsServer.status("the certificate is not known"));
 
         assertThat(settled(node(directory.resolve("one")))).satisfies(sight -> {
             assertThat(sight.lasting()).isTrue();
@@ -75,7 +75,7 @@ class NodeReadinessTest {
 
     @Test
     void aMasterThatWasMadeAnewIsOfAnotherCluster() throws Exception {
-        try (SpeakingServer before = new SpeakingServer(directory.resolve("before"))) {
+        try (StubHttpsServer before = new StubHttpsServer(directory.resolve("before"))) {
             assertThat(before.hash()).isNotEqualTo(server.hash());
         }
 

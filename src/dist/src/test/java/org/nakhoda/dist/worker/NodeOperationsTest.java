@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.nakhoda.api.json.Json;
 import org.nakhoda.api.revocation.RevocationKind;
-import org.nakhoda.dist.masters.SpeakingServer;
+import org.nakhoda.dist.masters.StubHttpsServer;
 import org.nakhoda.dist.progress.ProgressReporter;
 import org.nakhoda.host.UserErrorException;
 import org.nakhoda.host.join.JoinApiClient;
@@ -30,12 +30,12 @@ class NodeOperationsTest {
 
     private final ProgressReporter progress =
             new ProgressReporter(new PrintStream(new ByteArrayOutputStream(), true, StandardCharsets.UTF_8), false);
-    private SpeakingServer server;
+    private StubHttpsServer server;
     private NodeOperations nodes;
 
     @BeforeEach
     void aMasterAndAWorker() throws Exception {
-        server = new SpeakingServer(directory);
+        server = new StubHttpsServer(directory);
         nodes = new NodeOperations(JoinApiClient.asAdministrator(server.uri(), server.pki()), Set.of("m1"));
         String w1 = node("w1", READY);
         server.says("GET /api/v1/nodes", 200, "{\"items\": [" + node("m1", READY) + "," + w1 + "]}")
@@ -84,8 +84,8 @@ class NodeOperationsTest {
     void aDrainedNodeIsClosedFirstAndItsPodsGoWhenTheirBudgetLetsThem() throws Exception {
         server.says("GET " + WEB, 200, web("ReplicaSet"))
                 .says("GET " + WEB, 200, web("ReplicaSet"))
-                .says("GET " + WEB, 404, SpeakingServer.status("gone"))
-                .says("POST " + WEB + "/eviction", 429, SpeakingServer.status("the budget shop/web needs 2 pods"))
+                .says("GET " + WEB, 404, StubHttpsServer.status("gone"))
+                .says("POST " + WEB + "/eviction", 429, StubHttpsServer.status("the budget shop/web needs 2 pods"))
                 .says("POST " + WEB + "/eviction", 201, "{}");
 
         nodes.drain("w1", false, progress);
@@ -105,7 +105,7 @@ class NodeOperationsTest {
     @Test
     void aBudgetThatNeverLetsAPodGoIsNamedInTheEnd() {
         server.says("GET " + WEB, 200, web("ReplicaSet"))
-                .says("POST " + WEB + "/eviction", 429, SpeakingServer.status("the budget shop/web needs 2 pods"));
+                .says("POST " + WEB + "/eviction", 429, StubHttpsServer.status("the budget shop/web needs 2 pods"));
 
         assertThatThrownBy(() -> new NodeDrainer(nodes, progress, Duration.ZERO).run("w1", false))
                 .isInstanceOf(UserErrorException.class)
@@ -114,7 +114,7 @@ class NodeOperationsTest {
 
     @Test
     void aPodThatNothingMakesAnewIsLostOnlyByForce() throws Exception {
-        server.saysInstead(PODS_OF_W1, 200, pods(web(""))).says("GET " + WEB, 404, SpeakingServer.status("gone"));
+        server.saysInstead(PODS_OF_W1, 200, pods(web(""))).says("GET " + WEB, 404, StubHttpsServer.status("gone"));
 
         assertThatThrownBy(() -> nodes.drain("w1", false, progress))
                 .isInstanceOf(UserErrorException.class)
@@ -127,7 +127,7 @@ class NodeOperationsTest {
 
     @Test
     void aWorkerIsRemovedAfterItsPodsHaveLeft() throws Exception {
-        server.says("GET " + WEB, 404, SpeakingServer.status("gone")).says("POST " + RevocationKind.PATH, 201, "{}");
+        server.says("GET " + WEB, 404, StubHttpsServer.status("gone")).says("POST " + RevocationKind.PATH, 201, "{}");
 
         nodes.remove("w1", false, progress);
 

@@ -26,7 +26,7 @@ import org.nakhoda.config.resolver.SettingsResolver;
 import org.nakhoda.config.settings.FreePorts;
 import org.nakhoda.config.settings.Setting;
 import org.nakhoda.config.settings.Settings;
-import org.nakhoda.dist.masters.SpeakingServer;
+import org.nakhoda.dist.masters.StubHttpsServer;
 import org.nakhoda.dist.progress.ProgressReporter;
 import org.nakhoda.host.UserErrorException;
 import org.nakhoda.host.join.BootstrapToken;
@@ -45,13 +45,13 @@ class WorkerJoinerTest {
 
     private final ProgressReporter progress =
             new ProgressReporter(new PrintStream(new ByteArrayOutputStream(), true, StandardCharsets.UTF_8), false);
-    private SpeakingServer server;
+    private StubHttpsServer server;
     private Path data;
     private Instant now = Instant.now();
 
     @BeforeEach
     void aClusterThatAdmits() throws Exception {
-        server = new SpeakingServer(directory.resolve("one"));
+        server = new StubHttpsServer(directory.resolve("one"));
         data = directory.resolve("w1");
         String certificate = Base64.getEncoder()
                 .encodeToString(Files.readAllBytes(server.pki().resolve("kubelet-client.crt")));
@@ -136,7 +136,7 @@ class WorkerJoinerTest {
     void theKeyStaysAndTheTokenIsUsedAndForgotten() throws Exception {
         join(server.hash());
 
-        SpeakingServer.Asked asked = server.asked().stream()
+        StubHttpsServer.Asked asked = server.asked().stream()
                 .filter(each -> each.what().equals("POST " + REQUESTS))
                 .findFirst()
                 .orElseThrow();
@@ -175,7 +175,7 @@ class WorkerJoinerTest {
         join(server.hash());
         matchKey();
         String key = Files.readString(data.resolve("pki/kubelet-client.key"));
-        server.saysInstead("GET /version", 401, SpeakingServer.status("Unauthorized"))
+        server.saysInstead("GET /version", 401, StubHttpsServer.status("Unauthorized"))
                 .says("GET /version", 200, "{\"gitVersion\":\"v1.36.0+nakhoda-" + VersionCheck.OURS + "\"}");
 
         join(server.hash());
@@ -221,13 +221,13 @@ class WorkerJoinerTest {
 
     @Test
     void aTokenThatIsOverOrForMastersLeavesNothingBehind() {
-        server.saysInstead(CLUSTER, 401, SpeakingServer.status("the bootstrap token abcdef has expired"));
+        server.saysInstead(CLUSTER, 401, StubHttpsServer.status("the bootstrap token abcdef has expired"));
         assertThatThrownBy(() -> join(server.hash()))
                 .isInstanceOf(UserErrorException.class)
                 .hasMessageContaining("has expired")
                 .hasMessageContaining("nakhoda token --worker");
 
-        server.saysInstead(CLUSTER, 403, SpeakingServer.status("configmaps is forbidden"));
+        server.saysInstead(CLUSTER, 403, StubHttpsServer.status("configmaps is forbidden"));
         assertThatThrownBy(() -> join(server.hash()))
                 .isInstanceOf(UserErrorException.class)
                 .hasMessageContaining("does not allow to join as a worker");

@@ -79,14 +79,14 @@ public final class RunClients {
                         .build();
                 Accounts accounts = Accounts.create(administrator)) {
             URI server = URI.create(administrator.getMasterUrl().toString());
-            System.out.println(Trial.COLUMNS.formatted(
+            System.out.println(ClientTestRun.COLUMNS.formatted(
                     "client", "protocol", "requests", "faults", "connections", "ended by the server", "seconds"));
             for (Candidate candidate : candidates) {
                 try (CountingRelay relay = new CountingRelay(server);
                         Client client =
                                 candidate.start.at(new Target(relay.address(), authority, accounts.namespace()))) {
                     long begin = System.nanoTime();
-                    Trial trial = new Trial(candidate.name, client, accounts);
+                    ClientTestRun trial = new ClientTestRun(candidate.name, client, accounts);
                     trial.run(requests);
                     System.out.println(trial.row(relay, Duration.ofNanos(System.nanoTime() - begin)));
                     complaints.addAll(trial.complaints(candidate.protocol, relay));

@@ -27,15 +27,15 @@ final class AccessRecording implements AccessRound.Server {
         return recording;
     }
 
-    private static String key(Question question) {
+    private static String key(ComparisonRequest question) {
         return question.kind() + " | " + question.place();
     }
 
-    void add(Question question, List<Integer> answers) {
+    void add(ComparisonRequest question, List<Integer> answers) {
         codes.put(key(question), answers);
     }
 
-    boolean knows(Question question) {
+    boolean knows(ComparisonRequest question) {
         return codes.containsKey(key(question));
     }
 
@@ -44,7 +44,7 @@ final class AccessRecording implements AccessRound.Server {
     }
 
     @Override
-    public List<Integer> codes(Question question) {
+    public List<Integer> codes(ComparisonRequest question) {
         return codes.get(key(question));
     }
 

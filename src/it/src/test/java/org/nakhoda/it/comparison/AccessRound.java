@@ -16,13 +16,13 @@ final class AccessRound {
 
     private final Server ours;
     private final Server theirs;
-    private final Predicate<Question> chosen;
+    private final Predicate<ComparisonRequest> chosen;
     private final Report report;
 
     /** A running server, or a recording of one. */
     interface Server {
         /** The status code for each of {@link Tenants#CALLERS}. */
-        List<Integer> codes(Question question);
+        List<Integer> codes(ComparisonRequest question);
 
         default void make(Sample sample) {}
 
@@ -40,7 +40,7 @@ final class AccessRound {
         }
     }
 
-    AccessRound(Server ours, Server theirs, Predicate<Question> chosen, Report report) {
+    AccessRound(Server ours, Server theirs, Predicate<ComparisonRequest> chosen, Report report) {
         this.ours = ours;
         this.theirs = theirs;
         this.chosen = chosen;
@@ -48,13 +48,13 @@ final class AccessRound {
     }
 
     /** @param recorder is given the other server's codes for every question */
-    void run(BiConsumer<Question, List<Integer>> recorder) {
+    void run(BiConsumer<ComparisonRequest, List<Integer>> recorder) {
         ExecutorService threads = Executors.newFixedThreadPool(THREADS);
         try {
-            ask(AccessQuestions.listed().stream().filter(chosen).toList(), recorder, threads);
+            ask(AccessRequests.listed().stream().filter(chosen).toList(), recorder, threads);
             for (Sample sample : Sample.all()) {
-                List<Question> questions =
-                        AccessQuestions.of(sample).stream().filter(chosen).toList();
+                List<ComparisonRequest> questions =
+                        AccessRequests.of(sample).stream().filter(chosen).toList();
                 List<Server> holders = sample.isStored() && !questions.isEmpty() ? List.of(ours, theirs) : List.of();
                 holders.forEach(server -> server.make(sample));
                 ask(questions, recorder, threads);
@@ -65,19 +65,22 @@ final class AccessRound {
         }
     }
 
-    private void ask(List<Question> questions, BiConsumer<Question, List<Integer>> recorder, ExecutorService threads) {
+    private void ask(
+            List<ComparisonRequest> questions,
+            BiConsumer<ComparisonRequest, List<Integer>> recorder,
+            ExecutorService threads) {
         questions.stream()
                 .map(question -> CompletableFuture.runAsync(() -> ask(question, recorder), threads))
                 .toList()
                 .forEach(CompletableFuture::join);
     }
 
-    private void ask(Question question, BiConsumer<Question, List<Integer>> recorder) {
+    private void ask(ComparisonRequest question, BiConsumer<ComparisonRequest, List<Integer>> recorder) {
         List<Integer> here = ours.codes(question);
         List<Integer> there = theirs.codes(question);
         recorder.accept(question, there);
         for (int i = 0; i < Tenants.CALLERS.size(); i++) {
-            Question asked = Question.of(
+            ComparisonRequest asked = ComparisonRequest.of(
                     question.kind(),
                     question.topic(),
                     question.place(),

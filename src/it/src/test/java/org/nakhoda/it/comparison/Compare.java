@@ -14,11 +14,12 @@ public final class Compare {
     public static void main(String... arguments) throws Exception {
         Pattern words = Pattern.compile(arguments.length > 2 ? arguments[2] : "");
         int share = arguments.length > 3 ? Integer.parseInt(arguments[3]) : 1;
-        Report report = new Report(Reasons.stated());
+        Report report = new Report(KnownDifferences.stated());
         Recording recording = new Recording();
-        Report access = new Report(Reasons.stated());
+        Report access = new Report(KnownDifferences.stated());
         AccessRecording accessRecording = new AccessRecording();
-        Predicate<Question> named = question -> words.matcher(question.key()).find();
+        Predicate<ComparisonRequest> named =
+                question -> words.matcher(question.key()).find();
         try (LiveServer ours = new LiveServer(Path.of(arguments[0]));
                 LiveServer theirs = new LiveServer(Path.of(arguments[1]))) {
             new Round(ours, theirs, named.and(question -> question.isAmong(share)), report).run(recording::add);

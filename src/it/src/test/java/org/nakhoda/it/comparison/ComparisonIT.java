@@ -16,7 +16,7 @@ class ComparisonIT {
     @Order(1)
     void this_api_server_answers_as_kubernetes_does() throws Exception {
         Recording kubernetes = Recording.stored();
-        Report report = new Report(Reasons.none());
+        Report report = new Report(KnownDifferences.none());
 
         try (LiveServer ours = new LiveServer(ControlPlaneCluster.quiet().kubeconfig())) {
             new Round(ours, kubernetes, kubernetes::knows, report).run((question, answer) -> {});
@@ -33,7 +33,7 @@ class ComparisonIT {
     @Order(2)
     void no_request_is_allowed_that_kubernetes_denies() {
         AccessRecording kubernetes = AccessRecording.stored();
-        Report report = new Report(Reasons.stated());
+        Report report = new Report(KnownDifferences.stated());
         Path kubeconfig = ControlPlaneCluster.quiet().kubeconfig();
 
         try (LiveServer server = new LiveServer(kubeconfig);

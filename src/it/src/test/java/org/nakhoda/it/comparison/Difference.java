@@ -11,14 +11,14 @@ import java.util.regex.Pattern;
  *
  * @param place the field of the answer that does; empty if the whole does
  */
-record Difference(Question question, String place, String what) {
+record Difference(ComparisonRequest question, String place, String what) {
     private static final Pattern POSITION = Pattern.compile("\\[\\d+]");
     /** What messages quote. */
     private static final Pattern TOLD = Pattern.compile("\"[^\"]*\"");
 
     private static final int LONG = 60;
 
-    static List<Difference> between(Question question, Answer ours, Answer theirs) {
+    static List<Difference> between(ComparisonRequest question, NormalizedResponse ours, NormalizedResponse theirs) {
         if (ours.isAccepted() != theirs.isAccepted()) {
             String what =
                     "here " + verdict(ours) + ", there " + verdict(theirs) + ": " + ours.message() + theirs.message();
@@ -44,11 +44,11 @@ record Difference(Question question, String place, String what) {
         return differences;
     }
 
-    private static String codes(Answer ours, Answer theirs) {
+    private static String codes(NormalizedResponse ours, NormalizedResponse theirs) {
         return "here " + ours.code() + ", there " + theirs.code() + ": " + theirs.message();
     }
 
-    private static String verdict(Answer answer) {
+    private static String verdict(NormalizedResponse answer) {
         return answer.isAccepted() ? "accepted" : "refused with " + answer.code();
     }
 

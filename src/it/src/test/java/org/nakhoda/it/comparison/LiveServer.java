@@ -25,7 +25,7 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /** An API server that runs, asked as the user of a kubeconfig file. */
-final class LiveServer implements Peer, AutoCloseable {
+final class LiveServer implements ComparedServer, AutoCloseable {
     static final String APPLY = "application/apply-patch+yaml";
     static final String MERGE = "application/merge-patch+json";
     /** Who applied the objects that stand. */
@@ -41,10 +41,10 @@ final class LiveServer implements Peer, AutoCloseable {
     LiveServer(Path kubeconfig) {
         this.client = ClientConfiguration.byKubeconfig(kubeconfig).open();
         // every claim would get the class that a new cluster has here
-        ask(Question.of("", "", "", "", "DELETE", "/apis/storage.k8s.io/v1/storageclasses/standard"));
+        ask(ComparisonRequest.of("", "", "", "", "DELETE", "/apis/storage.k8s.io/v1/storageclasses/standard"));
         // pods are admitted only with their service account, which controllers make, and those may not run
-        Question account =
-                Question.of("", "", "", "", "POST", "/api/v1/namespaces/" + Sample.NAMESPACE + "/serviceaccounts");
+        ComparisonRequest account = ComparisonRequest.of(
+                "", "", "", "", "POST", "/api/v1/namespaces/" + Sample.NAMESPACE + "/serviceaccounts");
         ask(account.with(
                 Json.parse("{\"apiVersion\":\"v1\",\"kind\":\"ServiceAccount\",\"metadata\":{\"name\":\"default\"}}")));
     }
@@ -52,8 +52,8 @@ final class LiveServer implements Peer, AutoCloseable {
     @Override
     public void make(Sample sample) {
         remove(sample);
-        Question apply = sample.about("", "", "", "PATCH", "?force=true&fieldManager=" + MANAGER);
-        Answer answer = ask(apply.with(APPLY, sample.object()));
+        ComparisonRequest apply = sample.about("", "", "", "PATCH", "?force=true&fieldManager=" + MANAGER);
+        NormalizedResponse answer = ask(apply.with(APPLY, sample.object()));
         if (!answer.isAccepted()) {
             throw new IllegalStateException(sample.kind() + " can't be made: " + answer);
         }
@@ -65,7 +65,7 @@ final class LiveServer implements Peer, AutoCloseable {
 
     /** A server judges some kinds itself, a moment after they are made. */
     private void awaitCondition(Sample sample, String condition) {
-        Question state = sample.about("", "", "", "GET", "");
+        ComparisonRequest state = sample.about("", "", "", "GET", "");
         Eventually.eventually(() -> {
             JsonNode conditions = body(send(state)).path("status").path("conditions");
             assertThat(conditions.valueStream().map(one -> one.path("type").asString()))
@@ -76,7 +76,8 @@ final class LiveServer implements Peer, AutoCloseable {
 
     @Override
     public void remove(Sample sample) {
-        Answer answer = ask(sample.about("", "", "", "DELETE", "?gracePeriodSeconds=0&propagationPolicy=Background"));
+        NormalizedResponse answer =
+                ask(sample.about("", "", "", "DELETE", "?gracePeriodSeconds=0&propagationPolicy=Background"));
         if (answer.code() == 404) {
             return;
         }
@@ -89,15 +90,16 @@ final class LiveServer implements Peer, AutoCloseable {
     }
 
     @Override
-    public Answer ask(Question question) {
+    public NormalizedResponse ask(ComparisonRequest question) {
         HttpResponse<byte[]> response;
         try {
             response = send(question);
         } catch (CompletionException e) {
             // Kubernetes ends the connection when its handler fails
-            return new Answer(NO_ANSWER, new TreeMap<>(), e.getCause().toString());
+            return new NormalizedResponse(
+                    NO_ANSWER, new TreeMap<>(), e.getCause().toString());
         }
-        return Answer.of(question, response.code(), warnings(response), body(response));
+        return NormalizedResponse.of(question, response.code(), warnings(response), body(response));
     }
 
     /** Several may stand in one header. */
@@ -105,7 +107,7 @@ final class LiveServer implements Peer, AutoCloseable {
         return String.join(" ", response.headers("Warning")).split("299 ", -1).length - 1;
     }
 
-    private HttpResponse<byte[]> send(Question question) {
+    private HttpResponse<byte[]> send(ComparisonRequest question) {
         HttpRequest.Builder request = client.getHttpClient()
                 .newHttpRequestBuilder()
                 .uri(URI.create(client.getMasterUrl().toString()).resolve(question.uri()));
@@ -116,7 +118,7 @@ final class LiveServer implements Peer, AutoCloseable {
         if (body.length > 0) {
             request.method(question.method(), question.contentType(), new ByteArrayInputStream(body), body.length);
         } else if (!question.method().equals("GET")) {
-            request.method(question.method(), Question.JSON, "");
+            request.method(question.method(), ComparisonRequest.JSON, "");
         }
         return client.getHttpClient()
                 .sendAsync(request.build(), byte[].class)

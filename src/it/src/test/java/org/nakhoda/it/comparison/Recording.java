@@ -22,8 +22,8 @@ import tools.jackson.databind.node.ObjectNode;
  * What Kubernetes answers, kept in {@code answers.txt}: a line for each question with the answer's code and facts. Most answers
  * are nearly the same as the first of their kind and topic, so that only what is another fact is written.
  */
-final class Recording implements Peer {
-    private record Line(String key, Answer answer) {}
+final class Recording implements ComparedServer {
+    private record Line(String key, NormalizedResponse answer) {}
 
     private final Map<String, Line> lines = new TreeMap<>();
 
@@ -31,12 +31,13 @@ final class Recording implements Peer {
         Recording recording = new Recording();
         try (BufferedReader in = new BufferedReader(new InputStreamReader(
                 Objects.requireNonNull(Recording.class.getResourceAsStream("answers.txt")), StandardCharsets.UTF_8))) {
-            Map<String, Answer> firsts = new HashMap<>();
+            Map<String, NormalizedResponse> firsts = new HashMap<>();
             for (String line = in.readLine(); line != null; line = in.readLine()) {
                 int tab = line.indexOf('\t');
                 String key = line.substring(0, tab);
                 JsonNode told = Json.parse(line.substring(tab + 1));
-                Answer first = firsts.get(family(key, told.path("code").asInt()));
+                NormalizedResponse first =
+                        firsts.get(family(key, told.path("code").asInt()));
                 SortedMap<String, String> facts =
                         first == null || told.has("whole") ? new TreeMap<>() : new TreeMap<>(first.facts());
                 told.path("facts").properties().forEach(fact -> {
@@ -46,7 +47,8 @@ final class Recording implements Peer {
                         facts.put(fact.getKey(), fact.getValue().stringValue());
                     }
                 });
-                Answer answer = new Answer(told.path("code").asInt(), facts, "");
+                NormalizedResponse answer =
+                        new NormalizedResponse(told.path("code").asInt(), facts, "");
                 firsts.putIfAbsent(family(key, answer.code()), answer);
                 recording.lines.put(key, new Line(key, answer));
             }
@@ -61,7 +63,7 @@ final class Recording implements Peer {
         return key.substring(0, key.indexOf('|', key.indexOf('|') + 1)) + code;
     }
 
-    synchronized void add(Question question, Answer answer) {
+    synchronized void add(ComparisonRequest question, NormalizedResponse answer) {
         lines.put(question.key(), new Line(question.key(), answer));
     }
 
@@ -69,17 +71,17 @@ final class Recording implements Peer {
         return lines.size();
     }
 
-    boolean knows(Question question) {
+    boolean knows(ComparisonRequest question) {
         return lines.containsKey(question.key());
     }
 
     @Override
-    public Answer ask(Question question) {
+    public NormalizedResponse ask(ComparisonRequest question) {
         return lines.get(question.key()).answer();
     }
 
     /** What is another fact than in the first answer; null for what is none any more. */
-    private static ObjectNode others(Answer first, Answer answer) {
+    private static ObjectNode others(NormalizedResponse first, NormalizedResponse answer) {
         ObjectNode facts = Json.object();
         answer.facts().forEach((place, value) -> {
             if (!value.equals(first.facts().get(place))) {
@@ -94,10 +96,10 @@ final class Recording implements Peer {
 
     void write(Path file) throws IOException {
         List<String> text = new ArrayList<>();
-        Map<String, Answer> firsts = new HashMap<>();
+        Map<String, NormalizedResponse> firsts = new HashMap<>();
         for (Line line : lines.values()) {
-            Answer answer = line.answer();
-            Answer first = firsts.putIfAbsent(family(line.key(), answer.code()), answer);
+            NormalizedResponse answer = line.answer();
+            NormalizedResponse first = firsts.putIfAbsent(family(line.key(), answer.code()), answer);
             ObjectNode told = Json.object().put("code", answer.code());
             ObjectNode facts = first == null ? Json.object() : others(first, answer);
             if (first == null || facts.size() > answer.facts().size()) {

@@ -11,18 +11,18 @@ import java.util.TreeMap;
 
 /** All differences of a round, by kind and field, the most frequent first. */
 final class Report {
-    private final Reasons reasons;
+    private final KnownDifferences reasons;
     private final Map<String, List<Difference>> families = new TreeMap<>();
-    private final Set<Question> odd = new HashSet<>();
-    private final Set<Question> explained = new HashSet<>();
+    private final Set<ComparisonRequest> odd = new HashSet<>();
+    private final Set<ComparisonRequest> explained = new HashSet<>();
     private int asked;
 
-    Report(Reasons reasons) {
+    Report(KnownDifferences reasons) {
         this.reasons = reasons;
     }
 
     /** @return whether the answers are the same */
-    synchronized boolean add(Question question, List<Difference> differences) {
+    synchronized boolean add(ComparisonRequest question, List<Difference> differences) {
         asked++;
         for (Difference difference : differences) {
             if (reasons.explain(difference)) {

@@ -12,12 +12,12 @@ final class Round {
     /** Both servers and this program share a small machine. */
     private static final int AT_ONCE = 4;
 
-    private final Peer ours;
-    private final Peer theirs;
-    private final Predicate<Question> chosen;
+    private final ComparedServer ours;
+    private final ComparedServer theirs;
+    private final Predicate<ComparisonRequest> chosen;
     private final Report report;
 
-    Round(Peer ours, Peer theirs, Predicate<Question> chosen, Report report) {
+    Round(ComparedServer ours, ComparedServer theirs, Predicate<ComparisonRequest> chosen, Report report) {
         this.ours = ours;
         this.theirs = theirs;
         this.chosen = chosen;
@@ -25,11 +25,12 @@ final class Round {
     }
 
     /** @param agreed is told what both answer alike */
-    void run(BiConsumer<Question, Answer> agreed) throws Exception {
-        ask(Start.questions(), agreed);
+    void run(BiConsumer<ComparisonRequest, NormalizedResponse> agreed) throws Exception {
+        ask(InitialStateRequests.questions(), agreed);
         for (Sample sample : Sample.all()) {
-            ask(Creations.of(sample), agreed);
-            List<Question> others = sample.isStored() ? chosen(Standing.questions(sample)) : List.of();
+            ask(CreateRequests.of(sample), agreed);
+            List<ComparisonRequest> others =
+                    sample.isStored() ? chosen(ExistingObjectRequests.questions(sample)) : List.of();
             if (!others.isEmpty()) {
                 ours.make(sample);
                 theirs.make(sample);
@@ -40,11 +41,12 @@ final class Round {
         }
     }
 
-    private List<Question> chosen(List<Question> questions) {
+    private List<ComparisonRequest> chosen(List<ComparisonRequest> questions) {
         return questions.stream().filter(chosen).toList();
     }
 
-    private void ask(List<Question> questions, BiConsumer<Question, Answer> agreed) throws Exception {
+    private void ask(List<ComparisonRequest> questions, BiConsumer<ComparisonRequest, NormalizedResponse> agreed)
+            throws Exception {
         ExecutorService threads = Executors.newFixedThreadPool(AT_ONCE);
         try {
             List<Future<?>> answers = chosen(questions).stream()
@@ -58,9 +60,9 @@ final class Round {
         }
     }
 
-    private void ask(Question question, BiConsumer<Question, Answer> agreed) {
-        Answer here = ours.ask(question);
-        Answer there = theirs.ask(question);
+    private void ask(ComparisonRequest question, BiConsumer<ComparisonRequest, NormalizedResponse> agreed) {
+        NormalizedResponse here = ours.ask(question);
+        NormalizedResponse there = theirs.ask(question);
         if (report.add(question, Difference.between(question, here, there))) {
             agreed.accept(question, there);
         }

@@ -63,13 +63,13 @@ record Sample(ResourceType type, ObjectNode object) {
     }
 
     /** @param more subresource and query */
-    Question about(String topic, String place, String variant, String method, String more) {
-        return Question.of(kind(), topic, place, variant, method, collection() + "/" + name() + more);
+    ComparisonRequest about(String topic, String place, String variant, String method, String more) {
+        return ComparisonRequest.of(kind(), topic, place, variant, method, collection() + "/" + name() + more);
     }
 
     /** To the collection. */
-    Question toAll(String topic, String place, String variant, String method, String query) {
-        return Question.of(kind(), topic, place, variant, method, collection() + query);
+    ComparisonRequest toAll(String topic, String place, String variant, String method, String query) {
+        return ComparisonRequest.of(kind(), topic, place, variant, method, collection() + query);
     }
 
     /** Whether there are objects of the kind; others are only asked. */

@@ -93,7 +93,7 @@ final class Tenants implements AccessRound.Server, AutoCloseable {
     }
 
     @Override
-    public List<Integer> codes(Question question) {
+    public List<Integer> codes(ComparisonRequest question) {
         String body = question.body();
         for (Map.Entry<String, String> uid : uids.entrySet()) {
             body = body.replace(uid.getKey(), uid.getValue());

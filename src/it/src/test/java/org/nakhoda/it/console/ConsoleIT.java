@@ -19,9 +19,9 @@ import org.nakhoda.it.cluster.Kubectl;
 import org.nakhoda.it.cluster.TestCluster;
 import org.openqa.selenium.Keys;
 
-/** The life of an application at the console: each story goes on where the one before has ended. In the long round it begins in a new cluster. */
+/** The life of an application at the console: each test goes on where the one before has ended. In the long round it begins in a new cluster. */
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
-class ConsoleIT extends AtTheConsole {
+class ConsoleIT extends ConsoleTestBase {
     private static final String WEB = "object/apps/deployments/shop/web";
     private static final String SERVE = "trap exit TERM; mkdir /tmp/w; echo open for business > /tmp/w/index.html;"
             + " echo '{\"msg\":\"listening\",\"port\":8080}'; httpd -f -p 8080 -h /tmp/w & wait";
@@ -29,9 +29,9 @@ class ConsoleIT extends AtTheConsole {
     @BeforeAll
     void aBrowser(@TempDir Path temporary) throws IOException {
         sitDown(
-                Inspection.THOROUGH ? TestCluster.prepare("nakhoda-it-empty", "172.31.246.1") : TestCluster.shared(),
+                PageChecks.THOROUGH ? TestCluster.prepare("nakhoda-it-empty", "172.31.246.1") : TestCluster.shared(),
                 temporary);
-        if (Inspection.THOROUGH) {
+        if (PageChecks.THOROUGH) {
             cluster.nakhoda("up", "--cgroup-root", "nakhodaempty").orFail();
         }
     }
@@ -42,7 +42,7 @@ class ConsoleIT extends AtTheConsole {
             browser.close();
             cluster.kubectl().ok("uncordon node-a");
             cluster.kubectl().ok("delete --wait=false --ignore-not-found namespace/shop node/ghost");
-            if (Inspection.THOROUGH) {
+            if (PageChecks.THOROUGH) {
                 cluster.close();
             }
         }
@@ -64,7 +64,7 @@ class ConsoleIT extends AtTheConsole {
         browser.press("Log out").sees("Token");
         browser.open(link).sees("Token");
         assertThat(browser.count("[role=alert]")).isOne();
-        Inspection.of(browser, "login");
+        PageChecks.of(browser, "login");
 
         browser.open(link()).sees("Overview");
         browser.open(URI.create(link).resolve("/").toString()).sees("Overview");
@@ -85,7 +85,7 @@ class ConsoleIT extends AtTheConsole {
                 """.replace("\n", "\r\n");
         Path file = Files.writeString(folder.resolve("shop.yaml"), saved, StandardCharsets.UTF_16LE);
         browser.type("c").choose(file).sees("Grüße").press("Review and apply…").sees("Apply 2 objects");
-        Inspection.of(browser, "create");
+        PageChecks.of(browser, "create");
         browser.confirm("Apply").sees("Overview shop", "Nothing runs here yet");
 
         browser.type("r")
@@ -94,13 +94,13 @@ class ConsoleIT extends AtTheConsole {
                 .fill("Port", "8080")
                 .fill("Command", SERVE);
         browser.press("Run").sees("metadata.name: Invalid value");
-        Inspection.of(browser, "run");
+        PageChecks.of(browser, "run");
         browser.fill("Name", "web").confirm("Run").sees("Keeps 1 pod of " + IMAGE + " running. Ready: 1.");
 
         browser.press("Scale").fill("Number of pods", "2").sees("1 × would start", "node-a");
-        Inspection.of(browser, "scale");
+        PageChecks.of(browser, "scale");
         browser.confirm("Scale").sees("Keeps 2 pods", "Ready: 2.", "ReplicaSet", "ScalingReplicaSet");
-        Inspection.of(browser, "deployment");
+        PageChecks.of(browser, "deployment");
 
         browser.press("Logs")
                 .sees("2 lines", "\"msg\":\"listening\"")
@@ -109,7 +109,7 @@ class ConsoleIT extends AtTheConsole {
         assertThat(browser.count(".lines .shade-0"))
                 .isEqualTo(browser.count(".lines .shade-1"))
                 .isPositive();
-        Inspection.of(browser, "logs");
+        PageChecks.of(browser, "logs");
 
         browser.press("Summary").press("Service web").sees("web.shop").press("Port 8080");
         browser.inOtherTab(() -> {
@@ -124,7 +124,7 @@ class ConsoleIT extends AtTheConsole {
         browser.go(WEB + "/yaml").sees("replicas: 2");
         browser.edit(text -> text.replace("replicas: 2", "replicas: two\n  pausd: true"));
         browser.sees("has to be of the type integer", "There is no field “pausd” here");
-        Inspection.of(browser, "editor");
+        PageChecks.of(browser, "editor");
         browser.press("Discard").sees("replicas: 2");
 
         browser.edit(text -> text.replace("trap exit TERM;", "echo no database; exit 3;")
@@ -134,23 +134,23 @@ class ConsoleIT extends AtTheConsole {
         browser.edit(text -> text.replaceFirst(
                 "(?s) *readinessProbe: .*", "        readinessProbe: {tcpSocket: {port: 8080}, periodSeconds: 1}\n"));
         browser.press("Review and save…").sees("found no fault", "no database", "failureThreshold: 3");
-        Inspection.of(browser, "review");
+        PageChecks.of(browser, "review");
         browser.confirm("Save");
 
         browser.go("?ns=shop").sees("Needs attention");
-        Inspection.of(browser, "overview");
+        PageChecks.of(browser, "overview");
         browser.click(".//a[contains(@href, 'core/pods')][normalize-space()='1 failing']")
                 .sees("Pods shop");
         eventually(() -> assertThat(browser.count("tbody tr")).isOne());
         browser.type("j", Keys.ENTER)
                 .sees("Why web ended", "Exit code 3", "no database", "TCP :8080", "Why it is on node-a");
-        Inspection.of(browser, "crashing");
+        PageChecks.of(browser, "crashing");
 
         browser.go(WEB + "/time").sees("restarted", "changed", "containers[web].command", "admin");
-        Inspection.of(browser, "time");
+        PageChecks.of(browser, "time");
 
         browser.press("Roll back").sees("Revision 1", "no database");
-        Inspection.of(browser, "roll-back");
+        PageChecks.of(browser, "roll-back");
         browser.confirm("Roll back").go("?ns=shop").sees("Nothing needs attention", "2 healthy");
         browser.go(WEB)
                 .press("Restart")
@@ -169,7 +169,7 @@ class ConsoleIT extends AtTheConsole {
                 "-n shop patch configmap prices --as=alice --as-group=system:masters -p {\"data\":{\"cake\":\"5\"}}");
 
         browser.press("Review and save…").sees("Somebody else has changed it", "alice", "kubectl-patch", "data.cake");
-        Inspection.of(browser, "conflict");
+        PageChecks.of(browser, "conflict");
         browser.confirm("Add my changes to theirs").press("Review and save…").confirm("Save");
         String prices = "-n shop get configmap prices -o jsonpath={.data.tea},{.data.cake},{.data.open}";
         assertThat(kubectl.ok(prices)).isEqualTo("4,5,yes");
@@ -180,7 +180,7 @@ class ConsoleIT extends AtTheConsole {
                 .press("Only by people")
                 .seesNo("replicaset-controller");
         browser.pressInRow("alice", "Open").sees("This state", "cake");
-        Inspection.of(browser, "past");
+        PageChecks.of(browser, "past");
         browser.press("Put back…").sees("Afterwards").confirm("Put back");
         assertThat(kubectl.ok(prices)).isEqualTo("3,5,yes");
     }
@@ -202,18 +202,18 @@ class ConsoleIT extends AtTheConsole {
                 .sees("Overview shop");
 
         browser.type("/").type("gian").sees("Pod · shop");
-        Inspection.of(browser, "search");
+        PageChecks.of(browser, "search");
         browser.type(Keys.ENTER).sees("Why it waits", "node-a NodeResourcesFit Insufficient cpu", "it lacks");
-        Inspection.of(browser, "pending");
+        PageChecks.of(browser, "pending");
         browser.press("What if there were one more node like node-a?")
                 .sees("No pod would move")
                 .press("Close");
 
         browser.press("node-a").sees("A machine with").press("Cordon").sees("It is cordoned");
         browser.press("Uncordon").seesNo("It is cordoned");
-        Inspection.of(browser, "node");
+        PageChecks.of(browser, "node");
         browser.press("Drain").sees("refuses The disruption budget web", "would find no node");
-        Inspection.of(browser, "drain");
+        PageChecks.of(browser, "drain");
         browser.press("Cancel");
     }
 

@@ -108,7 +108,7 @@ class ConsoleOfThreeMastersIT {
         String name = (String) browser.script("return document.querySelector('[data-row]').textContent");
         browser.fill("Filter", name).sees("1 in progress", name).seesNo("of 10,000");
         timed("the overview", () -> browser.press("Overview"), "10,000 pods");
-        Inspection.of(browser, "many-pods");
+        PageChecks.of(browser, "many-pods");
     }
 
     /** One whose database is being copied anew would not count for a majority. */
@@ -183,7 +183,7 @@ class ConsoleOfThreeMastersIT {
                 .confirm("Delete")
                 .sees("kube-root-ca.crt");
         browser.press("Masters").sees("Leader", "answers you").seesNo(lost.name() + " answers you");
-        Inspection.of(browser, "lost-master");
+        PageChecks.of(browser, "lost-master");
         browser.pressInRow(lost.name(), "Remove").confirm("Remove").seesNo(lost.address());
     }
 }

@@ -19,9 +19,9 @@ import org.nakhoda.it.cluster.Kubectl;
 import org.nakhoda.it.cluster.TestCluster;
 import org.openqa.selenium.Keys;
 
-/** The console's tools and lists, each story by itself. */
+/** The console's tools and lists, each test by itself. */
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
-class ConsolePagesIT extends AtTheConsole {
+class ConsolePagesIT extends ConsoleTestBase {
     private static final String MARKUP = "<img src=x onerror=window.taken=1><b id=taken>bold</b>";
 
     @BeforeAll
@@ -101,7 +101,7 @@ class ConsolePagesIT extends AtTheConsole {
                 .sees("/ #")
                 .type("echo $((6 * 7)) > /tmp/answer; cat /tmp/answer\n");
         browser.sees("answer 42");
-        Inspection.of(browser, "terminal");
+        PageChecks.of(browser, "terminal");
         browser.type("exit\n").sees("The shell has ended", "answer 42");
         browser.press("Add a debug container").fill("Image", IMAGE).confirm("Add");
         eventually(() -> assertThat(browser.text()).containsPattern("── debugger-\\w+ ── .* / #"));
@@ -115,7 +115,7 @@ class ConsolePagesIT extends AtTheConsole {
                 .sees(name + " 2.9 MiB")
                 .press("Download " + name);
         assertThat(browser.downloaded("*.bin")).hasBinaryContent(content);
-        Inspection.of(browser, "files");
+        PageChecks.of(browser, "files");
     }
 
     @Test
@@ -171,7 +171,7 @@ class ConsolePagesIT extends AtTheConsole {
                 """.formatted(MARKUP)));
 
         browser.go("kinds?ns=mall").sees("Orders");
-        Inspection.of(browser, "kinds");
+        PageChecks.of(browser, "kinds");
         for (String place : List.of(
                 "list/mall.example/orders?ns=mall",
                 "object/mall.example/orders/mall/one",
@@ -201,9 +201,9 @@ class ConsolePagesIT extends AtTheConsole {
                 .press("Name")
                 .press("Name");
         eventually(() -> assertThat(browser.text()).containsSubsequence("web-", "tool", "giant"));
-        Inspection.of(browser, "list");
+        PageChecks.of(browser, "list");
         browser.type("?").sees("Next row", "g d Deployments");
-        Inspection.of(browser, "keys");
+        PageChecks.of(browser, "keys");
         browser.press("Close").type("f").type("too").seesNo("giant").sees("tool");
 
         browser.press("Masters")
@@ -211,7 +211,7 @@ class ConsolePagesIT extends AtTheConsole {
                 .press("Add a worker…")
                 .sees("nakhoda join --token");
         browser.press("Close").sees("workers");
-        Inspection.of(browser, "masters");
+        PageChecks.of(browser, "masters");
         browser.pressInRow("workers", "Revoke").press("Download a backup");
         assertThat(browser.downloaded("*.backup.gz")).isNotEmptyFile();
     }
@@ -234,7 +234,7 @@ class ConsolePagesIT extends AtTheConsole {
         browser.go("list/core/nodes").sees("nodes").seesNo("node-a");
 
         browser.press("Deutsch").sees("Überblick").press("Überblick").sees("Braucht Aufmerksamkeit", "gestört");
-        Inspection.of(browser, "german");
+        PageChecks.of(browser, "german");
 
         kubectl.ok("-n mall delete serviceaccount guest");
         browser.sees("Anmelden");

@@ -7,15 +7,15 @@ import java.util.Map;
 import org.jboss.arquillian.junit5.ArquillianExtension;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.extension.RegisterExtension;
-import org.nakhoda.it.servers.Brand;
+import org.nakhoda.it.servers.ServerProduct;
 
 @Tag("liberty")
-class InLibertyIT extends WarInAServer {
+class InLibertyIT extends WarDeploymentContract {
     @RegisterExtension
     static final ArquillianExtension ARQUILLIAN = arquillian(InLibertyIT::server);
 
     private static Map<String, String> server(String javaOptions) throws IOException {
-        Path home = Brand.LIBERTY.unpack(FOLDER.resolve("server"));
+        Path home = ServerProduct.LIBERTY.unpack(FOLDER.resolve("server"));
         // the connector and the trigger are for Arquillian
         Files.writeString(home.resolve("usr/servers/defaultServer/server.xml"), """
                 <server>

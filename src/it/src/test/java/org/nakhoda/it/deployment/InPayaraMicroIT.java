@@ -29,7 +29,7 @@ import org.nakhoda.host.pki.ClusterPki;
 import org.nakhoda.it.cluster.Pki;
 
 /** A plain Payara Micro with an HTTPS port of its own, into which the WAR is deployed. */
-class InPayaraMicroIT extends WarInAServer {
+class InPayaraMicroIT extends WarDeploymentContract {
     @RegisterExtension
     static final ArquillianExtension ARQUILLIAN = arquillian(InPayaraMicroIT::server);
 

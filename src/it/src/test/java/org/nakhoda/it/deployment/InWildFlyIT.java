@@ -6,10 +6,10 @@ import org.jboss.arquillian.junit5.ArquillianExtension;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.nakhoda.config.settings.FreePorts;
-import org.nakhoda.it.servers.Brand;
+import org.nakhoda.it.servers.ServerProduct;
 
 @Tag("wildfly")
-class InWildFlyIT extends WarInAServer {
+class InWildFlyIT extends WarDeploymentContract {
     @RegisterExtension
     static final ArquillianExtension ARQUILLIAN = arquillian(InWildFlyIT::server);
 
@@ -17,7 +17,7 @@ class InWildFlyIT extends WarInAServer {
         int management = FreePorts.on(LOOPBACK);
         return Map.of(
                 "jbossHome",
-                Brand.WILDFLY.unpack(FOLDER.resolve("server")).toString(),
+                ServerProduct.WILDFLY.unpack(FOLDER.resolve("server")).toString(),
                 "managementPort",
                 Integer.toString(management),
                 "startupTimeoutInSeconds",

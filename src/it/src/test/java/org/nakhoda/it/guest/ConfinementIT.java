@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 import org.nakhoda.api.json.Json;
 
 /** AppArmor and swap, which a kernel has to have. */
-class ConfinementIT extends OnTheGuest {
+class ConfinementIT extends GuestTestBase {
     private static final String PROFILE = "cat /proc/self/attr/current";
     private static final String SWAP = "cat /sys/fs/cgroup/memory.swap.max";
 

@@ -7,7 +7,7 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Test;
 
 /** The command that ends a node behind the back of its unit. */
-class DownIT extends OnTheGuest {
+class DownIT extends GuestTestBase {
     private static final String TRACES =
             "find /sys/fs/cgroup /run/systemd/system.control -maxdepth 1 -name 'kubepods*'";
 

@@ -19,7 +19,7 @@ import org.nakhoda.it.cluster.TestCluster;
  * leads nowhere else. All that is known of it is in files, so that another process can take it over.
  */
 final class Guest {
-    /** As the stories of the shared cluster call their node. */
+    /** As the tests of the shared cluster call their node. */
     static final String NODE = "node-a";
 
     /** What is not reserved of its memory. */
@@ -45,7 +45,7 @@ final class Guest {
         }
     }
 
-    /** The master, which from now on is the cluster that stories share. */
+    /** The master, which from now on is the cluster that tests share. */
     static TestCluster master() {
         return TestCluster.share(CLUSTER, GATEWAY);
     }

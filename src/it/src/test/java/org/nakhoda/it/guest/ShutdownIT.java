@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 
 /** The machine goes down for real, and its journal tells of it afterwards. */
-class ShutdownIT extends OnTheGuest {
+class ShutdownIT extends GuestTestBase {
     private static final String BOOT = ".status.nodeInfo.bootID";
 
     private String fate(String pod) {

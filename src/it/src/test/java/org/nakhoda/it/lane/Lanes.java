@@ -16,7 +16,7 @@ final class Lanes {
             ".*\\.(masters\\..*|TenMachines|Revocation|Pressure|AccessOfThreeMasters|ConsoleOfThreeMasters|Servers)IT";
 
     /** Those of {@code TestCluster.shared()} whose outcome depends on the runtime. */
-    static final String OF_THE_RUNTIME = ".*\\.(Faults|Isolation|Lifecycle|Network|Node|Restarts|Volumes)IT";
+    static final String OF_THE_RUNTIME = ".*\\.(FaultTolerance|Isolation|Lifecycle|Network|Node|Restarts|Volumes)IT";
 
     private Lanes() {}
 }

@@ -2,7 +2,7 @@ package org.nakhoda.it.machines;
 
 import org.junit.jupiter.api.Tag;
 
-/** The same stories with ten workers. */
+/** The same tests with ten workers. */
 @Tag("long")
 class TenMachinesIT extends MachinesIT {
     @Override

@@ -8,7 +8,7 @@ import org.nakhoda.it.masters.topology.MastersCluster;
 
 /**
  * Tests the test: {@code BrokenMasters [commits|fencing] [ROUNDS]} runs masters that were broken on purpose, in one way or in each,
- * see {@link Breakage}. Ends with 0 if lost writes were found within so many rounds, with 1 if they were not.
+ * see {@link InjectedBug}. Ends with 0 if lost writes were found within so many rounds, with 1 if they were not.
  */
 public final class BrokenMasters {
     /** Enough for what depends on who is quicker. */
@@ -18,13 +18,13 @@ public final class BrokenMasters {
 
     public static void main(String[] arguments) throws InterruptedException {
         List<String> words = new ArrayList<>(List.of(arguments));
-        List<Breakage> ways = List.of(Breakage.values());
+        List<InjectedBug> ways = List.of(InjectedBug.values());
         if (!words.isEmpty() && !Character.isDigit(words.get(0).charAt(0))) {
-            ways = List.of(Breakage.valueOf(words.remove(0).toUpperCase(Locale.ROOT)));
+            ways = List.of(InjectedBug.valueOf(words.remove(0).toUpperCase(Locale.ROOT)));
         }
         int rounds = words.isEmpty() ? ROUNDS : Integer.parseInt(words.get(0));
         boolean all = true;
-        for (Breakage way : ways) {
+        for (InjectedBug way : ways) {
             boolean caught = caught(way, rounds);
             System.out.println(way.name().toLowerCase(Locale.ROOT) + ": "
                     + (caught ? "the lost writes were found" : "nothing was found, though writes must have been lost"));
@@ -35,7 +35,7 @@ public final class BrokenMasters {
         }
     }
 
-    private static boolean caught(Breakage way, int rounds) throws InterruptedException {
+    private static boolean caught(InjectedBug way, int rounds) throws InterruptedException {
         boolean caught = false;
         try (MastersCluster cluster = MastersCluster.start(3, way.build())) {
             System.out.println(Report.head());

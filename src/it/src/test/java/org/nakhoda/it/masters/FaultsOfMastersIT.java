@@ -57,6 +57,6 @@ class FaultsOfMastersIT extends MastersUnderFaults {
     @Order(3)
     @Tag("long")
     void the_last_master_goes_on_with_what_was_acknowledged_and_others_join_it() {
-        new LostMajority(cluster()).run();
+        new QuorumLoss(cluster()).run();
     }
 }

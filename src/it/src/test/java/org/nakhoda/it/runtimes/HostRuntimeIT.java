@@ -8,27 +8,35 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.nakhoda.it.cluster.TestCluster;
 
-/** The images' stories on the host's own containerd, and what it refuses if it is of the first generation. */
+/** The images' tests on the host's own containerd, and what it refuses if it is of the first generation. */
 @Tag("long")
-class HostRuntimeIT extends ImageStories {
+class HostRuntimeIT extends ImagePullContract {
     @Override
     TestCluster prepare() {
-        return TestCluster.prepare(Stage.NAME, Stage.ADDRESS);
+        return TestCluster.prepare(RegistryTestCluster.NAME, RegistryTestCluster.ADDRESS);
     }
 
     @Test
     void what_it_would_pass_over_is_refused() {
         assumeTrue(stage.kubectl.ok("get nodes -o wide").contains("containerd://1."));
         String mount = "volumeMounts: [{name: v, mountPath: /v, readOnly: true, recursiveReadOnly: %s}]";
-        stage.pod("users", Stage.DEMO, "", "hostUsers: false");
-        stage.pod("groups", Stage.DEMO, "", "securityContext: {supplementalGroupsPolicy: Strict}");
+        stage.pod("users", RegistryTestCluster.DEMO, "", "hostUsers: false");
+        stage.pod("groups", RegistryTestCluster.DEMO, "", "securityContext: {supplementalGroupsPolicy: Strict}");
         stage.pod(
                 "volume",
-                Stage.DEMO,
+                RegistryTestCluster.DEMO,
                 mount.formatted("Disabled"),
-                "volumes: [{name: v, image: {reference: \"" + Stage.DEMO + "\"}}]");
-        stage.pod("recursive", Stage.DEMO, mount.formatted("Enabled"), "volumes: [{name: v, emptyDir: {}}]");
-        stage.pod("modest", Stage.DEMO, mount.formatted("IfPossible"), "volumes: [{name: v, emptyDir: {}}]");
+                "volumes: [{name: v, image: {reference: \"" + RegistryTestCluster.DEMO + "\"}}]");
+        stage.pod(
+                "recursive",
+                RegistryTestCluster.DEMO,
+                mount.formatted("Enabled"),
+                "volumes: [{name: v, emptyDir: {}}]");
+        stage.pod(
+                "modest",
+                RegistryTestCluster.DEMO,
+                mount.formatted("IfPossible"),
+                "volumes: [{name: v, emptyDir: {}}]");
 
         stage.isRefused("users", "hostUsers", "containerd 1.");
         stage.isRefused("groups", "SupplementalGroupsPolicyNotSupported");
@@ -42,7 +50,7 @@ class HostRuntimeIT extends ImageStories {
     @Test
     @Order(Integer.MAX_VALUE)
     void other_settings_reach_a_containerd_that_has_stayed_for_its_pods() {
-        stage.pod("lasting", Stage.DEMO, "", "");
+        stage.pod("lasting", RegistryTestCluster.DEMO, "", "");
         stage.runs("lasting");
         String container = stage.field("lasting", ".status.containerStatuses[0].containerID");
 

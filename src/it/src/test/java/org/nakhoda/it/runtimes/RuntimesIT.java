@@ -23,12 +23,12 @@ import org.nakhoda.it.cluster.TestRegistry;
 
 /** The isolation that containerd 2 can give, and at the end the same node on a runtime that behaves as CRI-O does. */
 @Tag("long")
-class RuntimesIT extends ImageStories {
+class RuntimesIT extends ImagePullContract {
     private static final String PLAIN = "archived.test/plain:1";
 
     @Override
     TestCluster prepare() {
-        return TestCluster.prepare(Stage.NAME, Stage.ADDRESS, Containerd2.programs());
+        return TestCluster.prepare(RegistryTestCluster.NAME, RegistryTestCluster.ADDRESS, Containerd2.programs());
     }
 
     private String ofNode(String path) {
@@ -61,7 +61,7 @@ class RuntimesIT extends ImageStories {
     void a_pod_with_its_own_users_keeps_its_range_and_its_files_keep_their_owners() {
         stage.pod(
                 "own",
-                Stage.DEMO,
+                RegistryTestCluster.DEMO,
                 "volumeMounts: [{name: v, mountPath: /v}]",
                 "hostUsers: false, volumes: [{name: v, emptyDir: {}}]");
         stage.runs("own");
@@ -76,7 +76,7 @@ class RuntimesIT extends ImageStories {
                 .isEqualTo("0");
 
         stage.kill("node");
-        stage.pod("next", Stage.DEMO, "", "hostUsers: false");
+        stage.pod("next", RegistryTestCluster.DEMO, "", "hostUsers: false");
         stage.runs("next");
         restartContainer("own");
 
@@ -113,7 +113,7 @@ class RuntimesIT extends ImageStories {
         stage.onNode("mkdir -p " + shared + "/below; mount -t tmpfs -o size=1m below " + shared + "/below");
         stage.pod(
                 "reader",
-                Stage.DEMO,
+                RegistryTestCluster.DEMO,
                 """
                 volumeMounts: [{name: v, mountPath: /a, readOnly: true, recursiveReadOnly: Enabled},
                   {name: v, mountPath: /b, readOnly: true, recursiveReadOnly: IfPossible}, {name: v, mountPath: /c, readOnly: true}]""",
@@ -138,7 +138,7 @@ class RuntimesIT extends ImageStories {
                 "imagePullPolicy: Always, " + mounts,
                 "imagePullSecrets: [{name: data}], " + volume.formatted("Always"));
         stage.runs("user");
-        stage.pod("outsider", Stage.DEMO, mounts, volume.formatted("IfNotPresent"));
+        stage.pod("outsider", RegistryTestCluster.DEMO, mounts, volume.formatted("IfNotPresent"));
 
         assertThat(stage.in("user", "cat /whole/about/name /part/name; echo 2>&1 > /whole/new; true"))
                 .startsWith("datadata")
@@ -158,13 +158,13 @@ class RuntimesIT extends ImageStories {
                 "---\n{apiVersion: node.k8s.io/v1, kind: RuntimeClass, metadata: {name: heavy}, handler: runc, overhead: {podFixed: {memory: 16Mi}}}");
         eventually(() -> stage.pod(
                 "flat",
-                Stage.DEMO,
+                RegistryTestCluster.DEMO,
                 "resources: {limits: {memory: 32Mi}}, securityContext: {seccompProfile: {type: Localhost, localhostProfile: flat.json}}",
                 "runtimeClassName: heavy, hostUsers: false"));
         stage.runs("flat");
 
         assertThat(stage.in("flat", "touch /tmp/a && mkdir /tmp/b 2>&1; true")).contains("Operation not permitted");
-        String group = Stage.GROUP + "/kubepods/burstable/pod" + stage.field("flat", ".metadata.uid");
+        String group = RegistryTestCluster.GROUP + "/kubepods/burstable/pod" + stage.field("flat", ".metadata.uid");
         assertThat(stage.onNode("cd /sys/fs/cgroup; cat " + group + "/memory.max || cat memory/" + group
                         + "/memory.limit_in_bytes"))
                 .isEqualTo("" + (48 << 20));
@@ -181,7 +181,7 @@ class RuntimesIT extends ImageStories {
             eventually(() -> assertThat(ofNode(".allocatable.hugepages-2Mi")).isEqualTo("8Mi"));
             stage.pod(
                     "paged",
-                    Stage.DEMO,
+                    RegistryTestCluster.DEMO,
                     "resources: {limits: {memory: 32Mi, hugepages-2Mi: 4Mi}}, volumeMounts: [{name: v, mountPath: /v}]",
                     "volumes: [{name: v, emptyDir: {medium: HugePages}}]");
             stage.runs("paged");
@@ -203,7 +203,7 @@ class RuntimesIT extends ImageStories {
         assumeTrue(
                 stage.cluster.onNode().run("sh", "-c", "criu check").exit() == 0,
                 "there is no criu that knows this kernel");
-        stage.pod("frozen", Stage.DEMO, "", "");
+        stage.pod("frozen", RegistryTestCluster.DEMO, "", "");
         stage.runs("frozen");
 
         String archive = Json.parse(stage.kubectl.ok(
@@ -219,7 +219,7 @@ class RuntimesIT extends ImageStories {
 
     @Test
     void a_command_that_leaves_its_input_unread_ends_with_its_own_status() {
-        stage.pod("deaf", Stage.DEMO, "", "");
+        stage.pod("deaf", RegistryTestCluster.DEMO, "", "");
         stage.runs("deaf");
 
         Shell.Result exec = stage.kubectl.withInput(
@@ -233,10 +233,14 @@ class RuntimesIT extends ImageStories {
     void sysctls_are_the_safe_and_the_allowed_ones() {
         stage.pod(
                 "tuned",
-                Stage.DEMO,
+                RegistryTestCluster.DEMO,
                 "",
                 "securityContext: {sysctls: [{name: net/ipv4/tcp_fin_timeout, value: '17'}, {name: kernel.msgmax, value: '4711'}]}");
-        stage.pod("reckless", Stage.DEMO, "", "securityContext: {sysctls: [{name: net.core.somaxconn, value: '9'}]}");
+        stage.pod(
+                "reckless",
+                RegistryTestCluster.DEMO,
+                "",
+                "securityContext: {sysctls: [{name: net.core.somaxconn, value: '9'}]}");
 
         stage.isRefused("reckless", "SysctlForbidden", "net.core.somaxconn", "allowed-unsafe-sysctls");
         stage.runs("tuned");
@@ -248,7 +252,11 @@ class RuntimesIT extends ImageStories {
     void a_container_has_no_swap_also_after_it_has_grown() {
         String swap =
                 "cd /sys/fs/cgroup; cat memory.swap.max || echo $(($(cat memory/memory.memsw.limit_in_bytes) - $(cat memory/memory.limit_in_bytes)))";
-        stage.pod("bounded", Stage.DEMO, "resources: {requests: {memory: 20Mi}, limits: {memory: 40Mi}}", "");
+        stage.pod(
+                "bounded",
+                RegistryTestCluster.DEMO,
+                "resources: {requests: {memory: 20Mi}, limits: {memory: 40Mi}}",
+                "");
         stage.runs("bounded");
 
         stage.kubectl.ok(
@@ -266,8 +274,8 @@ class RuntimesIT extends ImageStories {
                 "---\n{apiVersion: v1, kind: Secret, metadata: {name: keys}, data: {odd: Yf9i, zero: YQBi}}");
         String from =
                 "env: [{name: KEY, valueFrom: {secretKeyRef: {name: keys, key: %s}}}, {name: BOTH, value: 'é$(KEY)'}]";
-        stage.pod("odd", Stage.DEMO, from.formatted("odd"), "");
-        stage.pod("zero", Stage.DEMO, from.formatted("zero"), "");
+        stage.pod("odd", RegistryTestCluster.DEMO, from.formatted("odd"), "");
+        stage.pod("zero", RegistryTestCluster.DEMO, from.formatted("zero"), "");
 
         stage.runs("odd");
         // containerd hands it to runc in JSON, which has U+FFFD for such a byte
@@ -282,7 +290,7 @@ class RuntimesIT extends ImageStories {
         Shell node = stage.cluster.onNode();
         Map<String, String> trusting = new HashMap<>(node.environment());
         trusting.put("SSL_CERT_FILE", stage.folder.resolve("ca.crt").toString());
-        trusting.put("NO_PROXY", Stage.ADDRESS);
+        trusting.put("NO_PROXY", RegistryTestCluster.ADDRESS);
         ExternalContainerd runtime = stage.closing(ExternalContainerd.start(
                 new Shell(node.prefix(), trusting, node.directory()),
                 stage.folder.resolve("containerd"),
@@ -299,7 +307,7 @@ class RuntimesIT extends ImageStories {
 
         stage.pod(
                 "listed",
-                Stage.DEMO,
+                RegistryTestCluster.DEMO,
                 "resources: {limits: {memory: 64Mi}}, volumeMounts: [{name: v, mountPath: /v}]",
                 "hostUsers: false, imagePullSecrets: [{name: crio}], volumes: [{name: v, image: {reference: \"" + image
                         + "\"}}]");
@@ -310,8 +318,8 @@ class RuntimesIT extends ImageStories {
         assertThat(stage.in("listed", "cat /v/about/name")).isEqualTo("through");
         assertThat(firstId("listed")).isPositive();
         assertThat(stage.kubectl.ok("logs listed")).isEqualTo("begun\n");
-        String slices = "find /sys/fs/cgroup/ -maxdepth 2 -name " + Stage.GROUP + ".slice | xargs -I@ find @ -name '"
-                + Stage.GROUP + "-kubepods-burstable-pod*.slice'";
+        String slices = "find /sys/fs/cgroup/ -maxdepth 2 -name " + RegistryTestCluster.GROUP
+                + ".slice | xargs -I@ find @ -name '" + RegistryTestCluster.GROUP + "-kubepods-burstable-pod*.slice'";
         assertThat(stage.onNode(slices))
                 .contains(stage.field("listed", ".metadata.uid").replace('-', '_'));
         restartContainer("listed");
@@ -319,7 +327,7 @@ class RuntimesIT extends ImageStories {
 
         stage.cluster.nakhoda("down").orFail();
         assertThat(runtime.containers()).isEmpty();
-        assertThat(stage.onNode("find /sys/fs/cgroup -maxdepth 2 -name '" + Stage.GROUP + ".slice'"))
+        assertThat(stage.onNode("find /sys/fs/cgroup -maxdepth 2 -name '" + RegistryTestCluster.GROUP + ".slice'"))
                 .isEmpty();
         assertThat(Files.readString(Path.of("/proc/self/mounts"))).doesNotContain(stage.folder.toString());
     }

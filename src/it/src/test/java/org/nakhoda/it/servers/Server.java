@@ -30,7 +30,7 @@ final class Server implements AutoCloseable {
     private static final Path JAVA = Path.of(System.getProperty("java.home"));
     private static final Duration LONGEST = Duration.ofMinutes(6);
 
-    private final Brand brand;
+    private final ServerProduct brand;
     private final Machine machine;
     private final Path folder;
     private final Path war;
@@ -42,7 +42,7 @@ final class Server implements AutoCloseable {
 
     private int neighbours;
 
-    Server(Brand brand, Machine machine, Path folder, Path war) throws IOException {
+    Server(ServerProduct brand, Machine machine, Path folder, Path war) throws IOException {
         this.brand = brand;
         this.machine = machine;
         this.folder = folder;
@@ -166,7 +166,7 @@ final class Server implements AutoCloseable {
         }
     }
 
-    String addDataSource(Brand.Pool pool) throws IOException {
+    String addDataSource(ServerProduct.Pool pool) throws IOException {
         return brand.addDataSource(home, pool);
     }
 

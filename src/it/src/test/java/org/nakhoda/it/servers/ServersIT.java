@@ -31,7 +31,7 @@ import org.nakhoda.it.cluster.Kubectl;
 import org.nakhoda.it.machines.Machine;
 import org.nakhoda.it.wire.Network;
 
-/** One story in four servers, each on a machine of its own, and then what they do together. {@code src/it/run-servers} tells it. */
+/** One test in four servers, each on a machine of its own, and then what they do together. {@code src/it/run-servers} runs it. */
 @Tag("servers")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
@@ -39,10 +39,10 @@ class ServersIT {
     private static final Path FOLDER = Path.of("/var/tmp/nakhoda-it-servers");
     private static final Duration WATCH = Duration.ofMinutes(10);
     private static final int REDEPLOYMENTS = 5;
-    private static final int COUNT = Brand.values().length;
+    private static final int COUNT = ServerProduct.values().length;
 
-    private final Map<Brand, Server> servers = new EnumMap<>(Brand.class);
-    private final Map<Brand, Watch> watches = new EnumMap<>(Brand.class);
+    private final Map<ServerProduct, Server> servers = new EnumMap<>(ServerProduct.class);
+    private final Map<ServerProduct, Watch> watches = new EnumMap<>(ServerProduct.class);
     private Network network;
     private Path war;
 
@@ -65,7 +65,7 @@ class ServersIT {
         FileTree.delete(FOLDER);
     }
 
-    private Server server(Brand brand) throws IOException {
+    private Server server(ServerProduct brand) throws IOException {
         if (!servers.containsKey(brand)) {
             Machine machine = new Machine(1 + brand.ordinal(), network);
             machine.purge();
@@ -77,7 +77,7 @@ class ServersIT {
     @Order(1)
     @ParameterizedTest
     @EnumSource
-    void a_copied_file_is_a_master(Brand brand) throws IOException {
+    void a_copied_file_is_a_master(ServerProduct brand) throws IOException {
         Server server = server(brand);
         Instant begin = Instant.now();
 
@@ -98,7 +98,7 @@ class ServersIT {
     @Order(2)
     @ParameterizedTest
     @EnumSource
-    void a_worker_joins_it_and_runs_a_deployment(Brand brand) throws IOException {
+    void a_worker_joins_it_and_runs_a_deployment(ServerProduct brand) throws IOException {
         Kubectl kubectl = server(brand).kubectl();
         Machine worker = new Machine(COUNT + 1, network);
         List<String> line =
@@ -117,7 +117,7 @@ class ServersIT {
     @Order(3)
     @ParameterizedTest
     @EnumSource
-    void the_launcher_asks_it_and_leaves_it_alone(Brand brand) throws IOException {
+    void the_launcher_asks_it_and_leaves_it_alone(ServerProduct brand) throws IOException {
         Server server = server(brand);
 
         assertThat(server.nakhoda("masters")).contains(server.machine().name());
@@ -131,7 +131,8 @@ class ServersIT {
     @Order(4)
     @ParameterizedTest
     @EnumSource
-    void a_watch_lasts_and_then_the_war_is_replaced_five_times_and_leaves_nothing(Brand brand) throws Exception {
+    void a_watch_lasts_and_then_the_war_is_replaced_five_times_and_leaves_nothing(ServerProduct brand)
+            throws Exception {
         Server server = server(brand);
         Watch watch = watches.get(brand);
         assertThat(watch.kubectl()
@@ -189,10 +190,10 @@ class ServersIT {
     @Order(5)
     @Test
     void masters_in_other_servers_join_by_one_setting_and_go_on_without_the_first() throws IOException {
-        Server first = server(Brand.WILDFLY);
+        Server first = server(ServerProduct.WILDFLY);
         first.deploy();
         String join = "join=" + first.nakhoda("token").strip();
-        List<Server> others = List.of(server(Brand.LIBERTY), server(Brand.PAYARA));
+        List<Server> others = List.of(server(ServerProduct.LIBERTY), server(ServerProduct.PAYARA));
         for (Server other : others) {
             other.forget();
             other.deploy(join);
@@ -222,15 +223,15 @@ class ServersIT {
     @Order(6)
     @Test
     void scheduler_and_controllers_run_in_two_other_servers_of_which_one_works() throws IOException {
-        Server master = server(Brand.GLASSFISH);
+        Server master = server(ServerProduct.GLASSFISH);
         master.deploy("embedded-components=false");
         List<String> settings = new ArrayList<>();
         for (String part : List.of("scheduler", "controllers")) {
             settings.add(part + "-kubeconfig="
                     + Files.writeString(FOLDER.resolve(part), master.nakhoda("kubeconfig", "--for", part)));
         }
-        Server one = server(Brand.WILDFLY);
-        Server other = server(Brand.LIBERTY);
+        Server one = server(ServerProduct.WILDFLY);
+        Server other = server(ServerProduct.LIBERTY);
 
         one.copyWar(settings.toArray(String[]::new));
         requireWorkOf(one, master.kubectl(), "alone");
@@ -263,7 +264,7 @@ class ServersIT {
     @Order(7)
     @ParameterizedTest
     @EnumSource
-    void its_state_may_be_behind_a_data_source_that_cuts_no_commit_off(Brand brand) throws Exception {
+    void its_state_may_be_behind_a_data_source_that_cuts_no_commit_off(ServerProduct brand) throws Exception {
         Server server = server(brand);
         server.forget();
         assertThat(server.refusal("data-source=jdbc/none")).contains("the server has no data source jdbc/none");
@@ -277,8 +278,8 @@ class ServersIT {
 
         try (ExternalPostgresServer database =
                 ExternalPostgresServer.start(network.clients(), FOLDER.resolve("postgres"), Network.CLIENTS)) {
-            String hasty = server.addDataSource(new Brand.Pool("hasty", database, driver, 20));
-            String sound = server.addDataSource(new Brand.Pool("sound", database, driver, 0));
+            String hasty = server.addDataSource(new ServerProduct.Pool("hasty", database, driver, 20));
+            String sound = server.addDataSource(new ServerProduct.Pool("sound", database, driver, 0));
             assertThat(server.refusal("data-source=" + hasty)).contains("cancels statements after 20 s");
 
             server.deploy("data-source=" + sound);
@@ -294,7 +295,7 @@ class ServersIT {
     @Order(8)
     @Test
     void a_data_source_of_another_database_is_named() throws IOException {
-        assertThat(server(Brand.WILDFLY).refusal("data-source=java:jboss/datasources/ExampleDS"))
+        assertThat(server(ServerProduct.WILDFLY).refusal("data-source=java:jboss/datasources/ExampleDS"))
                 .contains("its database is H2");
     }
 }

@@ -35,7 +35,7 @@ public final class Network implements AutoCloseable {
     public static final String CLIENTS = SUBNET + "254";
 
     private final int size;
-    private final List<Detour> detours = new CopyOnWriteArrayList<>();
+    private final List<NetworkDelay> detours = new CopyOnWriteArrayList<>();
     private final Object rules = new Object();
 
     /** What is done to what comes in at a port: nftables' words after the chain's beginning. */
@@ -215,19 +215,19 @@ public final class Network implements AutoCloseable {
 
     /** Why nothing can be delayed on this machine. */
     public Optional<String> undelayable() {
-        return Detour.impossible(clients());
+        return NetworkDelay.impossible(clients());
     }
 
     /** What any machine sends and what it gets takes so much longer, until {@link #hurry}. */
     public void delay(Duration delay) {
         for (int number = 1; number <= size; number++) {
-            detours.add(Detour.of(clients(), port(number), number, delay));
+            detours.add(NetworkDelay.of(clients(), port(number), number, delay));
         }
     }
 
     /** Takes back what {@link #delay} did. */
     public void hurry() {
-        detours.forEach(Detour::close);
+        detours.forEach(NetworkDelay::close);
         detours.clear();
     }
 

@@ -30,7 +30,7 @@ public final class ClockJump implements Fault {
         if (!cluster.masters().get(0).clock().adjustable()) {
             return Optional.of("there is no gcc to compile the clock with");
         }
-        return Needs.masters(victim.fewest(), cluster);
+        return FaultPreconditions.masters(victim.fewest(), cluster);
     }
 
     @Override

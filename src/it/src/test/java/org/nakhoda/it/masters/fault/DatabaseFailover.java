@@ -79,7 +79,7 @@ public final class DatabaseFailover implements Fault {
                 cluster.sharedDatabase().flatMap(ExternalDatabase::pooler).isPresent();
         return pooled && primary == Primary.GOES_SILENT
                 ? Optional.of("the masters are connected to PgBouncer")
-                : Needs.sharedDatabase(cluster);
+                : FaultPreconditions.sharedDatabase(cluster);
     }
 
     /** Returns when the missing changes have been written again and reported. */

@@ -20,7 +20,7 @@ public final class Faults {
     /** Those that show most of the rest. */
     public static List<Supplier<Fault>> more() {
         return List.of(
-                () -> new Transfers(3),
+                () -> new LeadershipTransfers(3),
                 LaggingStandbys::new,
                 () -> new Killed(Part.MASTER, Victims.LEADER),
                 () -> new Killed(Part.DATABASE, Victims.LEADER),
@@ -76,11 +76,11 @@ public final class Faults {
                 () -> new DatabaseFailover(Primary.CRASHES),
                 () -> new DatabaseFailover(Primary.GOES_SILENT),
                 // masters that start again know only what the new primary holds
-                () -> new Both(new DatabaseFailover(Primary.CRASHES), new Killed(Part.MASTER, Victims.ALL)),
+                () -> new CombinedFault(new DatabaseFailover(Primary.CRASHES), new Killed(Part.MASTER, Victims.ALL)),
                 FlappingLink::new,
                 LossyNetwork::new,
                 SlowNetwork::new,
-                () -> new Both(new LossyNetwork(), new SlowNetwork()),
+                () -> new CombinedFault(new LossyNetwork(), new SlowNetwork()),
                 () -> new FullDisk(Victims.LEADER),
                 () -> new FullDisk(Victims.FOLLOWER),
                 () -> new ClockJump(Victims.LEADER, Duration.ofHours(1)),
@@ -89,6 +89,6 @@ public final class Faults {
                 () -> new WipedMember(Victims.LEADER),
                 () -> new WipedMember(Victims.FOLLOWER),
                 RollingRestart::new,
-                () -> new Transfers(10));
+                () -> new LeadershipTransfers(10));
     }
 }

@@ -62,7 +62,8 @@ public final class Frozen implements Fault {
 
     @Override
     public Optional<String> impossible(MastersCluster cluster) {
-        return Needs.masters(victims.fewest(), cluster).or(() -> Needs.processes(part, cluster));
+        return FaultPreconditions.masters(victims.fewest(), cluster)
+                .or(() -> FaultPreconditions.processes(part, cluster));
     }
 
     @Override

@@ -30,7 +30,7 @@ public final class FullDisk implements Fault {
         if (!cluster.masters().stream().allMatch(master -> master.disk().bounded())) {
             return Optional.of("file systems in files cannot be mounted here");
         }
-        return Needs.masters(victims.fewest(), cluster);
+        return FaultPreconditions.masters(victims.fewest(), cluster);
     }
 
     @Override

@@ -55,7 +55,8 @@ public final class Killed implements Fault {
 
     @Override
     public Optional<String> impossible(MastersCluster cluster) {
-        return Needs.masters(victims.fewest(), cluster).or(() -> Needs.processes(part::of, cluster));
+        return FaultPreconditions.masters(victims.fewest(), cluster)
+                .or(() -> FaultPreconditions.processes(part::of, cluster));
     }
 
     @Override
@@ -69,7 +70,7 @@ public final class Killed implements Fault {
     @Override
     public void end(MastersCluster cluster) throws InterruptedException {
         if (part == Part.EVERYTHING) {
-            Together.run(chosen, MasterNode::up);
+            ParallelCommands.run(chosen, MasterNode::up);
         }
     }
 }

@@ -28,7 +28,7 @@ public final class LaggingStandbys implements Fault {
 
     @Override
     public Optional<String> impossible(MastersCluster cluster) {
-        return Needs.masters(2, cluster).or(() -> Needs.ownDatabases(cluster));
+        return FaultPreconditions.masters(2, cluster).or(() -> FaultPreconditions.ownDatabases(cluster));
     }
 
     @Override

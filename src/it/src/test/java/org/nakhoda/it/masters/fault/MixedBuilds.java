@@ -26,7 +26,7 @@ public final class MixedBuilds implements Fault {
 
     @Override
     public Optional<String> impossible(MastersCluster cluster) {
-        return Needs.masters(2, cluster);
+        return FaultPreconditions.masters(2, cluster);
     }
 
     @Override

@@ -43,7 +43,7 @@ public final class Partition implements Fault {
 
     @Override
     public Optional<String> impossible(MastersCluster cluster) {
-        return Needs.masters(2, cluster);
+        return FaultPreconditions.masters(2, cluster);
     }
 
     @Override

@@ -18,7 +18,7 @@ public final class SharedDatabaseCrash implements Fault {
 
     @Override
     public Optional<String> impossible(MastersCluster cluster) {
-        return Needs.sharedDatabase(cluster);
+        return FaultPreconditions.sharedDatabase(cluster);
     }
 
     @Override

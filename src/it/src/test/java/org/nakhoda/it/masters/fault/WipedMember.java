@@ -27,7 +27,7 @@ public final class WipedMember implements Fault {
 
     @Override
     public Optional<String> impossible(MastersCluster cluster) {
-        return Needs.masters(3, cluster);
+        return FaultPreconditions.masters(3, cluster);
     }
 
     @Override

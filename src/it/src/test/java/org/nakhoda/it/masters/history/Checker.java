@@ -16,9 +16,9 @@ public final class Checker {
             new AgreeingMasters(),
             new OnlyTheApi(),
             new UniqueRevisions(),
-            new KeptWrites(),
-            new OneChain(),
-            new ForwardReads(),
+            new DurableWrites(),
+            new CompareAndSwapChain(),
+            new LinearizableReads(),
             new CompleteWatches());
 
     private Checker() {}

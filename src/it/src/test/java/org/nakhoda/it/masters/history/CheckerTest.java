@@ -20,11 +20,11 @@ import org.nakhoda.it.masters.history.Violation.Promise;
 
 /** Hand-made histories, good and bad: the checker finds what is wrong and nothing else. */
 class CheckerTest {
-    private final Story story = new Story();
+    private final HistoryBuilder builder = new HistoryBuilder();
 
     @Test
     void a_life_of_an_object_that_everybody_saw_is_good() {
-        story.listed("a", 100)
+        builder.listed("a", 100)
                 .created("k", "one", 101)
                 .told("a", Type.ADDED, "k", 101, "one")
                 .updated("k", 101, "two", 103)
@@ -37,49 +37,49 @@ class CheckerTest {
                 .created("k", "three", 107)
                 .told("a", Type.ADDED, "k", 107, "three");
 
-        assertThat(story.judged()).isEmpty();
+        assertThat(builder.judged()).isEmpty();
     }
 
     @Test
     void an_unknown_write_may_have_happened() {
-        story.created("k", "one", 101)
+        builder.created("k", "one", 101)
                 .write(Kind.UPDATE, "k", 101, "two", Outcome.UNKNOWN, 0)
                 .change(Type.MODIFIED, "k", 102, "two")
                 .updated("k", 102, "three", 103);
 
-        assertThat(story.judged()).isEmpty();
+        assertThat(builder.judged()).isEmpty();
     }
 
     @Test
     void an_unknown_write_may_not_have_happened() {
-        story.created("k", "one", 101)
+        builder.created("k", "one", 101)
                 .write(Kind.UPDATE, "k", 101, "two", Outcome.UNKNOWN, 0)
                 .write(Kind.DELETE, "k", 101, "", Outcome.UNKNOWN, 0)
                 .updated("k", 101, "three", 103);
 
-        assertThat(story.judged()).isEmpty();
+        assertThat(builder.judged()).isEmpty();
     }
 
     @Test
     void an_unknown_delete_may_have_happened() {
-        story.created("k", "one", 101)
+        builder.created("k", "one", 101)
                 .write(Kind.DELETE, "k", 101, "", Outcome.UNKNOWN, 0)
                 .write(Kind.DELETE, "k", 101, "", Outcome.FAILED, 0)
                 .change(Type.DELETED, "k", 102, "");
 
-        assertThat(story.judged()).isEmpty();
+        assertThat(builder.judged()).isEmpty();
     }
 
     @Test
     void a_lost_acknowledged_write_is_found() {
-        story.created("k", "one", 101).write(Kind.UPDATE, "k", 101, "two", Outcome.OK, 102);
+        builder.created("k", "one", 101).write(Kind.UPDATE, "k", 101, "two", Outcome.OK, 102);
 
         found(ACKNOWLEDGED_IS_KEPT);
     }
 
     @Test
     void a_lost_acknowledged_write_whose_revision_was_given_again_is_found() {
-        story.created("k", "one", 101)
+        builder.created("k", "one", 101)
                 .write(Kind.UPDATE, "k", 101, "two", Outcome.OK, 102)
                 .updated("k", 101, "three", 102);
 
@@ -88,14 +88,14 @@ class CheckerTest {
 
     @Test
     void a_lost_acknowledged_delete_is_found() {
-        story.created("k", "one", 101).write(Kind.DELETE, "k", 101, "", Outcome.OK, 0);
+        builder.created("k", "one", 101).write(Kind.DELETE, "k", 101, "", Outcome.OK, 0);
 
         found(ACKNOWLEDGED_IS_KEPT);
     }
 
     @Test
     void a_refused_write_that_was_done_is_found() {
-        story.created("k", "one", 101)
+        builder.created("k", "one", 101)
                 .write(Kind.UPDATE, "k", 101, "two", Outcome.FAILED, 0)
                 .change(Type.MODIFIED, "k", 102, "two");
 
@@ -104,14 +104,14 @@ class CheckerTest {
 
     @Test
     void two_successes_on_the_same_expected_version_are_found() {
-        story.created("k", "one", 101).updated("k", 101, "two", 102).updated("k", 101, "three", 103);
+        builder.created("k", "one", 101).updated("k", 101, "two", 102).updated("k", 101, "three", 103);
 
         found(ONE_CHAIN);
     }
 
     @Test
     void an_unknown_write_that_happened_on_another_state_is_found() {
-        story.created("k", "one", 101)
+        builder.created("k", "one", 101)
                 .write(Kind.UPDATE, "k", 101, "two", Outcome.UNKNOWN, 0)
                 .updated("k", 101, "three", 102)
                 .change(Type.MODIFIED, "k", 103, "two");
@@ -121,47 +121,47 @@ class CheckerTest {
 
     @Test
     void a_write_that_happened_twice_is_found() {
-        story.created("k", "one", 101).deleted("k", 101, 102).change(Type.ADDED, "k", 103, "one");
+        builder.created("k", "one", 101).deleted("k", 101, 102).change(Type.ADDED, "k", 103, "one");
 
         found(ONE_CHAIN);
     }
 
     @Test
     void a_create_over_an_existing_object_is_found() {
-        story.created("k", "one", 101).change(Type.MODIFIED, "k", 102, "two");
-        story.write(Kind.CREATE, "k", 0, "two", Outcome.OK, 102);
+        builder.created("k", "one", 101).change(Type.MODIFIED, "k", 102, "two");
+        builder.write(Kind.CREATE, "k", 0, "two", Outcome.OK, 102);
 
         found(ONE_CHAIN);
     }
 
     @Test
     void what_nobody_wrote_or_deleted_is_found() {
-        story.change(Type.ADDED, "k", 101, "one").created("l", "two", 102).change(Type.DELETED, "l", 103, "");
+        builder.change(Type.ADDED, "k", 101, "one").created("l", "two", 102).change(Type.DELETED, "l", 103, "");
 
         found(ONE_CHAIN, ONE_CHAIN);
     }
 
     @Test
     void a_stale_read_is_found() {
-        story.created("k", "one", 101).updated("k", 101, "two", 102).read("k", 101, "one");
+        builder.created("k", "one", 101).updated("k", 101, "two", 102).read("k", 101, "one");
 
         found(READS_NEVER_GO_BACK);
     }
 
     @Test
     void a_read_that_began_before_the_write_ended_may_show_either() {
-        story.created("k", "one", 101);
-        long start = story.now();
-        story.updated("k", 101, "two", 102).readSince(start, "k", 101, "one").readSince(start, "k", 102, "two");
+        builder.created("k", "one", 101);
+        long start = builder.now();
+        builder.updated("k", 101, "two", 102).readSince(start, "k", 101, "one").readSince(start, "k", 102, "two");
 
-        assertThat(story.judged()).isEmpty();
+        assertThat(builder.judged()).isEmpty();
     }
 
     @Test
     void a_read_that_goes_back_behind_another_read_is_found() {
-        story.created("k", "one", 101);
-        long start = story.now();
-        story.write(Kind.UPDATE, "k", 101, "two", Outcome.UNKNOWN, 0)
+        builder.created("k", "one", 101);
+        long start = builder.now();
+        builder.write(Kind.UPDATE, "k", 101, "two", Outcome.UNKNOWN, 0)
                 .change(Type.MODIFIED, "k", 102, "two")
                 .readSince(start, "k", 102, "two")
                 .read("k", 101, "one");
@@ -171,7 +171,7 @@ class CheckerTest {
 
     @Test
     void a_read_of_one_object_that_is_older_than_what_is_known_of_another_is_found() {
-        story.created("k", "one", 101)
+        builder.created("k", "one", 101)
                 .write(Kind.UPDATE, "k", 101, "two", Outcome.UNKNOWN, 0)
                 .change(Type.MODIFIED, "k", 102, "two")
                 .created("l", "three", 103)
@@ -182,14 +182,14 @@ class CheckerTest {
 
     @Test
     void a_read_that_does_not_find_what_is_there_is_found() {
-        story.created("k", "one", 101).read("k", 0, "");
+        builder.created("k", "one", 101).read("k", 0, "");
 
         found(READS_NEVER_GO_BACK);
     }
 
     @Test
     void a_read_of_what_is_not_in_the_history_is_found() {
-        story.created("k", "one", 101)
+        builder.created("k", "one", 101)
                 .write(Kind.UPDATE, "k", 101, "two", Outcome.UNKNOWN, 0)
                 .read("k", 102, "two");
 
@@ -198,21 +198,21 @@ class CheckerTest {
 
     @Test
     void a_read_of_what_was_deleted_is_found() {
-        story.created("k", "one", 101).deleted("k", 101, 102).read("k", 101, "one");
+        builder.created("k", "one", 101).deleted("k", 101, 102).read("k", 101, "one");
 
         found(READS_NEVER_GO_BACK);
     }
 
     @Test
     void a_stale_list_is_found() {
-        story.created("k", "one", 101).listed("a", 100);
+        builder.created("k", "one", 101).listed("a", 100);
 
         found(READS_NEVER_GO_BACK);
     }
 
     @Test
     void a_skipped_event_is_found() {
-        story.listed("a", 100)
+        builder.listed("a", 100)
                 .created("k", "one", 101)
                 .updated("k", 101, "two", 102)
                 .told("a", Type.MODIFIED, "k", 102, "two");
@@ -222,14 +222,14 @@ class CheckerTest {
 
     @Test
     void a_bookmark_that_hides_a_skipped_event_is_found() {
-        story.listed("a", 100).created("k", "one", 101).bookmark("a", 101);
+        builder.listed("a", 100).created("k", "one", 101).bookmark("a", 101);
 
         found(WATCHES_ARE_COMPLETE);
     }
 
     @Test
     void a_gap_that_a_list_covers_is_good_and_one_that_it_does_not_is_found() {
-        story.listed("a", 100)
+        builder.listed("a", 100)
                 .listed("b", 100)
                 .created("k", "one", 101)
                 .updated("k", 101, "two", 102)
@@ -243,7 +243,7 @@ class CheckerTest {
 
     @Test
     void a_duplicated_event_is_found() {
-        story.listed("a", 100)
+        builder.listed("a", 100)
                 .created("k", "one", 101)
                 .told("a", Type.ADDED, "k", 101, "one")
                 .told("a", Type.ADDED, "k", 101, "one");
@@ -253,7 +253,7 @@ class CheckerTest {
 
     @Test
     void an_event_that_later_vanished_is_found() {
-        story.listed("a", 100)
+        builder.listed("a", 100)
                 .created("k", "one", 101)
                 .told("a", Type.ADDED, "k", 101, "one")
                 .write(Kind.UPDATE, "k", 101, "two", Outcome.UNKNOWN, 0)
@@ -264,63 +264,63 @@ class CheckerTest {
 
     @Test
     void a_revision_used_twice_is_found() {
-        story.created("k", "one", 101).created("l", "two", 102).read("k", 102, "one");
+        builder.created("k", "one", 101).created("l", "two", 102).read("k", 102, "one");
 
         found(REVISIONS_ARE_UNIQUE, READS_NEVER_GO_BACK);
     }
 
     @Test
     void a_404_of_something_else_than_the_api_is_found_once_for_each_master() {
-        story.misled("m1").misled("m1").misled("m2");
+        builder.misled("m1").misled("m1").misled("m2");
 
         found(ONLY_THE_API_ANSWERS, ONLY_THE_API_ANSWERS);
     }
 
     @Test
     void a_master_that_tells_less_than_the_others_is_found() {
-        story.created("k", "one", 101).updated("k", 101, "two", 102);
+        builder.created("k", "one", 101).updated("k", 101, "two", 102);
 
-        assertThat(story.judgedWithForgetfulMaster(1))
+        assertThat(builder.judgedWithForgetfulMaster(1))
                 .extracting(Violation::promise)
                 .containsExactly(MASTERS_AGREE);
     }
 
     @Test
     void a_write_without_an_answer_may_take_effect_after_the_masters_told_their_changes() {
-        story.created("k", "one", 101).write(Kind.UPDATE, "k", 101, "two", Outcome.UNKNOWN, 0);
+        builder.created("k", "one", 101).write(Kind.UPDATE, "k", 101, "two", Outcome.UNKNOWN, 0);
 
-        assertThat(story.judgedWithLate(new State("k", 102, "two"))).isEmpty();
+        assertThat(builder.judgedWithLate(new State("k", 102, "two"))).isEmpty();
     }
 
     @Test
     void a_creation_or_deletion_without_an_answer_may_take_effect_as_late() {
-        story.created("k", "one", 101)
+        builder.created("k", "one", 101)
                 .write(Kind.DELETE, "k", 101, "", Outcome.UNKNOWN, 0)
                 .write(Kind.CREATE, "new", 0, "two", Outcome.UNKNOWN, 0);
 
-        assertThat(story.judgedWithLate(new State("k", 102, ""))).isEmpty();
-        assertThat(story.judgedWithLate(new State("new", 102, "two"))).isEmpty();
+        assertThat(builder.judgedWithLate(new State("k", 102, ""))).isEmpty();
+        assertThat(builder.judgedWithLate(new State("new", 102, "two"))).isEmpty();
     }
 
     @Test
     void what_is_missing_in_the_end_is_found_if_nobody_waits_for_an_answer_to_its_deletion() {
-        story.created("k", "one", 101)
+        builder.created("k", "one", 101)
                 .write(Kind.DELETE, "k", 101, "", Outcome.FAILED, 0)
                 .write(Kind.DELETE, "k", 100, "", Outcome.UNKNOWN, 0);
 
-        assertThat(story.judgedWithLate(new State("k", 102, "")))
+        assertThat(builder.judgedWithLate(new State("k", 102, "")))
                 .extracting(Violation::promise)
                 .contains(MASTERS_AGREE);
     }
 
     @Test
     void what_is_listed_beyond_the_told_changes_is_found_if_nobody_waits_for_an_answer_to_it() {
-        story.created("k", "one", 101)
+        builder.created("k", "one", 101)
                 .write(Kind.UPDATE, "k", 101, "two", Outcome.FAILED, 0)
                 .write(Kind.UPDATE, "k", 100, "three", Outcome.UNKNOWN, 0);
 
         for (String value : List.of("two", "three", "four")) {
-            assertThat(story.judgedWithLate(new State("k", 102, value)))
+            assertThat(builder.judgedWithLate(new State("k", 102, value)))
                     .as(value)
                     .extracting(Violation::promise)
                     .contains(MASTERS_AGREE);
@@ -329,9 +329,9 @@ class CheckerTest {
 
     @Test
     void a_history_without_an_end_proves_nothing_not_even_that_writes_were_lost() {
-        story.created("k", "one", 101).read("k", 101, "one").updated("k", 101, "two", 102);
+        builder.created("k", "one", 101).read("k", 101, "one").updated("k", 101, "two", 102);
 
-        assertThat(story.judgedBy(List.of())).extracting(Violation::promise).containsExactly(MASTERS_AGREE);
+        assertThat(builder.judgedBy(List.of())).extracting(Violation::promise).containsExactly(MASTERS_AGREE);
     }
 
     @Test
@@ -354,7 +354,7 @@ class CheckerTest {
     }
 
     private void found(Promise... promises) {
-        List<Violation> violations = story.judged();
+        List<Violation> violations = builder.judged();
         assertThat(violations)
                 .as("%s", violations)
                 .extracting(Violation::promise)

@@ -49,7 +49,7 @@ public final class LoadProcess {
             for (Thread thread : active) {
                 thread.join();
             }
-            Ending ending = new Ending(clients);
+            FinalStateReader ending = new FinalStateReader(clients);
             if (ending.writeLast()) {
                 for (Thread thread : watchers) {
                     thread.join();

@@ -22,7 +22,7 @@ final class Reader implements Client {
 
     @Override
     public void run() throws InterruptedException {
-        Pace pace = new Pace(clients::perSecond);
+        RateLimiter pace = new RateLimiter(clients::perSecond);
         List<Plan.Master> masters = clients.plan().masters();
         while (!clients.stopped()) {
             for (Plan.Master master : masters) {

@@ -44,7 +44,7 @@ final class Writer implements Client {
 
     @Override
     public void run() throws InterruptedException {
-        Pace pace = new Pace(clients::perSecond);
+        RateLimiter pace = new RateLimiter(clients::perSecond);
         while (!clients.stopped()) {
             pace.await();
             String key = keys.next(random);

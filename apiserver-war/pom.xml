@@ -26,6 +26,13 @@
     </dependency>
     <dependency>
       <groupId>org.nakhoda</groupId>
+      <artifactId>nakhoda-db</artifactId>
+      <version>${project.version}</version>
+      <type>test-jar</type>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.nakhoda</groupId>
       <artifactId>nakhoda-scheduler</artifactId>
     </dependency>
     <dependency>
@@ -228,6 +235,8 @@
             <payara.micro.jar>${fish.payara.extras:payara-micro:jar}</payara.micro.jar>
             <!-- As the launcher sets it. The JDK reads it when any test first uses an HTTP client, which may be before a server starts. -->
             <jdk.httpclient.allowRestrictedHeaders>host</jdk.httpclient.allowRestrictedHeaders>
+            <!-- Before the package phase, db's test-jar is its whole directory of test classes, with its JUnit settings. -->
+            <junit.jupiter.execution.parallel.enabled>false</junit.jupiter.execution.parallel.enabled>
           </systemPropertyVariables>
         </configuration>
       </plugin>

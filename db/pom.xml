@@ -98,6 +98,25 @@
           <excludedGroups>${test.left.out}</excludedGroups>
         </configuration>
       </plugin>
+      <plugin>
+        <artifactId>maven-jar-plugin</artifactId>
+        <executions>
+          <!-- The store's contract test, which apiserver-war runs on its fake store. -->
+          <execution>
+            <goals>
+              <goal>test-jar</goal>
+            </goals>
+            <configuration>
+              <!-- Maven resolves test dependencies even when it compiles no tests. -->
+              <skip>false</skip>
+              <includes>
+                <include>org/nakhoda/db/ClusterStoreContract*</include>
+                <include>org/nakhoda/db/SampleObjects*</include>
+              </includes>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
     </plugins>
   </build>
 </project>

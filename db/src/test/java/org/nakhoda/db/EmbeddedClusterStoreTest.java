@@ -10,7 +10,7 @@ import org.nakhoda.db.postgres.DatabaseTemplate;
 import org.nakhoda.db.postgres.EmbeddedPostgres;
 
 /** The contract over the PostgreSQL that comes with Nakhoda. */
-class EmbeddedClusterStoreTest extends ClusterStoreContract {
+class EmbeddedClusterStoreTest extends PostgresStoreContract {
     private static Path directory;
     private static EmbeddedPostgres server;
 

@@ -10,7 +10,7 @@ import org.nakhoda.db.postgres.DatabaseServer;
 import org.nakhoda.db.postgres.ExternalPostgres;
 
 /** The contract over the oldest supported PostgreSQL, run by somebody else. */
-class ExternalClusterStoreTest extends ClusterStoreContract {
+class ExternalClusterStoreTest extends PostgresStoreContract {
     private static Postgres15 postgres;
 
     @BeforeAll

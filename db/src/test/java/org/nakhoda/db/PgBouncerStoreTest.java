@@ -22,7 +22,7 @@ import org.nakhoda.db.store.ClusterStore;
 
 /** The contract through PgBouncer in transaction mode, with a role whose defaults are not durable. */
 @Tag("long")
-class PgBouncerStoreTest extends ClusterStoreContract {
+class PgBouncerStoreTest extends PostgresStoreContract {
     private static final Duration TIMEOUT = Duration.ofSeconds(30);
 
     private static PrimaryAndStandby servers;

@@ -32,8 +32,8 @@ import org.nakhoda.db.store.WriteOutcome;
 import tools.jackson.databind.JsonNode;
 
 /**
- * A cluster's state without durability. Keeps the contract's order: watchers know before writers. Leads from the start; a second
- * one, made of it, follows, and they may change roles.
+ * An in-memory fake of the store, which {@link MemoryStoreTest} holds to the store's contract. It never compacts its history and has no
+ * bounds. A new store is the leader; one that is made from it follows, and they may change roles.
  */
 public class MemoryStore implements ClusterStore {
     /** Of the last write of each object. */
@@ -50,6 +50,7 @@ public class MemoryStore implements ClusterStore {
     private final List<StoreEvent> held = new ArrayList<>();
     private long revision;
     private boolean holding;
+    private boolean closed;
     private volatile Optional<Long> epoch = Optional.of(1L);
     private volatile Optional<MasterAdministration> masters = Optional.empty();
     private volatile Optional<String> fault = Optional.empty();
@@ -171,12 +172,16 @@ public class MemoryStore implements ClusterStore {
         }
     }
 
-    private void apply(StoreEvent event) {
+    private static void apply(StoreEvent event, Map<ResourceKey, StoredObject> state) {
         if (event.type() == StoreEvent.Type.DELETED) {
-            objects.remove(event.object().key());
+            state.remove(event.object().key());
         } else {
-            objects.put(event.object().key(), event.object());
+            state.put(event.object().key(), event.object());
         }
+    }
+
+    private void apply(StoreEvent event) {
+        apply(event, objects);
         revision = event.revision().value();
         history.add(event);
         List.copyOf(streams).forEach(stream -> stream.offer(event));
@@ -199,20 +204,31 @@ public class MemoryStore implements ClusterStore {
     @Override
     public ListResult list(GroupResource resource, String namespace) {
         synchronized (lock) {
-            return new ListResult(
-                    revision(),
-                    objects.values().stream()
-                            .filter(o -> o.key().resource().equals(resource))
-                            .filter(o ->
-                                    namespace.isEmpty() || o.key().namespace().equals(namespace))
-                            .toList());
+            return new ListResult(revision(), select(objects, resource, namespace));
         }
+    }
+
+    private static List<StoredObject> select(
+            Map<ResourceKey, StoredObject> all, GroupResource resource, String namespace) {
+        return all.values().stream()
+                .filter(object -> isIn(object.key(), resource, namespace))
+                .toList();
+    }
+
+    private static boolean isIn(ResourceKey key, GroupResource resource, String namespace) {
+        return key.resource().equals(resource)
+                && (namespace.isEmpty() || key.namespace().equals(namespace));
     }
 
     @Override
     public Optional<ListResult> listAt(GroupResource resource, String namespace, Revision at) {
         synchronized (lock) {
-            return at.value() == revision ? Optional.of(list(resource, namespace)) : Optional.empty();
+            if (at.isAfter(revision())) {
+                return Optional.empty();
+            }
+            Map<ResourceKey, StoredObject> past = new TreeMap<>();
+            history.stream().filter(event -> !event.revision().isAfter(at)).forEach(event -> apply(event, past));
+            return Optional.of(new ListResult(at, select(past, resource, namespace)));
         }
     }
 
@@ -220,6 +236,10 @@ public class MemoryStore implements ClusterStore {
     public CompletableFuture<WriteOutcome> commit(Write write) {
         beforeCommit.run();
         synchronized (lock) {
+            if (closed) {
+                return CompletableFuture.failedFuture(
+                        new StoreException(StoreException.Reason.UNAVAILABLE, "the store is closed", null));
+            }
             if (epoch.isEmpty()) {
                 return CompletableFuture.failedFuture(
                         new StoreException(StoreException.Reason.NOT_LEADING, "this store follows", null));
@@ -317,12 +337,18 @@ public class MemoryStore implements ClusterStore {
     }
 
     @Override
-    public void close() {}
+    public void close() {
+        synchronized (lock) {
+            closed = true;
+            List.copyOf(streams).forEach(Stream::close);
+        }
+    }
 
     private final class Stream implements WatchStream {
         private final GroupResource resource;
         private final String namespace;
-        private List<StoreEvent> events = new ArrayList<>();
+        private final List<StoreEvent> events = new ArrayList<>();
+        private State state = State.OPEN;
         private Runnable signal;
 
         Stream(GroupResource resource, String namespace) {
@@ -331,31 +357,37 @@ public class MemoryStore implements ClusterStore {
         }
 
         void offer(StoreEvent event) {
-            ResourceKey key = event.object().key();
-            if (key.resource().equals(resource)
-                    && (namespace.isEmpty() || key.namespace().equals(namespace))) {
+            if (isIn(event.object().key(), resource, namespace)) {
                 events.add(event);
-                if (signal != null) {
-                    Runnable once = signal;
-                    signal = null;
-                    once.run();
-                }
+                wake();
+            }
+        }
+
+        private void wake() {
+            if (signal != null) {
+                Runnable once = signal;
+                signal = null;
+                once.run();
             }
         }
 
         @Override
         public Batch drain(int max) {
             synchronized (lock) {
-                List<StoreEvent> drained = events;
-                events = new ArrayList<>();
-                return new Batch(drained, revision(), State.OPEN);
+                List<StoreEvent> first = events.subList(0, Math.min(max, events.size()));
+                List<StoreEvent> drained = List.copyOf(first);
+                first.clear();
+                Revision upTo = events.isEmpty()
+                        ? revision()
+                        : drained.get(drained.size() - 1).revision();
+                return new Batch(drained, upTo, state);
             }
         }
 
         @Override
         public void onReady(Runnable given) {
             synchronized (lock) {
-                if (events.isEmpty()) {
+                if (events.isEmpty() && state == State.OPEN) {
                     signal = given;
                     return;
                 }
@@ -367,6 +399,8 @@ public class MemoryStore implements ClusterStore {
         public void close() {
             synchronized (lock) {
                 streams.remove(this);
+                state = State.CLOSED;
+                wake();
             }
         }
     }

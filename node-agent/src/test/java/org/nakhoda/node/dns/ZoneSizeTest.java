@@ -90,8 +90,8 @@ class ZoneSizeTest {
                 slices.add(slice("greedy" + i, "db", 10_000, 1_000));
             }
             ZoneSource source = new ZoneSource("cluster.local", () -> services, () -> slices, List::of);
-            Zone served = DnsServerTest.zoneOf(source);
-            Zone next = DnsServerTest.zoneOf(source);
+            Zone served = DnsServerTestBase.zoneOf(source);
+            Zone next = DnsServerTestBase.zoneOf(source);
             for (Zone zone : List.of(served, next)) {
                 assertThat(records(zone, "db.large", Type.A)).hasSize(4096);
             }

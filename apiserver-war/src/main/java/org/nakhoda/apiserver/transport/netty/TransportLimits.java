@@ -3,7 +3,7 @@ package org.nakhoda.apiserver.transport.netty;
 import java.time.Duration;
 
 /**
- * The limits on what all clients may use together. The operations page states the figures.
+ * The limits on what all clients may use together. The manual lists them in reference/limits.md.
  *
  * @param connections that are open
  * @param requests that are open, watches too

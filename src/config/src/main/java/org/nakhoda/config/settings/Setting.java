@@ -48,7 +48,10 @@ public enum Setting {
             "Pod network: an IPv4 CIDR, optionally followed by a comma and an IPv6 CIDR for dual-stack pods."),
     NODE_CIDR_MASK("node-cidr-mask", "24", Group.NETWORK, "Prefix length of each node's part of the IPv4 pod network."),
     NODE_CIDR_MASK_IPV6(
-            "node-cidr-mask-ipv6", "64", Group.NETWORK, "Prefix length of each node's part of the IPv6 pod network."),
+            "node-cidr-mask-ipv6",
+            "64",
+            Group.NETWORK,
+            "Prefix length of each node's part of the IPv6 pod network, at most 16 more than the network's own."),
     SERVICE_CIDR(
             "service-cidr",
             "10.96.0.0/16",
@@ -216,7 +219,7 @@ public enum Setting {
             "seccomp-default",
             "false",
             Group.RUNTIME,
-            "Use the runtime's default seccomp profile for containers that name none."),
+            "Use the runtime's default seccomp profile for unprivileged containers that name none."),
     REGISTRY_MIRRORS(
             "registry-mirrors",
             "",
@@ -254,7 +257,7 @@ public enum Setting {
             "master-url",
             "",
             Group.GENERAL,
-            "URL of the master that this worker connects to, such as https://10.0.0.5:6443. Without it the machine is a master."),
+            "URL of the master that this worker connects to, such as https://10.0.0.5:6443. `nakhoda join` sets it. Without it the machine is a master."),
     CONTROL_PLANE_ONLY("control-plane-only", "false", Group.GENERAL, "Do not start a node agent on this machine."),
     EMBEDDED_COMPONENTS(
             "embedded-components",
@@ -270,7 +273,7 @@ public enum Setting {
             "master-java-options",
             "",
             Group.CONTROL_PLANE,
-            "Additional JVM options for the master, separated by spaces."),
+            "Additional JVM options for the master, separated by spaces, such as -Xlog:gc."),
     SCHEDULER_CONFIG("scheduler-config", "", Group.CONTROL_PLANE, "File with a KubeSchedulerConfiguration."),
     ENCRYPTION_PROVIDER_CONFIG(
             "encryption-provider-config",
@@ -321,7 +324,10 @@ public enum Setting {
             "HTTPS URL of the OpenID Connect provider whose ID tokens are accepted."),
     OIDC_CLIENT_ID("oidc-client-id", "", Group.LOGIN, "Client ID for which the ID tokens are issued."),
     OIDC_CLIENT_SECRET_FILE(
-            "oidc-client-secret-file", "", Group.LOGIN, "File with the client secret, for the console's login."),
+            "oidc-client-secret-file",
+            "",
+            Group.LOGIN,
+            "File with the client secret, for the console's login. Without it the client is public."),
     OIDC_CA_FILE(
             "oidc-ca-file",
             "",
@@ -340,7 +346,11 @@ public enum Setting {
             "",
             Group.LOGIN,
             "Claims that a token must have, as comma-separated NAME=VALUE pairs."),
-    OIDC_SIGNING_ALGS("oidc-signing-algs", "RS256", Group.LOGIN, "Accepted signing algorithms, comma-separated."),
+    OIDC_SIGNING_ALGS(
+            "oidc-signing-algs",
+            "RS256",
+            Group.LOGIN,
+            "Accepted signing algorithms, comma-separated: RS, PS or ES with 256, 384 or 512."),
     OIDC_SCOPES(
             "oidc-scopes",
             "openid,email,profile,offline_access",

@@ -67,7 +67,7 @@ public final class RestoreOperation {
         refuseIfBegun();
         if (Files.exists(layout.masters())) {
             throw new UserErrorException("--replace is for a cluster that has always had one master. For several, see"
-                    + " \"Restoring in place\" in the manual");
+                    + " how-to/backup.md#restore-in-place in the manual");
         }
         Checked checked = check(file, asked);
         // First, so that a full disk fails the command while the cluster still runs.

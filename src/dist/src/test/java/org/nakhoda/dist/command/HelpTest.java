@@ -16,7 +16,7 @@ import picocli.CommandLine;
 import picocli.CommandLine.Help.Ansi;
 
 class HelpTest {
-    private static final Path REFERENCE = Path.of("../site/markdown/commands.md");
+    private static final Path REFERENCE = Path.of("../site/markdown/reference");
 
     private final CommandLine root = RootCommand.commandLine();
 
@@ -46,38 +46,64 @@ class HelpTest {
         assertThat(complete(script, "nakhoda up --tls")).isEqualTo("--tls-san");
     }
 
-    /** {@code -Dupdate.reference=true} writes the page. */
     @Test
     void the_manuals_command_reference_is_the_help_text() throws IOException {
-        String page =
-                "# Command reference\n\nThis page is generated from `nakhoda --help`. The exit code is 0 for success, 1 for a failure, and 2 for wrong usage or settings.\n"
-                        + "[Operations](operations.md#settings) says more about the settings.\n"
-                        + sections(root);
-        if (Boolean.getBoolean("update.reference")) {
-            Files.writeString(REFERENCE, page);
-        }
+        String introduction = """
+                # Command reference
 
-        assertThat(Files.readString(REFERENCE))
-                .as("outdated; run this test with -Dupdate.reference=true")
-                .isEqualTo(page);
+                This page is generated from `nakhoda --help`. The exit code is 0 for success, 1 for a failure, and 2 for wrong usage or settings.
+                Commands that act on a cluster also take `--data-dir=DIR`, and `--config=FILE` for the [settings file](../how-to/configure.md).
+                """;
+
+        assertGenerated("commands.md", introduction + sections(root));
     }
 
     @Test
-    void the_manual_describes_every_setting() throws IOException {
-        String manual = Files.readString(REFERENCE.resolveSibling("operations.md"))
-                + Files.readString(REFERENCE.resolveSibling("servers.md"));
+    void the_manuals_settings_reference_is_generated_from_the_settings() throws IOException {
+        String introduction = """
+                # Settings
 
-        assertThat(Stream.of(Setting.values()).map(Setting::key).filter(key -> !manual.contains("`" + key + "`")))
-                .isEmpty();
+                This page is generated from the class `Setting`. Each setting is a flag (`--api-port 7443`), an environment variable (`NAKHODA_API_PORT`) and a key
+                in the settings file (`api-port=7443`); see [Configure a cluster](../how-to/configure.md). The last group applies only to the WAR in
+                [your own application server](../how-to/application-server.md).
+                """;
+
+        assertGenerated(
+                "settings.md",
+                introduction
+                        + Stream.of(Setting.Group.values()).map(HelpTest::table).collect(Collectors.joining()));
     }
 
-    private static String sections(CommandLine command) {
-        String help = command.getUsageMessage(Ansi.OFF);
-        if (command.getCommand() instanceof JoinCommand) { // its settings are those of up
-            help = help.replaceFirst("(?s)\nGeneral:.*\nExamples:", "\n(the settings of nakhoda up)\n\nExamples:");
+    /** {@code -Dupdate.reference=true} writes the page. */
+    private static void assertGenerated(String name, String content) throws IOException {
+        Path page = REFERENCE.resolve(name);
+        if (Boolean.getBoolean("update.reference")) {
+            Files.writeString(page, content);
         }
-        return "\n## " + command.getCommandSpec().qualifiedName() + "\n\n```\n"
-                + help.replaceAll("(?m) +$", "").replaceAll("(?m)^ +-(h, --help|V, --version) .*\n", "") + "```\n"
+        assertThat(Files.readString(page))
+                .as("%s is outdated; run this test with -Dupdate.reference=true", name)
+                .isEqualTo(content);
+    }
+
+    private static String table(Setting.Group group) {
+        return Stream.of(Setting.values())
+                .filter(setting -> setting.group() == group)
+                .map(setting -> "| `%s` | %s%s |\n"
+                        .formatted(
+                                setting.key(),
+                                setting.description().replaceAll("[*<|]", "\\\\$0"),
+                                setting.defaultValue().isEmpty() ? "" : " Default: `" + setting.defaultValue() + "`."))
+                .collect(Collectors.joining(
+                        "", "\n## " + group.title() + "\n\n| Setting | Description |\n|---|---|\n", ""));
+    }
+
+    /** The help of a command and its subcommands, without the settings and the options that all commands have. */
+    private static String sections(CommandLine command) {
+        String help = command.getUsageMessage(Ansi.OFF)
+                .replaceAll("(?m) +$", "")
+                .replaceFirst("(?s)\nGeneral:.*\nExamples:", "\n(all settings)\n\nExamples:")
+                .replaceAll("(?m)^ +(-h, --help|-V, --version|--config=|--data-dir=).*\n( {12,}.*\n)*", "");
+        return "\n## " + command.getCommandSpec().qualifiedName() + "\n\n```text\n" + help + "```\n"
                 + visible(command).map(HelpTest::sections).collect(Collectors.joining());
     }
 

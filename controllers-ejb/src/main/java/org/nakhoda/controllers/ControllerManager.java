@@ -246,7 +246,7 @@ public final class ControllerManager implements AutoCloseable {
                 try {
                     client.close();
                 } catch (RuntimeException e) {
-                    LOG.warn("Could not close a controller's client: {}", e.toString());
+                    LOG.warn("Failed to close a controller's client: {}", e.toString());
                 }
             }
             clients.clear();

@@ -172,7 +172,7 @@ public final class AttachDetachController implements Reconciler<CsiVolumeId> {
             report(site, false);
         }
         if (site.node().filter(site.volume()::isInUseOn).isPresent()) {
-            LOG.warn("{} is detached by force from node {}", site.volume().uniqueName(), site.name());
+            LOG.warn("Force-detaching volume {} from node {}", site.volume().uniqueName(), site.name());
         }
         UidPreconditionDelete.plain().of(site.attachment().orElseThrow(), client);
     }

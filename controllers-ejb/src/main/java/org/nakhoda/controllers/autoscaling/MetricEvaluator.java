@@ -24,7 +24,7 @@ final class MetricEvaluator {
             case "Pods" -> ofPods(spec, reading, workload);
             case "Object" -> ofObject(spec, reading, workload);
             case "External" -> ofExternal(spec, reading, workload);
-            default -> throw new MetricUnavailableException("there is no metric source " + spec.getType());
+            default -> throw new MetricUnavailableException("unknown metric source type " + spec.getType());
         };
     }
 
@@ -89,7 +89,7 @@ final class MetricEvaluator {
     }
 
     private static MetricUnavailableException noTarget() {
-        return new MetricUnavailableException("the metric has no target that fits it");
+        return new MetricUnavailableException("the metric has no valid target");
     }
 
     private static ReplicaProposal ofPods(MetricSpec spec, MetricReading reading, ScaleTarget workload)

@@ -55,11 +55,10 @@ final class MetricsClient {
                             spec.getObject().getDescribedObject(),
                             spec.getObject().getMetric());
                 case "External" -> external(namespace, spec.getExternal().getMetric());
-                default -> throw new MetricUnavailableException("there is no metric source " + spec.getType());
+                default -> throw new MetricUnavailableException("unknown metric source type " + spec.getType());
             };
         } catch (IllegalArgumentException e) {
-            throw new MetricUnavailableException(
-                    "the metric's selector or its value cannot be read: " + e.getMessage());
+            throw new MetricUnavailableException("failed to parse the metric's selector or value: " + e.getMessage());
         } catch (KubernetesClientException e) {
             throw new MetricUnavailableException(MetricFailureReason.unread(spec, namespace) + e.getMessage());
         }
@@ -85,8 +84,8 @@ final class MetricsClient {
                 "/namespaces/" + namespace + "/" + path(object) + "/" + ObjectPath.segment(metric.getName())
                         + query(Map.of("metricLabelSelector", text(metric.getSelector()))));
         if (list.path("items").size() != 1) {
-            throw new MetricUnavailableException("one value of " + metric.getName() + " was expected, and "
-                    + list.path("items").size() + " came");
+            throw new MetricUnavailableException("expected one value of " + metric.getName() + ", but got "
+                    + list.path("items").size());
         }
         return MetricReading.ofTotal(sum(list));
     }

@@ -44,7 +44,8 @@ record Recommendation(
                     "",
                     statuses,
                     failure.map(MetricFailureReason::remark)
-                            .orElse(AutoscalerCondition.active(false, "InvalidMetricSourceType", "there is no metric")),
+                            .orElse(AutoscalerCondition.active(
+                                    false, "InvalidMetricSourceType", "no metrics are specified")),
                     fault);
         }
         String metric = highest.get().metric();

@@ -15,8 +15,8 @@ enum BuiltinSigner {
         @Override
         Optional<String> refusal(CertificateRequest wanted, Set<String> usages) {
             if (!CLIENT.containsAll(usages) || !usages.contains("client auth")) {
-                return Optional.of("invalid usages: need \"client auth\", and nothing but it, \"digital signature\" and"
-                        + " \"key encipherment\"");
+                return Optional.of("invalid usages: \"client auth\" is required, and only \"digital signature\" and"
+                        + " \"key encipherment\" may be added");
             }
             return noAdministrator(wanted);
         }
@@ -100,7 +100,7 @@ enum BuiltinSigner {
         rest.remove("key encipherment");
         return rest.equals(Set.of("digital signature", purpose))
                 ? Optional.empty()
-                : Optional.of("invalid usages: need \"digital signature\" and \"" + purpose
-                        + "\", and nothing else but \"key encipherment\"");
+                : Optional.of("invalid usages: \"digital signature\" and \"" + purpose
+                        + "\" are required, and only \"key encipherment\" may be added");
     }
 }

@@ -86,7 +86,7 @@ public final class NodeClientCsrApprover implements Reconciler<ObjectName> {
         } else if (mayHave(spec, "nodeclient")) {
             Optional<String> objection = objection(wanted.subject().nodeName().orElseThrow(), spec.getGroups());
             if (objection.isEmpty()) {
-                approve(request, "Approved: the sender may have client certificates of nodes.");
+                approve(request, "Approved: the requester is allowed to obtain node client certificates.");
             } else if (spec.getGroups().contains(JOIN_TOKENS)) {
                 // A pending request would be approved once the Node is gone, even after its token has expired.
                 statuses.add(request, "approval", "Denied", "NodeNameNotAllowed", objection.get(), clock.instant());
@@ -104,7 +104,7 @@ public final class NodeClientCsrApprover implements Reconciler<ObjectName> {
         }
         boolean boundToNode = groups.contains(NodeNameGroup.of(node));
         if (!boundToNode && NodeNameGroup.isAmong(groups)) {
-            return Optional.of("the join token is for another node name than " + node);
+            return Optional.of("the join token is restricted to a node name other than " + node);
         }
         if (locations.masters().stream().anyMatch(master -> master.name().equals(node))) {
             return Optional.of(node + " is the name of a master");

@@ -83,7 +83,7 @@ public final class NodeServingCsrApprover implements Reconciler<ObjectName> {
                 "approval",
                 "Approved",
                 "AutoApproved",
-                "Approved: a node asks for a certificate for its own addresses.",
+                "Approved: a node requests a certificate for its own addresses.",
                 clock.instant());
         return Result.done();
     }

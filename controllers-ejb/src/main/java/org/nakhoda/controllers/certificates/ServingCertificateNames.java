@@ -62,8 +62,8 @@ record ServingCertificateNames(
                 .filter(other -> !nameOf(other).equals(node))
                 .filter(other -> nameOf(other).equals(name) || addresses(other).contains(name))
                 .findFirst()
-                .map(other ->
-                        "also belongs to the node " + nameOf(other) + "; delete that Node if its machine is gone");
+                .map(other -> "also belongs to the node " + nameOf(other)
+                        + "; delete that Node if its machine no longer exists");
     }
 
     private boolean isOfService(String name) {

@@ -119,10 +119,7 @@ public class ControllerManagerBean {
         try {
             return Optional.of(ClusterCa.load(pki.resolve("ca.crt"), pki.resolve("ca.key")));
         } catch (IOException | GeneralSecurityException e) {
-            LOG.warn(
-                    "no requests for certificates will be signed, for the authority in {} is of no use: {}",
-                    pki,
-                    e.toString());
+            LOG.warn("Certificate signing is disabled: failed to load the CA in {}: {}", pki, e.toString());
             return Optional.empty();
         }
     }

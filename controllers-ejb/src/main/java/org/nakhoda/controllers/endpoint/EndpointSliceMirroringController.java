@@ -123,8 +123,8 @@ public final class EndpointSliceMirroringController implements Reconciler<Object
             events.warning(
                     source,
                     "TooManyAddressesToMirror",
-                    "EndpointSlices show " + MOST_ADDRESSES + " addresses of each subset; " + surplus
-                            + " are left out");
+                    "EndpointSlices mirror at most " + MOST_ADDRESSES + " addresses per subset; " + surplus
+                            + " were skipped");
         }
     }
 

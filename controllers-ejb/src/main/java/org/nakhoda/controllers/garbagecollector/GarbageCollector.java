@@ -171,8 +171,8 @@ public final class GarbageCollector implements Reconciler<String>, AutoCloseable
             informers.refresh();
             resource = informers.byKind(owner.apiVersion(), owner.kind());
         }
-        return resource.orElseThrow(() -> new IllegalStateException("the API serves no kind " + owner.kind() + " of "
-                + owner.apiVersion() + ", so nobody can tell whether the owner " + owner.name() + " exists"));
+        return resource.orElseThrow(() -> new IllegalStateException("cannot check whether the owner " + owner.name()
+                + " exists: the API does not serve the kind " + owner.kind() + " in " + owner.apiVersion()));
     }
 
     /** The object as the API has it now; empty if it is gone or another one has its name. */

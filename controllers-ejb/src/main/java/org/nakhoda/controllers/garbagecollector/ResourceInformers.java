@@ -98,7 +98,7 @@ final class ResourceInformers implements AutoCloseable {
         try {
             refresh();
         } catch (KubernetesClientException e) {
-            LOG.warn("Cannot discover the resources whose owners matter, trying again: {}", e.getMessage());
+            LOG.warn("Failed to discover resources for garbage collection, retrying: {}", e.getMessage());
         }
         if (isClosed()) {
             return;

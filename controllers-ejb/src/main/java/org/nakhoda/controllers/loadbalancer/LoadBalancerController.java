@@ -163,8 +163,10 @@ public final class LoadBalancerController implements Reconciler<ObjectName> {
                     service,
                     "SyncLoadBalancerFailed",
                     nowhere
-                            ? "No node has a ready endpoint, which externalTrafficPolicy Local asks for"
-                            : "No address is free for these ports: another load balancer, a NodePort, a pod's host port or the node itself has them. Choose other ports");
+                            ? "No node has a ready endpoint, which externalTrafficPolicy Local requires"
+                            : "No address is free for these ports: another load balancer, a"
+                                    + " NodePort, a pod's host port or the node itself uses them. Choose"
+                                    + " other ports");
         }
         return Result.done();
     }

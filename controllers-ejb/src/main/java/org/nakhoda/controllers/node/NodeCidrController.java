@@ -69,8 +69,8 @@ public final class NodeCidrController implements Reconciler<ObjectName> {
             Optional<IpRange> part = allocation.allocate(key.name());
             if (part.isEmpty()) {
                 events.normal(node, "CIDRNotAvailable", "Node " + key.name() + " status is now: CIDRNotAvailable");
-                throw new IllegalStateException("no part of the pod network is left for node " + key.name()
-                        + ": a larger cluster-cidr or a longer node-cidr-mask makes room");
+                throw new IllegalStateException("no pod CIDR is available for node " + key.name()
+                        + ": use a larger cluster-cidr or a longer node-cidr-mask");
             }
             given.add(part.get().toString());
         }

@@ -76,7 +76,8 @@ public record ControllerRefManager<T extends HasMetadata>(List<T> owned, List<T>
         }
         if (!mayAdopt.getAsBoolean()) {
             throw new KubernetesClientException(
-                    owner.getKind() + " " + owner.getMetadata().getName() + " is going away and adopts nothing",
+                    owner.getKind() + " " + owner.getMetadata().getName()
+                            + " is being deleted and cannot adopt objects",
                     HttpURLConnection.HTTP_CONFLICT,
                     null);
         }

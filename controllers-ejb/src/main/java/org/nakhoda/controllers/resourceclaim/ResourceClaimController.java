@@ -154,7 +154,7 @@ public final class ResourceClaimController implements Reconciler<ObjectName> {
                 complain(
                         pod,
                         entry.getName(),
-                        "there is no ResourceClaimTemplate " + entry.getResourceClaimTemplateName());
+                        "ResourceClaimTemplate " + entry.getResourceClaimTemplateName() + " not found");
                 return;
             }
         }

@@ -99,7 +99,7 @@ public final class ControllerRevisionHistory {
             return client.getKubernetesSerialization().convertValue(plain, PodTemplateSpec.class);
         }
         throw new IllegalStateException(
-                "the ControllerRevision " + revision.getMetadata().getName() + " holds no pod template");
+                "the ControllerRevision " + revision.getMetadata().getName() + " contains no pod template");
     }
 
     /**

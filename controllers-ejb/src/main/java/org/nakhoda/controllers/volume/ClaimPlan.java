@@ -64,7 +64,7 @@ record ClaimPlan(
     private ClaimStep ofNamed(PersistentVolumeClaim claim, String name) {
         Optional<PersistentVolume> volume = volume(name);
         if (volume.isEmpty()) {
-            return Wait.inVain(NOT_BOUND, "there is no volume " + name);
+            return Wait.inVain(NOT_BOUND, "volume " + name + " not found");
         }
         if (volume.get().getSpec().getClaimRef() != null) {
             // where both sides name each other, nothing else is asked
@@ -119,8 +119,8 @@ record ClaimPlan(
         if (NOBODY.equals(provisioner)) {
             return Wait.inVain(
                     NOT_MADE,
-                    "no volume fits, and volumes of class "
-                            + storageClass.getMetadata().getName() + " are made by hand");
+                    "no matching volume exists, and class "
+                            + storageClass.getMetadata().getName() + " has no dynamic provisioner");
         }
         if (!DirectoryProvisioner.PROVISIONER.equals(provisioner)) {
             return new ClaimStep.Ask(provisioner);

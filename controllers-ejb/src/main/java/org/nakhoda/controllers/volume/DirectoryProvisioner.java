@@ -38,11 +38,11 @@ final class DirectoryProvisioner {
             return Optional.of("a directory cannot be a volume of volumeMode Block");
         }
         if (claim.getSpec().getDataSource() != null || claim.getSpec().getDataSourceRef() != null) {
-            return Optional.of("a new directory is empty: it cannot be filled from the claim's data source");
+            return Optional.of("a directory volume cannot be populated from the claim's data source");
         }
         return claim.getSpec().getSelector() == null
                 ? Optional.empty()
-                : Optional.of("a new directory has no labels that the claim's selector could match");
+                : Optional.of("a provisioned directory volume has no labels to match the claim's selector");
     }
 
     /** The same claim has the same volume at any time, so that making it can be repeated. */

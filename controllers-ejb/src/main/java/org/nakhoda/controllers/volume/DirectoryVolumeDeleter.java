@@ -66,8 +66,8 @@ final class DirectoryVolumeDeleter {
                 events.warning(
                         volume,
                         "VolumeFailedDelete",
-                        "the node with the volume's directory is not in the cluster; the directory is removed when the node"
-                                + " is back, and if it never will be, delete this PersistentVolume");
+                        "the node with the volume's directory is not in the cluster; the directory is"
+                                + " removed when the node returns. If it never will, delete this PersistentVolume");
                 return Result.after(UNTIL_NODE_IS_SOUGHT_AGAIN);
             }
             default -> {}

@@ -193,7 +193,7 @@ public final class PersistentVolumeClaimController implements Reconciler<ObjectN
         } catch (KubernetesClientException e) {
             // made before; its event wakes the claim
             if (e.getCode() != HttpURLConnection.HTTP_CONFLICT) {
-                events.warning(claim, "ProvisioningFailed", "the volume could not be made: " + e.getMessage());
+                events.warning(claim, "ProvisioningFailed", "failed to create the volume: " + e.getMessage());
                 throw e;
             }
         }

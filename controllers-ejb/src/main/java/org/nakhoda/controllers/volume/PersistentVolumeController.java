@@ -181,7 +181,7 @@ public final class PersistentVolumeController implements Reconciler<ObjectName> 
         boolean recycled = "Recycle".equals(volume.getSpec().getPersistentVolumeReclaimPolicy());
         String why = recycled
                 ? "No recycler plugin found for the volume!"
-                : "nothing here deletes such a volume: its data and its object are left to you";
+                : "no deleter supports this volume: delete its data and the PersistentVolume manually";
         writePhase(volume, "Failed", why);
         events.warning(volume, recycled ? "VolumeFailedRecycle" : "VolumeFailedDelete", why);
     }

@@ -110,7 +110,7 @@ public final class ApiSchedulingReporter implements SchedulingReporter {
             try {
                 objects.replace(DefaultBinder.path(pod) + "/" + PodSchedulingKind.SUBRESOURCE, explanation);
             } catch (KubernetesClientException e) {
-                LOG.debug("the decision about pod {} is not kept: {}", pod, e.getMessage());
+                LOG.debug("Failed to record the scheduling decision for pod {}: {}", pod, e.getMessage());
             }
         });
     }

@@ -27,7 +27,7 @@ public final class DefaultBinder implements BindingPlugin {
                 .put("uid", pod.uid());
         binding.putObject("target").put("kind", "Node").put("name", node);
         if (objects.create(path(pod) + "/binding", binding).isEmpty()) {
-            throw new KubernetesClientException("the pod is gone", HttpURLConnection.HTTP_NOT_FOUND, null);
+            throw new KubernetesClientException("the pod was deleted", HttpURLConnection.HTTP_NOT_FOUND, null);
         }
         return true;
     }

@@ -58,7 +58,7 @@ public final class DeviceBinder implements DynamicResources.Binder {
         ResourceClaim claim = cache.claim(name).orElse(null);
         for (int attempt = 1; ; attempt++) {
             if (claim == null || OwnerReferences.isTerminating(claim)) {
-                throw new IllegalStateException("the resource claim " + name + " is deleted");
+                throw new IllegalStateException("the resource claim " + name + " was deleted");
             }
             try {
                 cache.written(write(claim, devices, pod));
@@ -78,7 +78,8 @@ public final class DeviceBinder implements DynamicResources.Binder {
                 && !AllocatedDeviceShare.of(has)
                         .toList()
                         .equals(AllocatedDeviceShare.of(devices).toList())) {
-            throw new IllegalStateException("the resource claim " + ObjectName.of(claim) + " has got other devices");
+            throw new IllegalStateException(
+                    "the resource claim " + ObjectName.of(claim) + " was allocated different devices");
         }
         List<ResourceClaimConsumerReference> consumers = new ArrayList<>(DeviceCache.consumers(claim));
         if (consumers.stream().anyMatch(consumer -> pod.uid().equals(consumer.getUid()))) {

@@ -84,7 +84,7 @@ final class PendingPodStatusWriter {
                 }
                 return;
             } catch (KubernetesClientException e) {
-                LOG.debug("pod {} was not told why it waits: {}", info, e.getMessage());
+                LOG.debug("Failed to update the PodScheduled condition of pod {}: {}", info, e.getMessage());
             } catch (InterruptedException e) {
                 Thread.currentThread().interrupt();
                 return;

@@ -77,8 +77,8 @@ public final class VolumeClaimBinder implements VolumeBinding.Binder {
             }
             if (change.isDeletion() || isGivenUp(change, one.node())) {
                 one.bound()
-                        .completeExceptionally(new IllegalStateException(
-                                "persistentvolumeclaim \"" + name.name() + "\" gets no volume on this node"));
+                        .completeExceptionally(new IllegalStateException("persistentvolumeclaim \"" + name.name()
+                                + "\" cannot be bound to a volume on this node"));
             } else {
                 complete(one);
             }

@@ -73,10 +73,10 @@ final class BindingCycle {
         private void finish(CompletableFuture<Void> ready) {
             ready.join();
             if (plugins.stream().noneMatch(plugin -> plugin.bind(pod, placed.node()))) {
-                throw new IllegalStateException("no plugin of the pod's profile binds");
+                throw new IllegalStateException("the pod's profile has no bind plugin");
             }
             plugins.forEach(plugin -> plugin.release(pod));
-            LOG.debug("pod {} goes to node {}", pod, placed.node());
+            LOG.debug("Bound pod {} to node {}", pod, placed.node());
             reporter.scheduled(pod, placed);
         }
 
@@ -98,9 +98,9 @@ final class BindingCycle {
             String why =
                     "binding to " + placed.node() + " failed: " + Objects.requireNonNullElse(fault.getMessage(), fault);
             if (fault instanceof KubernetesClientException api && api.getCode() == HttpURLConnection.HTTP_NOT_FOUND) {
-                LOG.debug("pod {}: {}", pod, why);
+                LOG.debug("Failed to bind pod {}: {}", pod, why);
             } else {
-                LOG.warn("pod {}: {}", pod, why);
+                LOG.warn("Failed to bind pod {}: {}", pod, why);
                 reporter.failed(pod, why);
             }
         }

@@ -84,7 +84,7 @@ public final class BoundedExecutor implements Executor {
             try {
                 task.run();
             } catch (RuntimeException e) {
-                LOG.warn("A task of the scheduler has failed", e);
+                LOG.warn("A scheduler task failed", e);
             }
         }
     }

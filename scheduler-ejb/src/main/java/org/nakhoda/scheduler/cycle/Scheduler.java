@@ -88,7 +88,7 @@ public final class Scheduler {
         try {
             decision = profile.framework().decide(pod, snapshot, position);
         } catch (RuntimeException e) {
-            LOG.warn("no decision about pod {}", pod, e);
+            LOG.warn("Failed to schedule pod {}", pod, e);
             queue.retry(pod);
             reporter.failed(pod, String.valueOf(e.getMessage()));
             return;
@@ -154,7 +154,7 @@ public final class Scheduler {
         try {
             disruption.run();
         } catch (RuntimeException e) {
-            LOG.warn("no room was made for pod {}; it is tried again: {}", pod, e.getMessage());
+            LOG.warn("Preemption for pod {} failed, retrying: {}", pod, e.getMessage());
             undo.run();
             queue.disappoint(pod);
         }

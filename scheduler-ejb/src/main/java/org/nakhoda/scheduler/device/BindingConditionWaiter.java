@@ -68,7 +68,7 @@ public final class BindingConditionWaiter {
     private void look(Waiting one) {
         Optional<ResourceClaim> claim = claims.apply(one.claim()).filter(it -> DeviceCache.allocation(it) != null);
         Optional<String> fault = claim.isEmpty()
-                ? Optional.of("has lost its devices")
+                ? Optional.of("has lost its allocated devices")
                 : failure(claim.get())
                         .map(why -> "reason=" + why.getReason() + ", message=\"" + why.getMessage() + "\"");
         if (fault.isPresent()) {

@@ -167,7 +167,7 @@ public final class SchedulingSimulation {
         }
         Optional<Pod> renewed = whole.apply(pod).filter(ReplacementPods::isMadeAnew);
         if (renewed.isEmpty() || !why.isEmpty()) {
-            tell(Fate.EVICTED, pod, node, "", why.isEmpty() ? "nothing makes it anew elsewhere" : why);
+            tell(Fate.EVICTED, pod, node, "", why.isEmpty() ? "no controller would recreate it" : why);
         }
         renewed.ifPresent(found -> apply(ReplacementPods.like(found, pod.name()), node));
     }
@@ -180,7 +180,7 @@ public final class SchedulingSimulation {
                     info,
                     from,
                     "",
-                    "it is for the scheduler " + pod.getSpec().getSchedulerName() + ", which was not asked");
+                    "it uses the scheduler " + pod.getSpec().getSchedulerName() + ", which is not simulated");
         } else if (profiles.holdsBack(info)) {
             tell(Fate.WAITS, info, from, "", "it has scheduling gates");
         } else {
@@ -189,7 +189,9 @@ public final class SchedulingSimulation {
     }
 
     private NodeInfo node(String name) {
-        return cluster.snapshot().node(name).orElseThrow(() -> new NoSuchElementException("there is no node " + name));
+        return cluster.snapshot()
+                .node(name)
+                .orElseThrow(() -> new NoSuchElementException("node " + name + " not found"));
     }
 
     private void tell(Fate fate, PodInfo pod, String from, String to, String message) {

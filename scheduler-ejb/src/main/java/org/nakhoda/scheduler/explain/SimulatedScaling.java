@@ -33,8 +33,8 @@ final class SimulatedScaling {
         int replicas = (int) JsonTree.number(wanted, "replicas", 0);
         JsonNode spec = new RawObjects(client)
                 .get(ObjectPath.of("apps/v1", kind.toLowerCase(Locale.ROOT) + "s", namespace, name))
-                .orElseThrow(() -> new NoSuchElementException(
-                        "there is no " + kind + " " + name + " in the namespace " + namespace))
+                .orElseThrow(() ->
+                        new NoSuchElementException(kind + " " + name + " not found in the namespace " + namespace))
                 .path("spec");
         var selector = org.nakhoda.api.selector.LabelSelector.fromObject(spec.path("selector"));
         List<Pod> newestFirst = pods.inNamespace(namespace).stream()

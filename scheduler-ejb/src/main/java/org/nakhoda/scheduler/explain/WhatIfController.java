@@ -96,7 +96,7 @@ public final class WhatIfController implements AutoCloseable {
                 UidPreconditionDelete.plain().at(path, uid, client);
             }
         } catch (KubernetesClientException e) {
-            LOG.debug("{} is seen to later: {}", path, e.getMessage());
+            LOG.debug("Failed to process WhatIf {}, retrying later: {}", path, e.getMessage());
         }
     }
 
@@ -115,7 +115,7 @@ public final class WhatIfController implements AutoCloseable {
             }
             outcomes = simulation.run();
         } catch (RuntimeException e) {
-            LOG.debug("no answer to {}", spec, e);
+            LOG.debug("Failed to evaluate WhatIf {}", spec, e);
             return Json.object()
                     .put("phase", WhatIfKind.FAILED)
                     .put("message", Objects.requireNonNullElse(e.getMessage(), e.toString()));

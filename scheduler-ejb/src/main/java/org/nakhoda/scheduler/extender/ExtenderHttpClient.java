@@ -59,7 +59,7 @@ final class ExtenderHttpClient {
                     HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).sslContext(SSLUtils.sslContext(keys)));
         } catch (GeneralSecurityException | IOException e) {
             throw new IllegalStateException(
-                    "the tlsConfig of the extender at " + configuration.urlPrefix() + " cannot be used", e);
+                    "the tlsConfig of the extender at " + configuration.urlPrefix() + " is invalid", e);
         }
     }
 
@@ -90,14 +90,14 @@ final class ExtenderHttpClient {
             fault = e.getCause().toString();
         } catch (TimeoutException e) {
             sent.cancel(true);
-            fault = "no answer within " + configuration.timeout().toMillis() + " ms";
+            fault = "no response within " + configuration.timeout().toMillis() + " ms";
         } catch (JacksonException e) {
-            fault = "its answer is no JSON";
+            fault = "its response is not JSON";
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             fault = "interrupted";
         }
-        throw new IllegalStateException("the extender at " + url + " has failed: " + fault);
+        throw new IllegalStateException("the extender at " + url + " failed: " + fault);
     }
 
     /** In any case of letters, as Go reads it. */

@@ -72,7 +72,7 @@ public final class HttpExtender implements Extender {
             if (!ignorable) {
                 throw e;
             }
-            LOG.warn("pod {} is decided on without it: {}", pod, e.getMessage());
+            LOG.warn("Scheduling pod {} without an ignorable extender: {}", pod, e.getMessage());
             return Optional.empty();
         }
     }
@@ -106,7 +106,7 @@ public final class HttpExtender implements Extender {
                                         .path(name);
                                 String reason = forGood.asString(field(answer, "FailedNodes")
                                         .path(name)
-                                        .asString("node(s) were refused by an extender"));
+                                        .asString("node(s) were rejected by an extender"));
                                 rejected.put(
                                         name, new FilterResult.Rejected(List.of(reason), !forGood.isMissingNode()));
                             });

@@ -17,12 +17,12 @@ public sealed interface ClusterEvent {
 
     /** What a plugin may wait for. */
     enum Kind {
-        NODE("a node comes or changes"),
-        NODE_GONE("a node goes"),
-        POD_FREED("a pod ends or shrinks"),
-        POD_PLACED("a pod gets a node"),
-        POD_CHANGED("a pod changes its labels or begins to terminate"),
-        NAMESPACE("a namespace changes its labels"),
+        NODE("a node is added or updated"),
+        NODE_GONE("a node is deleted"),
+        POD_FREED("a pod terminates or reduces its requests"),
+        POD_PLACED("a pod is bound to a node"),
+        POD_CHANGED("a pod's labels change or it starts terminating"),
+        NAMESPACE("a namespace's labels change"),
         CLAIM("one of its volume claims changes"),
         STORAGE("volumes, their classes or drivers change"),
         DEVICES("devices, their classes or claims change");

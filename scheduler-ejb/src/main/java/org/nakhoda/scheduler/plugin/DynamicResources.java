@@ -117,7 +117,7 @@ public final class DynamicResources implements FilterPlugin, ScorePlugin, PostFi
                 pod.uid(),
                 needs.promise(node)
                         .orElseThrow(() ->
-                                new IllegalStateException("the pod's devices cannot be had on this node any more")));
+                                new IllegalStateException("the pod's devices are no longer available on this node")));
     }
 
     @Override

@@ -109,14 +109,14 @@ public final class InterPodAffinity implements FilterPlugin, ScorePlugin {
         public String remedy(NodeInfo node) {
             FilterResult verdict = filter(node);
             if (verdict.equals(SHUNNED)) {
-                return "a pod near it keeps this one away, and has to go";
+                return "a pod in the same topology domain has anti-affinity to this pod and must leave";
             }
             return verdict.equals(ALONE)
-                    ? words(terms.together().stream(), "a pod with %s has to be in its %s")
+                    ? words(terms.together().stream(), "a pod with %s must run in its %s")
                     : words(
                             terms.apart().stream()
                                     .filter(term -> shunned.read(node, sums -> sums.at(node, term.key())) > 0),
-                            "pods with %s have to leave its %s");
+                            "pods with %s must leave its %s");
         }
 
         private static String words(Stream<Term> unmet, String pattern) {

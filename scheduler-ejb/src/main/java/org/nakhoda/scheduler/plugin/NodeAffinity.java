@@ -57,7 +57,7 @@ public final class NodeAffinity implements FilterPlugin, ScorePlugin {
 
             @Override
             public String remedy(NodeInfo node) {
-                return "it has to have " + lacking(allows(added, node.facts()) ? spec : added, node);
+                return "it must have " + lacking(allows(added, node.facts()) ? spec : added, node);
             }
 
             @Override

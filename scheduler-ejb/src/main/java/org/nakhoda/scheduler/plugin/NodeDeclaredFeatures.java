@@ -22,7 +22,7 @@ public final class NodeDeclaredFeatures implements FilterPlugin {
                 : NodeFilter.of(
                         node -> node.facts().features().containsAll(needed),
                         LACKING,
-                        node -> "its agent has to declare " + String.join(" and ", new TreeSet<>(needed)));
+                        node -> "its node agent must declare " + String.join(" and ", new TreeSet<>(needed)));
     }
 
     @Override

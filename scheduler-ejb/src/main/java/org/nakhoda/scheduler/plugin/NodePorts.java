@@ -26,7 +26,8 @@ public final class NodePorts implements FilterPlugin {
                 TAKEN,
                 node -> node.pods().stream()
                         .flatMap(other -> contested(pod, other).stream()
-                                .map(port -> other + " has to give up port " + port.port() + "/" + port.protocol()))
+                                .map(port ->
+                                        other + " must release the host port " + port.port() + "/" + port.protocol()))
                         .collect(Collectors.joining(", ")));
     }
 

@@ -96,7 +96,7 @@ public final class NodeResourcesFit implements FilterPlugin, ScorePlugin {
                 }
             }
             if (isCrowded(node)) {
-                words.add("a place among its " + node.facts().allowedPods() + " pods");
+                words.add("a free pod slot (its limit is " + node.facts().allowedPods() + " pods)");
             }
             return "it lacks " + String.join(" and ", words);
         }

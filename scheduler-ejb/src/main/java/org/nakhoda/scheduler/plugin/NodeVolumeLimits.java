@@ -35,7 +35,7 @@ public final class NodeVolumeLimits implements FilterPlugin {
         Function<NodeInfo, Stream<String>> exceeded =
                 node -> wanted.keySet().stream().filter(driver -> exceeds(node, driver, wanted.get(driver)));
         return NodeFilter.of(node -> exceeded.apply(node).findAny().isEmpty(), FULL, node -> exceeded.apply(node)
-                .collect(Collectors.joining(" and ", "it has to have fewer volumes of ", "")));
+                .collect(Collectors.joining(" and ", "it must have fewer attached volumes of ", "")));
     }
 
     private boolean exceeds(NodeInfo node, String driver, List<CsiVolume> wanted) {

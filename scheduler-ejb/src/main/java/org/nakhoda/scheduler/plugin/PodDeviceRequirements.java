@@ -146,8 +146,8 @@ final class PodDeviceRequirements implements FilterPlugin.NodeFilter {
     public String remedy(NodeInfo node) {
         return hindrance(node)
                 .map(claim -> on(node).spoilt().contains(claim)
-                        ? "the claim " + claim.name() + " needs other devices: its own did not get ready"
-                        : "it has to reach the devices that the claim " + claim.name() + " has")
+                        ? "the claim " + claim.name() + " needs other devices: the allocated ones did not become ready"
+                        : "it must have access to the devices allocated to the claim " + claim.name())
                 .orElseGet(() -> on(node).extended().isPresent() && own.isEmpty()
                         ? "it needs free devices for " + String.join(" and ", classes.keySet())
                         : "it needs free devices that the pod's claims select");

@@ -99,7 +99,7 @@ public final class PodTopologySpread implements FilterPlugin, ScorePlugin {
             SpreadSkew skew = broken(node);
             SpreadConstraint spread = skew.spread();
             return skew.domain(node) == null
-                    ? "it has to have the label " + spread.key()
+                    ? "it must have the label " + spread.key()
                     : "%s=%s would have %d too many of the pods with %s, for a maxSkew of %d"
                             .formatted(
                                     spread.key(),

@@ -92,12 +92,12 @@ record PodVolumeRequirements(
     @Override
     public String remedy(NodeInfo node) {
         if (missing) {
-            return "the volume that a claim is bound to has to exist";
+            return "the volume that a claim is bound to must exist";
         }
         return unreached(node)
                 .findFirst()
-                .map(volume ->
-                        "it has to reach the volume " + volume.getMetadata().getName())
+                .map(volume -> "it must have access to the volume "
+                        + volume.getMetadata().getName())
                 .orElseGet(() -> "it needs a volume for the claim "
                         + open.get(choose(node).size()).claim().getMetadata().getName());
     }

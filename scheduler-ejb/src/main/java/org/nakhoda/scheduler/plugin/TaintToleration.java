@@ -24,7 +24,7 @@ public final class TaintToleration implements FilterPlugin, ScorePlugin {
     public NodeFilter preFilter(PodInfo pod, Snapshot snapshot) {
         return NodeFilter.of(node -> admits(node.facts(), pod), TAINTED, node -> untolerated(node.facts(), pod, false)
                 .map(TaintToleration::text)
-                .collect(Collectors.joining(" and ", "the pod has to tolerate ", "")));
+                .collect(Collectors.joining(" and ", "the pod must tolerate ", "")));
     }
 
     static boolean admits(NodeAttributes node, PodInfo pod) {

@@ -108,7 +108,7 @@ public final class VolumeBinding implements FilterPlugin, BindingPlugin {
             PodVolumeRequirements needs = needs(pod)
                     .filter(now -> now.filter(node).equals(FilterResult.FITS))
                     .orElseThrow(
-                            () -> new IllegalStateException("the pod's volumes cannot be had on this node any more"));
+                            () -> new IllegalStateException("the pod's volumes are no longer available on this node"));
             promised.put(pod.uid(), new Promise(node, needs.choose(node)));
         }
     }
@@ -124,7 +124,8 @@ public final class VolumeBinding implements FilterPlugin, BindingPlugin {
     /** While a claim waited it may have got another volume than the one that was meant for it. */
     private void requireReached(PodInfo pod, NodeInfo node) {
         if (needs(pod).flatMap(needs -> needs.unreached(node).findAny()).isPresent()) {
-            throw new IllegalStateException("the pod's claims got volumes that this node does not reach");
+            throw new IllegalStateException(
+                    "the pod's claims were bound to volumes that are not accessible from this node");
         }
     }
 

@@ -64,7 +64,7 @@ public final class VolumeRestrictions implements FilterPlugin {
                         .flatMap(Function.identity())
                         .map(PodInfo::toString)
                         .distinct()
-                        .collect(Collectors.joining(" and ", "the volume has to be given up by ", ""));
+                        .collect(Collectors.joining(" and ", "the volume must be released by ", ""));
             }
         };
     }

@@ -52,7 +52,7 @@ public final class VolumeZone implements FilterPlugin {
                                 .filter(place -> !place.has(node))
                                 .map(place -> place.key() + "=" + String.join(" or ", place.values()))
                                 .distinct()
-                                .collect(Collectors.joining(" and ", "it has to have ", "")));
+                                .collect(Collectors.joining(" and ", "it must have ", "")));
     }
 
     @Override

@@ -130,7 +130,7 @@ final class SchedulerInstance {
     void until(BooleanSupplier stopping) throws InterruptedException, ExecutionException {
         informers.start();
         informers.synced().toCompletableFuture().get();
-        LOG.info("The scheduler places pods");
+        LOG.info("Started the scheduler");
         try (whatIfs) {
             whatIfs.start();
             long looked = System.nanoTime();

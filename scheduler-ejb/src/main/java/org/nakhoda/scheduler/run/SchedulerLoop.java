@@ -89,10 +89,10 @@ public final class SchedulerLoop {
             } catch (InterruptedException e) {
                 Thread.currentThread().interrupt();
             } catch (RejectedExecutionException e) {
-                LOG.debug("The executor is closing", e);
+                LOG.debug("Scheduler executor is shutting down", e);
             } catch (ExecutionException | RuntimeException e) {
                 if (!stopping) {
-                    LOG.error("The scheduler has failed; the next heartbeat starts it again", e);
+                    LOG.error("Scheduler loop failed; the next heartbeat restarts it", e);
                 }
             } finally {
                 ended(this);

@@ -49,7 +49,7 @@ class SchedulingSimulationTest {
                 .containsExactlyInAnyOrder(
                         "web MOVES a>b",
                         "large WAITS a> 0/2 nodes are available: 1 Insufficient cpu, 1 node(s) were unschedulable",
-                        "bare EVICTED a> nothing makes it anew elsewhere");
+                        "bare EVICTED a> no controller would recreate it");
         assertThat(stage.pod("real", requests("cpu: 2")).where("real")).isEqualTo("b");
     }
 
@@ -88,7 +88,7 @@ class SchedulingSimulationTest {
 
     @Test
     void what_is_not_there_is_named() {
-        assertThatThrownBy(() -> stage.imagine().drain("c")).hasMessage("there is no node c");
+        assertThatThrownBy(() -> stage.imagine().drain("c")).hasMessage("node c not found");
         assertThatThrownBy(() -> stage.imagine().removeZone("north")).hasMessageContaining("zone=north");
     }
 }

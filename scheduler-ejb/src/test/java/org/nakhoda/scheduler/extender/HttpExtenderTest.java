@@ -107,7 +107,7 @@ class HttpExtenderTest {
 
     @Test
     void one_that_fails_keeps_pods_waiting_unless_it_may_be_ignored() {
-        assertThat(stage("filterVerb: filter").pod("p").why("p")).endsWith("/x/filter has failed: HTTP status 500");
+        assertThat(stage("filterVerb: filter").pod("p").why("p")).endsWith("/x/filter failed: HTTP status 500");
         assertThat(stage("filterVerb: filter, ignorable: true").pod("p").where("p"))
                 .isEqualTo("a");
     }

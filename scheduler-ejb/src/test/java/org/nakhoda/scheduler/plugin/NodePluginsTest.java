@@ -60,7 +60,7 @@ class NodePluginsTest {
                         "b: it lacks 200m cpu",
                         "a: it lacks 1 cpu",
                         "c: it lacks 1Gi memory",
-                        "d: the pod has to tolerate gpu=a100:NoSchedule");
+                        "d: the pod must tolerate gpu=a100:NoSchedule");
     }
 
     @Test
@@ -138,8 +138,7 @@ class NodePluginsTest {
                 affinity("{matchExpressions: [{key: gen, operator: Gt, values: ['2']}]}"));
 
         assertThat(stage.why("p")).contains("2 node(s) didn't match Pod's node affinity/selector.");
-        assertThat(stage.remedies("p"))
-                .containsExactly("plain: it has to have disk=ssd", "ssd: it has to have gen Gt [2]");
+        assertThat(stage.remedies("p")).containsExactly("plain: it must have disk=ssd", "ssd: it must have gen Gt [2]");
         assertThat(stage.node("ssd", labels("disk: ssd, gen: '3'")).where("p")).isEqualTo("ssd");
     }
 
@@ -192,7 +191,8 @@ class NodePluginsTest {
         stage.node("n").pod("first", port.formatted("127.0.0.1")).pod("everywhere", port.formatted("0.0.0.0"));
 
         assertThat(stage.why("everywhere")).contains("1 node(s) didn't have free ports for the requested pod ports");
-        assertThat(stage.remedies("everywhere")).containsExactly("n: default/first has to give up port 8080/TCP");
+        assertThat(stage.remedies("everywhere"))
+                .containsExactly("n: default/first must release the host port 8080/TCP");
         assertThat(stage.pod("elsewhere", port.formatted("127.0.0.2")).where("elsewhere"))
                 .isEqualTo("n");
     }

@@ -52,7 +52,7 @@ class PodAffinityAndSpreadTest {
 
         assertThat(stage.why("web"))
                 .contains("3 node(s) didn't match pod affinity rules.", "3 Preemption is not helpful");
-        assertThat(stage.remedies("web")).contains("b1: a pod with app=db has to be in its " + ZONE);
+        assertThat(stage.remedies("web")).contains("b1: a pod with app=db must run in its " + ZONE);
         assertThat(stage.pod("db", labels("app: db"), spec("nodeSelector: {" + ZONE + ": b}"))
                         .where("web"))
                 .isEqualTo("b1");

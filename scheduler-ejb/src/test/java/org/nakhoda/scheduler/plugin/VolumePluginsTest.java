@@ -75,7 +75,7 @@ class VolumePluginsTest {
                 .contains(" 2 node(s) unavailable due to one or more pvc(s) bound to non-existent pv(s).");
         assertThat(volume("v", "", "n3", "").why("web"))
                 .contains(" 2 node(s) didn't match PersistentVolume's node affinity.");
-        assertThat(stage.remedies("web")).contains("n1: it has to reach the volume v");
+        assertThat(stage.remedies("web")).contains("n1: it must have access to the volume v");
         assertThat(stage.node("n3").where("web")).isEqualTo("n3");
     }
 
@@ -136,7 +136,7 @@ class VolumePluginsTest {
 
         volume("elsewhere", "other", "n2", "");
         bound("data", "elsewhere").volumes.complete(null);
-        assertThat(stage.settle().why("web")).contains("volumes that this node does not reach");
+        assertThat(stage.settle().why("web")).contains("volumes that are not accessible from this node");
 
         stage.now = stage.now.plusSeconds(1);
         assertThat(stage.settle().where("web")).isEqualTo("n2");

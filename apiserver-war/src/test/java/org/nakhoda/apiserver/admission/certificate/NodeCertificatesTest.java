@@ -147,9 +147,9 @@ class NodeCertificatesTest {
         issued(request(node, SERVING, subject("w6.example"), address("10.0.0.12")));
 
         denied(request(as(TOKEN), CLIENT, subject("w6.example")), "--for-node w6.example");
-        denied(request(tokenFor("w7"), CLIENT, subject("w6.example")), "for another node name");
+        denied(request(tokenFor("w7"), CLIENT, subject("w6.example")), "restricted to a node name other than");
         TestClient bound = tokenFor("w6.example");
-        denied(request(bound, CLIENT, subject("unused")), "for another node name");
+        denied(request(bound, CLIENT, subject("unused")), "restricted to a node name other than");
         denied(request(bound, CLIENT, subject("w6:example")), "not a valid DNS subdomain");
         issued(request(bound, CLIENT, subject("w6.example")));
     }

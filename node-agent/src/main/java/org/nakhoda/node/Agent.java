@@ -26,7 +26,7 @@ public final class Agent {
     public static void main(String[] arguments) throws Exception {
         Settings settings = ProcessSettings.load(System.getProperties())
                 .orElseThrow(() -> new IllegalStateException(
-                        "start the agent by the launcher, or with -D" + Settings.FILE_PROPERTY + "=FILE"));
+                        "start the agent with the launcher, or with -D" + Settings.FILE_PROPERTY + "=FILE"));
         String action = arguments.length == 0 ? "run" : arguments[0];
         switch (action) {
             case "run" -> run(settings);
@@ -39,7 +39,7 @@ public final class Agent {
             case "warm-up" -> AgentWarmUp.run(settings);
             default ->
                 throw new IllegalArgumentException(
-                        "no such action: \"" + action + "\"; there are run, dns and cleanup");
+                        "unknown action \"" + action + "\"; valid actions: run, dns and cleanup");
         }
     }
 
@@ -59,7 +59,7 @@ public final class Agent {
             agent.start();
             ended.await();
         } catch (InterruptedException e) {
-            LOG.info("the agent ends; its pods run on unless the machine shuts down");
+            LOG.info("Stopping the node agent; its pods keep running unless the machine is shutting down");
         }
     }
 }

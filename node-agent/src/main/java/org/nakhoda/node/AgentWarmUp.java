@@ -98,7 +98,7 @@ final class AgentWarmUp {
                     false,
                     AgentWarmUp.class.getClassLoader());
         } catch (ClassNotFoundException | LinkageError e) {
-            LOG.debug("{} is for a library that the agent does not have", file, e);
+            LOG.debug("Skipping {} during warm-up: it needs a library that the agent does not include", file, e);
         }
     }
 }

@@ -54,7 +54,7 @@ final class ContainerModule {
                 isolation.swap() == IsolationSettings.Swap.LIMITED,
                 MachineInfo::swapBytes);
         if (swap.limited() && !(swap.accounted() && cgroups.unified())) {
-            LOG.warn("swap-behavior: LimitedSwap needs control groups v2 that count swap; it has no effect here");
+            LOG.warn("Ignoring swap-behavior LimitedSwap: it requires cgroup v2 with swap accounting");
         }
         own = List.of(handlers, users, swap);
         confinement = ContainerIsolation.ofThisMachine(new Sysctls(isolation.unsafeSysctls()), handlers::abilities);

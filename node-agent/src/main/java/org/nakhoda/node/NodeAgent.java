@@ -262,7 +262,7 @@ final class NodeAgent implements AutoCloseable {
                 try {
                     part.close();
                 } catch (Exception e) {
-                    LOG.debug("{} did not close: {}", part.getClass().getSimpleName(), e.toString());
+                    LOG.debug("Failed to close {}: {}", part.getClass().getSimpleName(), e.toString());
                 }
             }
         }

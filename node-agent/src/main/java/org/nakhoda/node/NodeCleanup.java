@@ -74,7 +74,7 @@ final class NodeCleanup {
                 stopContainers(cri, any -> true);
                 removeSandboxes(cri, uids);
             } catch (CriException e) {
-                faults.add("the container runtime does not answer: " + e.getMessage());
+                faults.add("the container runtime does not respond: " + e.getMessage());
             } catch (InterruptedException e) {
                 Thread.currentThread().interrupt();
                 faults.add("interrupted");
@@ -83,21 +83,21 @@ final class NodeCleanup {
         uids.addAll(files.uids());
         PodCgroups cgroups = new PodCgroups(Path.of("/sys/fs/cgroup"), settings.cgroupRoot(), systemd);
         for (String uid : uids) {
-            attempt("control group of pod " + uid, () -> cgroups.remove(uid));
+            attempt("cgroup of pod " + uid, () -> cgroups.remove(uid));
             attempt("volume mounts of pod " + uid, () -> new KubeletLayout(files.kubelet()).remove(uid));
         }
-        attempt("limits of all pods", cgroups::forgetTiers);
-        attempt("volumes of CSI drivers", csi::unmountTheRest);
+        attempt("cgroup limits for all pods", cgroups::forgetTiers);
+        attempt("CSI volumes", csi::unmountTheRest);
         attempt("mounts below " + files.node(), () -> Mounts.removeAll(files.node()));
-        attempt("files of pods", () -> DirectoryTrees.delete(files.pods()));
+        attempt("pod files", () -> DirectoryTrees.delete(files.pods()));
         attempt("memory volumes", () -> DirectoryTrees.delete(files.memory()));
         attempt("sockets", () -> removeSockets(settings.node().kubeletDir()));
         attempt("network", () -> NodeNetwork.remove(settings));
         executor.shutdownNow();
         if (!faults.isEmpty()) {
-            throw new IOException("not everything is removed: " + String.join("; ", faults));
+            throw new IOException("cleanup is incomplete: " + String.join("; ", faults));
         }
-        LOG.info("{} pods are removed", uids.size());
+        LOG.info("Removed {} pods", uids.size());
     }
 
     /** Those that a killed agent has left. One on which somebody listens is another's, such as a kubelet's on the same machine. */
@@ -145,7 +145,7 @@ final class NodeCleanup {
                 done.get();
             }
         } catch (ExecutionException e) {
-            faults.add(what + " not removed: " + e.getCause().getMessage());
+            faults.add("failed to remove " + what + ": " + e.getCause().getMessage());
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             faults.add("interrupted");

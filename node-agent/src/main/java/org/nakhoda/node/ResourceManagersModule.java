@@ -112,8 +112,8 @@ final class ResourceManagersModule {
         NumaTopology hardware = NumaTopology.read(Path.of("/sys/devices/system"), MachineInfo.memoryBytes());
         if (byNodes && hardware.nodes().size() > NumaTopology.MOST_NODES) {
             throw new IllegalArgumentException("topology-manager and memory-manager: this machine has "
-                    + hardware.nodes().size() + " NUMA nodes, and they manage " + NumaTopology.MOST_NODES
-                    + " at most; set both to none");
+                    + hardware.nodes().size() + " NUMA nodes, but at most " + NumaTopology.MOST_NODES
+                    + " are supported; set both to none");
         }
         return hardware;
     }
@@ -163,7 +163,10 @@ final class ResourceManagersModule {
             try {
                 opened(opening.call());
             } catch (Exception e) {
-                LOG.error("There is no socket for {}; set kubelet-dir to another folder: {}", what, e.toString());
+                LOG.error(
+                        "Failed to create the socket for {}; set kubelet-dir to another directory: {}",
+                        what,
+                        e.toString());
             }
         });
     }

@@ -41,7 +41,7 @@ record RuntimeInfo(String name, String release, boolean systemdCgroups) {
                 return new RuntimeInfo(version.getRuntimeName(), version.getRuntimeVersion(), systemd);
             } catch (CriException e) {
                 if (!said) {
-                    LOG.info("waiting for the container runtime: {}", e.getMessage());
+                    LOG.info("Waiting for the container runtime: {}", e.getMessage());
                     said = true;
                 }
                 Thread.sleep(retries.next().toMillis());

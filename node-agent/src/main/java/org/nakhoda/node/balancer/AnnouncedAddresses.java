@@ -57,7 +57,7 @@ final class AnnouncedAddresses {
             if (!wanted.contains(address)) {
                 held.remove(address); // even if it cannot be deleted, it ends within a minute
                 HostCommand.run("ip", "address", "delete", whole(address), "dev", link.getName());
-                LOG.info("{} is another node's now, or nobody's", address);
+                LOG.info("Stopped announcing the load balancer address {}", address);
             }
         }
         for (IpAddress address : wanted) {
@@ -73,7 +73,7 @@ final class AnnouncedAddresses {
                     "preferred_lft",
                     "0");
             if (held.putIfAbsent(address, ANNOUNCEMENTS) == null) {
-                LOG.info("this node answers for {}", address);
+                LOG.info("Announcing the load balancer address {} from this node", address);
             }
             if (held.get(address) > 0) {
                 held.merge(address, -1, Integer::sum);
@@ -118,7 +118,7 @@ final class AnnouncedAddresses {
                 }
             }
         } catch (IOException e) {
-            LOG.debug("neighbours learn late where {} is: {}", address, e.getMessage());
+            LOG.debug("Failed to send a gratuitous ARP or neighbor advertisement for {}: {}", address, e.getMessage());
         }
     }
 }

@@ -94,7 +94,10 @@ public final class LoadBalancerAnnouncer implements AutoCloseable {
                         renewedAt = System.nanoTime();
                     }
                 } catch (IOException e) {
-                    LOG.warn("not all of {} are answered for, will be tried again: {}", won, e.getMessage());
+                    LOG.warn(
+                            "Failed to announce some of the load balancer addresses {}, retrying: {}",
+                            won,
+                            e.getMessage());
                 }
                 Thread.sleep(PAUSE.toMillis());
             }

@@ -116,7 +116,7 @@ public final class CdiDeviceInjector implements NodeResourceManager {
         // the runtime would make a folder in its place
         if (source.isEmpty() || !Files.exists(Path.of(source))) {
             throw new ResourceAllocationException(
-                    "CDI device " + name + " mounts \"" + source + "\", which the node does not have");
+                    "CDI device " + name + " mounts \"" + source + "\", which does not exist on the node");
         }
         List<Mount> others = config.getMountsList().stream()
                 .filter(own -> !own.getContainerPath().equals(path))
@@ -140,7 +140,7 @@ public final class CdiDeviceInjector implements NodeResourceManager {
         try {
             file = Files.readAttributes(Path.of(source), "unix:rdev,mode,uid,gid");
         } catch (IOException e) {
-            throw beyondCri(name, "the device node " + source + " to be made");
+            throw beyondCri(name, "the device node " + source + " to be created");
         }
         long number = (Long) file.get("rdev");
         Map<String, Long> has = Map.of(
@@ -157,7 +157,7 @@ public final class CdiDeviceInjector implements NodeResourceManager {
         for (String field : new TreeSet<>(has.keySet())) {
             long wanted = edit.path(field).asLong(has.get(field));
             if ((field.equals("fileMode") ? wanted & 0777 : wanted) != has.get(field)) {
-                throw beyondCri(name, "another " + field + " than " + source + " has");
+                throw beyondCri(name, "a different " + field + " than " + source + " has");
             }
         }
         ContainerEdits.offerDevice(
@@ -166,6 +166,7 @@ public final class CdiDeviceInjector implements NodeResourceManager {
 
     private static ResourceAllocationException beyondCri(String name, String what) {
         return new ResourceAllocationException("CDI device " + name + " needs " + what
-                + ", which takes a runtime that knows CDI: containerd 2, containerd 1.7 with enable_cdi, or CRI-O");
+                + ", which requires a runtime with CDI support: containerd 2, containerd 1.7 with"
+                + " enable_cdi, or CRI-O");
     }
 }

@@ -59,8 +59,8 @@ final class CdiSpecs {
     /** @param name such as {@code example.com/gpu=0} */
     Edits of(String name) throws ResourceAllocationException {
         if (!byName.containsKey(name)) {
-            throw new ResourceAllocationException("CDI device " + name + " is described by no file in " + folders
-                    + (unreadable.isEmpty() ? "" : "; these cannot be read: " + unreadable));
+            throw new ResourceAllocationException("CDI device " + name + " is not defined by any spec file in "
+                    + folders + (unreadable.isEmpty() ? "" : "; unreadable files: " + unreadable));
         }
         return byName.get(name);
     }

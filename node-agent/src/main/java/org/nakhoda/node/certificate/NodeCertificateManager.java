@@ -91,7 +91,7 @@ public final class NodeCertificateManager implements AutoCloseable {
                 retry = well ? FIRST_RETRY : doubled.compareTo(LAST_RETRY) < 0 ? doubled : LAST_RETRY;
             }
         } catch (InterruptedException e) {
-            LOG.debug("certificates are not looked after any more");
+            LOG.debug("Stopped certificate rotation");
         }
     }
 
@@ -111,12 +111,12 @@ public final class NodeCertificateManager implements AutoCloseable {
                             .place(requests, PATIENCE));
             kept.user().renewed();
             inUse.put(kept.kind(), kept.files().current().orElseThrow());
-            LOG.info("The certificate {} is new", kept.files().certificate());
+            LOG.info("Obtained a new certificate {}", kept.files().certificate());
             return true;
         } catch (IOException | GeneralSecurityException | CertificateDeniedException e) {
             if (!closed) {
                 LOG.warn(
-                        "The certificate {} is not renewed, trying on: {}",
+                        "Failed to renew the certificate {}, retrying: {}",
                         kept.files().certificate(),
                         e.getMessage());
             }
@@ -130,7 +130,7 @@ public final class NodeCertificateManager implements AutoCloseable {
         if (before != null && !before.equals(present)) {
             kept.user().renewed();
             LOG.info(
-                    "The certificate {} was renewed by somebody else",
+                    "Certificate {} was renewed by another process",
                     kept.files().certificate());
         }
     }

@@ -106,7 +106,7 @@ public final class PodCgroups {
 
     private List<String> path(String podUid, QosClass qos) {
         if (podUid.contains("/") || podUid.indexOf(0) >= 0) {
-            throw new IllegalArgumentException("\"" + podUid + "\" cannot be part of the name of a cgroup");
+            throw new IllegalArgumentException("\"" + podUid + "\" is not valid in a cgroup name");
         }
         String tier = qos == QosClass.GUARANTEED ? "" : qos.text().toLowerCase(Locale.ROOT);
         return within(tier(tier), "pod" + (systemd ? podUid.replace('-', '_') : podUid));
@@ -302,7 +302,7 @@ public final class PodCgroups {
                 Files.writeString(target, value);
             }
         } catch (IOException e) {
-            LOG.warn("{} cannot be set to {}: {}", target, value, e.getMessage());
+            LOG.warn("Failed to set {} to {}: {}", target, value, e.getMessage());
         }
     }
 

@@ -53,7 +53,7 @@ final class SystemdSlices {
             told.put(slice, limits);
             return true;
         } catch (IOException e) {
-            LOG.warn("systemd does not take the limits of {}: {}", slice, e.getMessage());
+            LOG.warn("Failed to set the limits of the systemd slice {}: {}", slice, e.getMessage());
             return false;
         }
     }
@@ -72,7 +72,7 @@ final class SystemdSlices {
         try {
             HostCommand.run("systemctl", "stop", slice);
         } catch (IOException e) {
-            LOG.debug("systemd keeps {}: {}", slice, e.getMessage());
+            LOG.debug("Failed to stop the systemd slice {}: {}", slice, e.getMessage());
         }
     }
 

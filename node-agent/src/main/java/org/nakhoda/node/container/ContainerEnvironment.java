@@ -53,7 +53,8 @@ final class ContainerEnvironment {
         for (Map.Entry<String, ByteString> variable : all.values.entrySet()) {
             if (variable.getValue().toStringUtf8().indexOf(0) >= 0) {
                 throw ContainerStartException.config("variable " + variable.getKey()
-                        + " has a zero byte, which no environment can hold; mount it as a file");
+                        + " contains a NUL byte, which is not allowed in an environment variable; mount it"
+                        + " as a file");
             }
         }
         return all.values;

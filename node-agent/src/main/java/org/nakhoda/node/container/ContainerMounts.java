@@ -87,7 +87,7 @@ final class ContainerMounts {
             SubPaths.release(files.pins(pod.getMetadata().getUid(), container.getName()));
         } catch (IOException e) {
             LOG.warn(
-                    "the subPaths of {} in the pod {} stay mounted: {}",
+                    "Failed to unmount the subPaths of {} in pod {}: {}",
                     container.getName(),
                     pod.getMetadata().getName(),
                     e.toString());
@@ -104,7 +104,8 @@ final class ContainerMounts {
             FileModes.set(file, 0666);
             return file;
         } catch (IOException e) {
-            throw new ContainerStartException("CreateContainerError", "no file for the termination message: " + e);
+            throw new ContainerStartException(
+                    "CreateContainerError", "failed to create the termination message file: " + e);
         }
     }
 

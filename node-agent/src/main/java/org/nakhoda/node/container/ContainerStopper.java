@@ -91,7 +91,7 @@ public final class ContainerStopper {
                 run(pod, container, grace, address, withHook);
             } catch (CriException e) {
                 LOG.warn(
-                        "container {} of {} not stopped: {}",
+                        "Failed to stop container {} of pod {}: {}",
                         container.name(),
                         pod.getMetadata().getName(),
                         e.getMessage());
@@ -142,9 +142,10 @@ public final class ContainerStopper {
                     "PreStopHook failed: " + e.getCause().getMessage());
         } catch (TimeoutException e) {
             hook.cancel(true);
-            events.warning(pod, container.name(), "FailedPreStopHook", "PreStopHook did not end in time");
+            events.warning(
+                    pod, container.name(), "FailedPreStopHook", "PreStopHook did not finish within the grace period");
         } catch (CancellationException e) {
-            LOG.debug("container {} has ended before its hook", container.id());
+            LOG.debug("Container {} exited before its hook ran", container.id());
         } catch (InterruptedException e) {
             hook.cancel(true);
             Thread.currentThread().interrupt();

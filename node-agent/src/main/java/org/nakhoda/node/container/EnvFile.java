@@ -49,7 +49,7 @@ public final class EnvFile {
             throw fault("'=' is missing");
         }
         if (equals == at || isBlank(equals - 1)) {
-            throw fault("a name must stand right before the '='");
+            throw fault("a name must directly precede the '='");
         }
         String name = text.substring(at, equals);
         at = equals + 1;
@@ -61,7 +61,7 @@ public final class EnvFile {
             return ""; // as a shell reads it
         }
         if (!text.startsWith("'", at)) {
-            throw fault("the value must stand in single quotes");
+            throw fault("the value must be in single quotes");
         }
         int closing = text.indexOf('\'', at + 1);
         if (closing < 0) {

@@ -45,7 +45,7 @@ final class LifecycleHooks {
             Duration wanted = Duration.ofSeconds(handler.getSleep().getSeconds());
             Thread.sleep((limit.isZero() || wanted.compareTo(limit) < 0 ? wanted : limit).toMillis());
         } else {
-            throw new HookException("the hook has no action that this node knows");
+            throw new HookException("the hook has no action that this node supports");
         }
     }
 

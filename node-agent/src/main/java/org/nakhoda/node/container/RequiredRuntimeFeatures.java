@@ -46,8 +46,8 @@ public final class RequiredRuntimeFeatures {
         if ("Enabled".equals(mount.getRecursiveReadOnly())) {
             needs.add(new Need(
                     UNSUPPORTED,
-                    volume + " is to be mounted with recursiveReadOnly",
-                    "it needs containerd 2.0 or CRI-O 1.30, and Linux 5.12; IfPossible does without",
+                    volume + " uses recursiveReadOnly",
+                    "it needs containerd 2.0 or CRI-O 1.30, and Linux 5.12; IfPossible works without them",
                     HandlerFeatures::recursiveReadOnly));
         }
         if (PodSpecs.imageVolume(pod, mount.getName()).isPresent()) {
@@ -77,6 +77,6 @@ public final class RequiredRuntimeFeatures {
                 .findFirst()
                 .map(need -> new Failure(
                         need.reason,
-                        need.asked + ", which this node's " + abilities.who() + " cannot do: " + need.remedy));
+                        need.asked + ", which this node's " + abilities.who() + " does not support: " + need.remedy));
     }
 }

@@ -127,7 +127,7 @@ public final class UserNamespaceAllocator implements NodeResourceManager {
                 .filter(first -> !used.contains(first))
                 .toArray();
         if (free.length == 0) {
-            throw new IOException("other pods have all the ids that /etc/subuid gives to " + OWNER);
+            throw new IOException("all ID ranges that /etc/subuid assigns to " + OWNER + " are in use by other pods");
         }
         return free[ThreadLocalRandom.current().nextInt(free.length)];
     }
@@ -135,7 +135,7 @@ public final class UserNamespaceAllocator implements NodeResourceManager {
     private Pool pool() throws IOException {
         Optional<Pool> users = subordinate("subuid");
         if (!users.equals(subordinate("subgid"))) {
-            throw new IOException("/etc/subuid and /etc/subgid must give the same range to " + OWNER);
+            throw new IOException("/etc/subuid and /etc/subgid must assign the same range to " + OWNER);
         }
         return users.orElse(USUAL);
     }
@@ -161,7 +161,7 @@ public final class UserNamespaceAllocator implements NodeResourceManager {
                 return Optional.of(new Pool(pool.first, Math.min(pool.count, (1L << 32) - LENGTH - pool.first)));
             }
         }
-        throw new IOException("/etc/" + name + " must give " + OWNER
+        throw new IOException("/etc/" + name + " must assign " + OWNER
                 + " one range, whose start and length are multiples of " + LENGTH);
     }
 
@@ -184,7 +184,7 @@ public final class UserNamespaceAllocator implements NodeResourceManager {
                         release(uid);
                     }
                 } catch (IOException e) {
-                    LOG.warn("the user ids of the pod {}, which is gone, stay taken: {}", uid, e.toString());
+                    LOG.warn("Failed to release the user ID range of the deleted pod {}: {}", uid, e.toString());
                 }
             }
         }

@@ -52,9 +52,7 @@ public final class CpuManager extends CheckpointedHintProvider<CpuManager.Held> 
                     .take((int) ((millis + 999) / 1000), hardware.ids(), Set.of(), Set.of());
         } catch (InsufficientResourcesException e) {
             throw new IllegalArgumentException(
-                    "reserved: cpu is more than this machine's "
-                            + hardware.cpus().size() + " processors",
-                    e);
+                    "reserved: cpu exceeds this machine's " + hardware.cpus().size() + " CPUs", e);
         }
     }
 

@@ -12,8 +12,8 @@ public record ReservedCpus(NumaTopology hardware, Set<Integer> ids) implements N
     public ReservedCpus {
         if (!hardware.ids().containsAll(ids) || ids.size() == hardware.cpus().size()) {
             throw new IllegalArgumentException(
-                    "reserved-cpus: " + CpuSetList.text(ids) + " must be some of this machine's processors, "
-                            + CpuSetList.text(hardware.ids()) + ", and not all");
+                    "reserved-cpus: " + CpuSetList.text(ids) + " must be a subset of this machine's CPUs, "
+                            + CpuSetList.text(hardware.ids()) + ", and leave at least one free");
         }
     }
 

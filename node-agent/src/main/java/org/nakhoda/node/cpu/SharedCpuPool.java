@@ -102,7 +102,7 @@ public final class SharedCpuPool implements NodeResourceManager, AutoCloseable {
                     moveLocked(container);
                 }
             } catch (CriException e) {
-                LOG.debug("The runtime does not list its containers: {}", e.getMessage());
+                LOG.debug("Failed to list containers: {}", e.getMessage());
                 return;
             }
         }
@@ -126,7 +126,8 @@ public final class SharedCpuPool implements NodeResourceManager, AutoCloseable {
                 told.put(container.getId(), ids);
             }
         } catch (CriException e) {
-            LOG.warn("Container {} is not moved to the processors {} yet: {}", container.getId(), ids, e.getMessage());
+            LOG.warn(
+                    "Failed to move container {} to the CPUs {}, retrying: {}", container.getId(), ids, e.getMessage());
         }
     }
 

@@ -370,8 +370,7 @@ public final class CriClient implements AutoCloseable {
                                 envelope.getEvent().getValue())
                         .getContainerId();
             } catch (InvalidProtocolBufferException e) {
-                throw new IllegalStateException(
-                        "containerd sent an event that cannot be read: " + envelope.getTopic(), e);
+                throw new IllegalStateException("failed to decode an event from containerd: " + envelope.getTopic(), e);
             }
         }
     }

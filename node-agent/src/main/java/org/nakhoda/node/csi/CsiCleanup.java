@@ -50,7 +50,7 @@ public final class CsiCleanup {
                     silent.add(publication.endpoint());
                 }
                 LOG.warn(
-                        "volume {} is not given back to its driver: {}",
+                        "Failed to release CSI volume {}: {}",
                         publication.subject().name(),
                         e.getMessage());
             }

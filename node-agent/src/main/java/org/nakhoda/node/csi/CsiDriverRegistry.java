@@ -59,14 +59,15 @@ final class CsiDriverRegistry implements PluginHandler, AutoCloseable {
         return Optional.ofNullable(registered.get(name))
                 .map(Registered::driver)
                 .orElseThrow(() -> new VolumeException("driver name " + name
-                        + " not found in the list of registered CSI drivers; see whether its pod runs on this node"));
+                        + " not found in the list of registered CSI drivers; check that its pod is running"
+                        + " on this node"));
     }
 
     @Override
     public void register(RegisteredPlugin plugin) throws PluginRegistrationException {
         if (plugin.versions().stream().noneMatch(VERSION_ONE.asMatchPredicate())) {
             throw new PluginRegistrationException(
-                    "it speaks the versions " + plugin.versions() + " of CSI, and this node 1.x");
+                    "the driver supports the CSI versions " + plugin.versions() + ", but this node requires 1.x");
         }
         CsiNodeClient driver = new CsiNodeClient(plugin.endpoint(), executor, PATIENCE);
         try {
@@ -85,7 +86,7 @@ final class CsiDriverRegistry implements PluginHandler, AutoCloseable {
     private void list(String name, CsiNodeClient driver) throws IOException {
         NodeGetInfoResponse info = driver.info();
         if (info.getNodeId().isEmpty()) {
-            throw new IOException("its answer to NodeGetInfo has no node_id");
+            throw new IOException("its NodeGetInfo response has no node_id");
         }
         listing.add(name, info);
     }
@@ -99,7 +100,8 @@ final class CsiDriverRegistry implements PluginHandler, AutoCloseable {
         try {
             listing.remove(plugin.name());
         } catch (KubernetesClientException e) {
-            LOG.warn("driver {} is still listed for this node, trying on: {}", plugin.name(), e.getMessage());
+            LOG.warn(
+                    "Failed to remove driver {} from this node's CSINode, retrying: {}", plugin.name(), e.getMessage());
         }
     }
 
@@ -127,7 +129,7 @@ final class CsiDriverRegistry implements PluginHandler, AutoCloseable {
                 listing.setLimit(name, one.driver.info().getMaxVolumesPerNode());
             }
         } catch (CsiDriverException e) {
-            LOG.warn("driver {} does not tell its limit of volumes: {}", name, e.getMessage());
+            LOG.warn("Failed to get the volume limit of CSI driver {}: {}", name, e.getMessage());
         }
     }
 

@@ -51,7 +51,7 @@ final class CsiNodeUpdater {
             for (Map.Entry<String, String> segment : topology(info).entrySet()) {
                 String label = orEmpty(node.getMetadata().getLabels()).get(segment.getKey());
                 if (label != null && !label.equals(segment.getValue())) {
-                    throw new IOException("its topology has " + segment + ", but the node's label says " + label
+                    throw new IOException("its topology has " + segment + ", but the node's label is " + label
                             + "; remove the label if the driver is right");
                 }
             }

@@ -176,7 +176,10 @@ final class CsiVolumeReconciler implements AutoCloseable {
                     + publication.subject().name() + "\" : " + e.getMessage();
             wish.pod.ifPresent(pod -> means.events().warning(pod, "", keep ? "FailedMount" : "FailedUnmount", message));
             if (wish.failures == 0) {
-                LOG.warn("pod {}, trying on: {}", publication.subject().podUid(), message);
+                LOG.warn(
+                        "Failed to reconcile a CSI volume of pod {}, retrying: {}",
+                        publication.subject().podUid(),
+                        message);
             }
             return backOff(wish);
         }

@@ -128,7 +128,8 @@ public final class CsiVolumes implements NodeResourceManager, CsiMountedVolumes,
             }
             return ready;
         } catch (IOException e) {
-            means.events.warning(pod, "", "FailedMount", "the node cannot prepare for CSI volumes: " + e.getMessage());
+            means.events.warning(
+                    pod, "", "FailedMount", "failed to prepare the node for CSI volumes: " + e.getMessage());
             return false;
         }
     }
@@ -178,7 +179,7 @@ public final class CsiVolumes implements NodeResourceManager, CsiMountedVolumes,
                     find(pod, mount.getName()).map(VolumePublication::subject);
             if (subject.filter(VolumePublication.Subject::block).isPresent()) {
                 throw new ResourceAllocationException("volume " + mount.getName()
-                        + " has volumeMode Block, but is specified in volumeMounts; name it in volumeDevices");
+                        + " has volumeMode Block, but is specified in volumeMounts; list it in volumeDevices");
             }
             if (subject.filter(VolumePublication.Subject::readOnly).isPresent()) {
                 String path = (mount.getMountPath().startsWith("/") ? "" : "/") + mount.getMountPath();
@@ -191,10 +192,9 @@ public final class CsiVolumes implements NodeResourceManager, CsiMountedVolumes,
             VolumePublication.Subject subject = published(pod, device.getName())
                     .map(VolumePublication::subject)
                     .filter(VolumePublication.Subject::block)
-                    .orElseThrow(
-                            () -> new ResourceAllocationException(
-                                    "volume " + device.getName()
-                                            + " has volumeMode Filesystem, but is specified in volumeDevices; name it in volumeMounts"));
+                    .orElseThrow(() -> new ResourceAllocationException("volume " + device.getName()
+                            + " has volumeMode Filesystem, but is specified in volumeDevices; list"
+                            + " it in volumeMounts"));
             config.addDevices(Device.newBuilder()
                     .setContainerPath(device.getDevicePath())
                     .setHostPath(subject.target())
@@ -218,7 +218,9 @@ public final class CsiVolumes implements NodeResourceManager, CsiMountedVolumes,
             return Optional.of(new Usage(amount(said, VolumeUsage.Unit.BYTES), amount(said, VolumeUsage.Unit.INODES)));
         } catch (CsiDriverException | VolumeException e) {
             LOG.debug(
-                    "volume {} is not measured: {}", publication.get().subject().name(), e.getMessage());
+                    "Failed to get the statistics of volume {}: {}",
+                    publication.get().subject().name(),
+                    e.getMessage());
             return Optional.empty();
         }
     }
@@ -263,7 +265,7 @@ public final class CsiVolumes implements NodeResourceManager, CsiMountedVolumes,
             drivers.refreshLimits();
             means.node.get().ifPresent(listing::settle);
         } catch (KubernetesClientException e) {
-            LOG.debug("the node's drivers and volumes are not reported yet: {}", e.getMessage());
+            LOG.debug("Failed to report the node's CSI drivers and volumes, retrying: {}", e.getMessage());
         } finally {
             settling.set(false);
         }

@@ -39,12 +39,12 @@ final class VolumePublicationStore {
         try {
             VolumePublication publication = Json.mapper().readValue(Files.readAllBytes(file), VolumePublication.class);
             if (publication == null || publication.subject() == null) {
-                throw new IOException("it names no volume");
+                throw new IOException("the record has no volume");
             }
             all.put(publication.key(), publication);
         } catch (JacksonException | IOException e) {
             LOG.error(
-                    "{} cannot be read; if its pod is gone, unmount the volume and delete the file: {}",
+                    "Failed to read {}; if its pod no longer exists, unmount the volume and delete the file: {}",
                     file,
                     e.getMessage());
         }

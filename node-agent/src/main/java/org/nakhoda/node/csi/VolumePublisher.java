@@ -84,9 +84,9 @@ final class VolumePublisher {
             throw e;
         }
         if (!Files.exists(begun.target())) {
-            throw new VolumeException(
-                    "the driver has published it, but " + begun.target() + " is not there on the node;"
-                            + " its pod must mount the folder with mountPropagation: Bidirectional");
+            throw new VolumeException("the driver published the volume, but " + begun.target()
+                    + " does not exist on the node; the driver's pod must mount the directory with"
+                    + " mountPropagation: Bidirectional");
         }
         giveToGroup(requests, begun.target());
         VolumePublication published = publications.put(begun.published(Mount.isAt(begun.target())));
@@ -101,7 +101,7 @@ final class VolumePublisher {
             Map<String, String> attachment = publication.attached()
                     ? attachments
                             .metadata(publication.id())
-                            .orElseThrow(() -> new VolumeException("it is not attached to this node any more"))
+                            .orElseThrow(() -> new VolumeException("the volume is no longer attached to this node"))
                     : Map.of();
             driver.publish(requests.publish(publication, attachment));
             if (requests.order().isInline()) {
@@ -117,7 +117,7 @@ final class VolumePublisher {
         Volume volume = VolumeRequest.twins(pod, publication.subject().volume()).get(0);
         VolumeRequest order = VolumeRequest.of(pod, volume, means.objects(), means.node())
                 .filter(fresh -> fresh.subject(folder).id().equals(publication.id()))
-                .orElseThrow(() -> new VolumeException("its claim stands for another volume now; delete the pod"));
+                .orElseThrow(() -> new VolumeException("its claim is now bound to a different volume; delete the pod"));
         return new CsiRequestFactory(
                 order, means.objects().driver(publication.id().driver()), driver.abilities(), means.objects());
     }

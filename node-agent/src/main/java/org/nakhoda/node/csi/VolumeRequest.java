@@ -174,7 +174,7 @@ record VolumeRequest(Pod pod, Volume volume, Optional<BoundClaim> bound, CSIPers
                 .orElse(List.of("Persistent"));
         if (!modes.contains(mode)) {
             throw new VolumeException("volume mode \"" + mode + "\" not supported by driver " + source.getDriver()
-                    + ": spec.volumeLifecycleModes of its CSIDriver would have to name it");
+                    + ": spec.volumeLifecycleModes of its CSIDriver does not list it");
         }
     }
 

@@ -63,7 +63,7 @@ final class VolumeUnpublisher {
         // Some drivers, such as Ceph's, mount below the path that they are given.
         List<Path> mounts = Mount.pointsUnder(path);
         if (!mounts.isEmpty()) {
-            throw new IOException("the driver says that it is done, but " + mounts.get(0) + " is still mounted");
+            throw new IOException("the driver reported success, but " + mounts.get(0) + " is still mounted");
         }
     }
 
@@ -75,7 +75,7 @@ final class VolumeUnpublisher {
                 Files.deleteIfExists(next);
             } catch (DirectoryNotEmptyException e) {
                 if (level == 0) {
-                    LOG.warn("{} is left as it is, because it has files although no volume is mounted there", path);
+                    LOG.warn("Not deleting {}: it contains files although no volume is mounted there", path);
                 }
                 return;
             }

@@ -71,7 +71,7 @@ public final class DeviceInventory implements PluginHandler, AutoCloseable {
         String resource = plugin.name();
         if (!plugin.versions().contains(VERSION)) {
             throw new PluginRegistrationException(
-                    "version: this node speaks " + VERSION + ", not " + String.join(", ", plugin.versions()));
+                    "version: this node supports " + VERSION + ", not " + String.join(", ", plugin.versions()));
         }
         if (!EXTENDED.matcher(resource).matches()) {
             throw new PluginRegistrationException("resource_name: \"" + resource
@@ -82,7 +82,7 @@ public final class DeviceInventory implements PluginHandler, AutoCloseable {
             link = new DevicePluginClient(plugin.endpoint(), executor);
         } catch (StatusRuntimeException e) {
             throw new PluginRegistrationException(
-                    "endpoint: " + plugin.endpoint() + " does not answer: " + e.getMessage(), e);
+                    "endpoint: " + plugin.endpoint() + " does not respond: " + e.getMessage(), e);
         }
         Optional<DevicePluginClient> former;
         synchronized (lock) {
@@ -113,7 +113,7 @@ public final class DeviceInventory implements PluginHandler, AutoCloseable {
                     counts.put(resource, count, any -> true);
                 }
             } catch (IOException e) {
-                LOG.warn("The devices of {} are not noted: {}", resource, e.toString());
+                LOG.warn("Failed to record the devices of {}: {}", resource, e.toString());
             }
             stocks.put(resource, new Stock(Optional.of(link), devices, devices.size(), clock.instant()));
         }
@@ -128,7 +128,7 @@ public final class DeviceInventory implements PluginHandler, AutoCloseable {
             stocks.put(
                     resource, new Stock(Optional.empty(), List.of(), stocks.get(resource).capacity, clock.instant()));
         }
-        LOG.warn("The device plugin of {} is gone", resource);
+        LOG.warn("Device plugin for {} disconnected", resource);
         link.close();
         listeners.forEach(listener -> listener.accept(resource));
     }

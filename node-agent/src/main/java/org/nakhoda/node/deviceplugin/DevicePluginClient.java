@@ -107,7 +107,7 @@ final class DevicePluginClient implements AutoCloseable {
                         .build());
         if (response.getContainerResponsesCount() == 0) {
             throw io.grpc.Status.INTERNAL
-                    .withDescription("the answer to Allocate names no container")
+                    .withDescription("the Allocate response contains no container")
                     .asRuntimeException();
         }
         return response.getContainerResponses(0);

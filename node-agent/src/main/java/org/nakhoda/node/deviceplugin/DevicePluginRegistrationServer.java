@@ -58,11 +58,11 @@ public final class DevicePluginRegistrationServer extends RegistrationGrpc.Regis
         try {
             inventory.register(new RegisteredPlugin(
                     request.getResourceName(), endpoint(request.getEndpoint()), List.of(request.getVersion())));
-            LOG.info("The device plugin of {} has registered", request.getResourceName());
+            LOG.info("Registered the device plugin for {}", request.getResourceName());
             answer.onNext(Empty.getDefaultInstance());
             answer.onCompleted();
         } catch (PluginRegistrationException e) {
-            LOG.warn("The device plugin of {} is refused: {}", request.getResourceName(), e.getMessage());
+            LOG.warn("Rejected the device plugin for {}: {}", request.getResourceName(), e.getMessage());
             answer.onError(
                     Status.INVALID_ARGUMENT.withDescription(e.getMessage()).asRuntimeException());
         }

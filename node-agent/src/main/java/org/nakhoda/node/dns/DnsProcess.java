@@ -74,7 +74,7 @@ public final class DnsProcess implements AutoCloseable {
                 Thread.sleep(retries.next().toMillis());
             }
         }
-        LOG.info("Process {} exits: another one has taken over, or the node is shut down", self.pid());
+        LOG.info("Process {} is exiting: another process has taken over, or the node is shutting down", self.pid());
     }
 
     /** Like {@link #refresh}, but reports a failure to the log and to {@code nakhoda status}, once for as long as it lasts. */

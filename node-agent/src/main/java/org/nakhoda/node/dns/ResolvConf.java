@@ -40,7 +40,7 @@ final class ResolvConf {
                     address(matcher.group(1)).ifPresent(servers::add);
                 }
             }
-            found = servers.isEmpty() ? "names no server" : "";
+            found = servers.isEmpty() ? "lists no name server" : "";
         } catch (IOException e) {
             found = "cannot be read";
         }

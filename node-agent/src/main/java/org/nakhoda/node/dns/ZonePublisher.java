@@ -76,7 +76,7 @@ public final class ZonePublisher implements AutoCloseable {
             try {
                 timer.schedule(this::publish, nextWriteNanos - System.nanoTime(), TimeUnit.NANOSECONDS);
             } catch (RejectedExecutionException e) {
-                LOG.debug("The agent is stopping, so a change to DNS is left to the next one");
+                LOG.debug("Not publishing a DNS change: the agent is stopping, and the next agent will publish it");
             }
         }
     }

@@ -94,7 +94,7 @@ record ZoneSnapshot(
             return new ZoneSnapshot(
                     readAll(in, address), name.read(), in.readLong(), readAll(in, in::readUTF), readAll(in, service));
         } catch (IllegalArgumentException | EOFException e) {
-            throw new IOException(file + " is damaged", e);
+            throw new IOException(file + " is corrupt", e);
         }
     }
 

@@ -68,7 +68,7 @@ public final class ClaimPreparer {
                 use = PodClaimNames.use(pod, named, api.claim(pod.getMetadata().getNamespace(), named.name()));
             } catch (KubernetesClientException e) {
                 throw new ResourceClaimException(
-                        "ResourceClaim " + named.name() + " cannot be read: " + e.getMessage());
+                        "failed to read ResourceClaim " + named.name() + ": " + e.getMessage());
             }
             alone(use, () -> prepare(uid, use));
         }
@@ -129,8 +129,7 @@ public final class ClaimPreparer {
         try {
             step.run();
         } catch (IOException e) {
-            throw new ResourceClaimException(
-                    "the use of ResourceClaim " + use.name() + " cannot be written down: " + e);
+            throw new ResourceClaimException("failed to checkpoint the use of ResourceClaim " + use.name() + ": " + e);
         } finally {
             busy.remove(use.uid());
             done.complete(null);

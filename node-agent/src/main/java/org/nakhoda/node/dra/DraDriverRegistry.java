@@ -104,11 +104,11 @@ public final class DraDriverRegistry implements PluginHandler, AutoCloseable {
                 if (last.plus(MISSED).isBefore(now)) {
                     api.removeSlices(name);
                     seen.remove(name, last);
-                    LOG.warn("The DRA driver {} is away; its ResourceSlices are removed", name);
+                    LOG.warn("DRA driver {} is no longer registered, deleting its ResourceSlices", name);
                 }
             });
         } catch (KubernetesClientException e) {
-            LOG.debug("ResourceSlices are not seen to: {}", e.getMessage());
+            LOG.debug("Failed to clean up ResourceSlices: {}", e.getMessage());
         }
     }
 

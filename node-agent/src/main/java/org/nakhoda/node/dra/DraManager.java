@@ -144,7 +144,7 @@ public final class DraManager implements NodeResourceManager {
         try {
             fault = unprepare(uid).get(SHORT_WAIT.toMillis(), TimeUnit.MILLISECONDS);
         } catch (TimeoutException e) {
-            throw new IOException("its DRA driver has not answered yet", e);
+            throw new IOException("its DRA driver has not responded yet", e);
         } catch (ExecutionException e) {
             throw new IOException(e.getCause());
         } catch (InterruptedException e) {
@@ -171,7 +171,7 @@ public final class DraManager implements NodeResourceManager {
             preparations.unprepare(uid);
             return Optional.empty();
         } catch (ResourceClaimException e) {
-            LOG.debug("The claims of pod {} are not given back yet: {}", uid, e.getMessage());
+            LOG.debug("Failed to unprepare the ResourceClaims of pod {}, retrying: {}", uid, e.getMessage());
             return Optional.of(e.getMessage());
         }
     }

@@ -42,7 +42,7 @@ final class DraPluginClient implements AutoCloseable {
                         .filter(plugin.versions()::contains)
                         .findFirst()
                         .orElseThrow(() -> new PluginRegistrationException(
-                                "supported_versions: this node speaks " + SERVICES + ", not " + plugin.versions()));
+                                "supported_versions: this node supports " + SERVICES + ", not " + plugin.versions()));
         this.channel = new UnixChannel(plugin.endpoint(), executor);
     }
 
@@ -74,9 +74,9 @@ final class DraPluginClient implements AutoCloseable {
     }
 
     private void check(String verb, PodClaimReference claim, Optional<String> error) throws ResourceClaimException {
-        String fault = error.orElse("its answer leaves the claim out");
+        String fault = error.orElse("its response does not include the claim");
         if (!fault.isEmpty()) {
-            throw new ResourceClaimException("DRA driver " + plugin.name() + " did not " + verb + " ResourceClaim "
+            throw new ResourceClaimException("DRA driver " + plugin.name() + " failed to " + verb + " ResourceClaim "
                     + claim.name() + ": " + fault);
         }
     }

@@ -43,7 +43,7 @@ final class PodClaimNames {
                     .filter(one -> one.getName().equals(claim.getName()))
                     .findFirst()
                     .orElseThrow(() -> new ResourceClaimException(
-                            "the ResourceClaim for \"" + claim.getName() + "\" is not made yet"));
+                            "the ResourceClaim for \"" + claim.getName() + "\" has not been created yet"));
             // without a name, the controller has found that none is needed
             if (made.getResourceClaimName() != null) {
                 claims.add(new Named(claim.getName(), made.getResourceClaimName(), true));
@@ -58,10 +58,10 @@ final class PodClaimNames {
     static PodClaimReference use(Pod pod, Named named, Optional<ResourceClaim> claim) throws ResourceClaimException {
         String uid = pod.getMetadata().getUid();
         String it = "ResourceClaim " + named.name;
-        ObjectMeta metadata = claim.orElseThrow(() -> new ResourceClaimException(it + " is not found"))
+        ObjectMeta metadata = claim.orElseThrow(() -> new ResourceClaimException(it + " not found"))
                 .getMetadata();
         if (named.owned && metadata.getOwnerReferences().stream().noneMatch(owner -> uid.equals(owner.getUid()))) {
-            throw new ResourceClaimException(it + " was not made for this pod");
+            throw new ResourceClaimException(it + " was not created for this pod");
         }
         ResourceClaimStatus status = claim.get().getStatus();
         if (status == null

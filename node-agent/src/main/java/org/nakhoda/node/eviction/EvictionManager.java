@@ -93,9 +93,9 @@ public final class EvictionManager implements AutoCloseable {
                     try {
                         task.run();
                     } catch (CriException e) {
-                        LOG.debug("the runtime does not tell what pods use: {}", e.getMessage());
+                        LOG.debug("Failed to get pod statistics from the container runtime: {}", e.getMessage());
                     } catch (RuntimeException e) {
-                        LOG.warn("the node's pressure is not seen to, trying again in {} s", pause.toSeconds(), e);
+                        LOG.warn("Failed to check for node pressure, retrying in {} s", pause.toSeconds(), e);
                     }
                 },
                 0,
@@ -108,12 +108,13 @@ public final class EvictionManager implements AutoCloseable {
         for (ThresholdBreach one : found.all()) {
             if (pressure.seen(one.condition())) {
                 LOG.warn(
-                        "{}: {} is {}, below {}. Pods are evicted{}; make room, or change the setting {}",
+                        "Node pressure {}: {} is {}, below the threshold {}. Pods will be evicted{}; free"
+                                + " up resources, or change the setting {}",
                         one.condition().type(),
                         one.signal().text(),
                         one.available(),
                         one.threshold(),
-                        one.soft() ? " if that lasts" : "",
+                        one.soft() ? " after the grace period" : "",
                         (one.soft() ? Setting.EVICTION_SOFT : Setting.EVICTION_HARD).key());
             }
         }
@@ -153,7 +154,7 @@ public final class EvictionManager implements AutoCloseable {
 
     private CompletableFuture<Void> evict(PodUsage use, String signal, String message, Duration grace) {
         activity.happened(OperationMetrics.Kind.EVICTION, signal);
-        LOG.warn("{} is evicted: {}", PodIdentity.of(use.pod()), message);
+        LOG.warn("Evicted pod {}: {}", PodIdentity.of(use.pod()), message);
         return pods.evict(use.pod().getMetadata().getUid(), message, grace);
     }
 

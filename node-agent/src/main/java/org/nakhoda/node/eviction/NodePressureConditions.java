@@ -66,7 +66,7 @@ public final class NodePressureConditions {
                 }
             }
         } catch (IOException | JacksonException e) {
-            LOG.warn("{} is not read, so earlier pressure is forgotten: {}", file, e.getMessage());
+            LOG.warn("Failed to read {}, discarding the earlier pressure conditions: {}", file, e.getMessage());
         }
     }
 
@@ -79,7 +79,7 @@ public final class NodePressureConditions {
         try {
             PrivateFiles.write(file, Json.bytes(kept));
         } catch (IOException e) {
-            LOG.debug("{} is not written; a disk that is so full will be noticed again: {}", file, e.toString());
+            LOG.debug("Failed to save the pressure conditions in {}: {}", file, e.toString());
         }
         return fresh;
     }

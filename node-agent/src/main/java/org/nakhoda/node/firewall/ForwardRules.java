@@ -82,7 +82,7 @@ public final class ForwardRules {
                             .filter(line -> line.startsWith("-"))
                             .toList();
         } catch (IOException e) {
-            LOG.debug("Cannot list the iptables FORWARD chain: {}", e.getMessage());
+            LOG.debug("Failed to list the iptables FORWARD chain: {}", e.getMessage());
             return List.of();
         }
     }

@@ -59,18 +59,18 @@ record CredentialProviderConfig(
             try {
                 tree = Yaml.parse(Files.readString(file));
             } catch (IOException | YamlException e) {
-                faults.add(file + " cannot be read: " + e);
+                faults.add("cannot read " + file + ": " + e);
                 continue;
             }
             if (!tree.path("kind").asString("").equals("CredentialProviderConfig")
                     || tree.path("providers").isEmpty()) {
-                faults.add(file + " is no CredentialProviderConfig with providers");
+                faults.add(file + " is not a CredentialProviderConfig with providers");
             }
             for (JsonNode entry : tree.path("providers")) {
                 String name = entry.path("name").asString("");
                 Consumer<String> fault = text -> faults.add(file + ": provider \"" + name + "\": " + text);
                 if (providers.put(name, of(name, entry, programs, fault)) != null) {
-                    fault.accept("name: is there twice");
+                    fault.accept("name: is a duplicate");
                 }
             }
         }
@@ -95,18 +95,18 @@ record CredentialProviderConfig(
         if (!name.matches("[^/ ]+")
                 || !Files.isRegularFile(programs.resolve(name))
                 || !Files.isExecutable(programs.resolve(name))) {
-            fault.accept("name: is no program in " + programs);
+            fault.accept("name: is not an executable in " + programs);
         }
         if (entry.path("matchImages").isEmpty()) {
             fault.accept("matchImages: is missing");
         }
         String apiVersion = entry.path("apiVersion").asString("");
         if (!VERSIONS.contains(apiVersion)) {
-            fault.accept("apiVersion: is not " + GROUP + "v1");
+            fault.accept("apiVersion: must be " + GROUP + "v1");
         }
         Optional<Duration> cached = duration(entry.path("defaultCacheDuration"));
         if (cached.isEmpty()) {
-            fault.accept("defaultCacheDuration: is no duration, such as 10m");
+            fault.accept("defaultCacheDuration: is not a duration, such as 10m");
         }
         List<String> command = new ArrayList<>(List.of(programs.resolve(name).toString()));
         command.addAll(texts(entry.path("args")));
@@ -115,7 +115,7 @@ record CredentialProviderConfig(
                 .forEach(one -> environment.put(
                         one.path("name").asString(""), one.path("value").asString("")));
         if (environment.keySet().stream().anyMatch(variable -> !variable.matches("[^=]+"))) {
-            fault.accept("env: a variable has no proper name");
+            fault.accept("env: a variable has an invalid name");
         }
         return new CredentialProviderConfig(
                 name,

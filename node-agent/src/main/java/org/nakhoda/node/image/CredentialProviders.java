@@ -121,12 +121,12 @@ public final class CredentialProviders {
         JsonNode answer = run(provider, request);
         Key key = keys.get(answer.path("cacheKeyType").asString(""));
         if (key == null) {
-            throw new IOException("its cacheKeyType is none of Image, Registry, Global");
+            throw new IOException("its cacheKeyType must be one of Image, Registry, Global");
         }
         String token = request.path("serviceAccountToken").asString("");
         boolean boundToPod = !token.isEmpty() && answer.path("auth").toString().contains(token);
         if (boundToPod && !provider.token().orElseThrow().cachedByToken()) {
-            throw new IOException("it gives the pod's token as a password, so its cacheType must be Token");
+            throw new IOException("it returns the pod's token as a password, so its cacheType must be Token");
         }
         Duration lasting =
                 CredentialProviderConfig.duration(answer.path("cacheDuration")).orElse(provider.cacheDuration());
@@ -161,10 +161,10 @@ public final class CredentialProviders {
         try {
             result = HostCommand.attempt(LONGEST, request + "\n", program);
         } catch (IOException e) {
-            throw new IOException("it cannot be started, or takes longer than a minute", e);
+            throw new IOException("it failed to start, or timed out after one minute", e);
         }
         if (!result.ok()) {
-            throw new IOException("exit " + result.exitCode() + "; see the node's log");
+            throw new IOException("exit code " + result.exitCode() + "; see the node's log");
         }
         try {
             JsonNode answer = Json.parse(result.output());
@@ -175,6 +175,6 @@ public final class CredentialProviders {
         } catch (JacksonException e) {
             // said below
         }
-        throw new IOException("its answer is no CredentialProviderResponse of " + provider.apiVersion());
+        throw new IOException("its response is not a CredentialProviderResponse of " + provider.apiVersion());
     }
 }

@@ -59,7 +59,7 @@ public final class ImageGarbageCollector {
             if (freed >= bytes) {
                 return;
             }
-            LOG.info("removing the unused image {} {}", image.getId(), image.getRepoTagsList());
+            LOG.info("Removing the unused image {} {}", image.getId(), image.getRepoTagsList());
             cri.removeImage(image.getId());
             freed += image.getSize();
         }

@@ -37,9 +37,9 @@ record ImagePullAttempt(CriClient cri, ImagePullCredentials credentials, ImagePu
         } catch (CriException e) {
             faults.add(e.getMessage());
         } catch (IOException e) {
-            faults.add("the node cannot note who pulls it: " + e);
+            faults.add("failed to record the image pull: " + e);
         } catch (InterruptedException e) {
-            faults.add("given up");
+            faults.add("the pull was cancelled");
         }
         return Optional.of(String.join("; ", faults));
     }
@@ -52,7 +52,7 @@ record ImagePullAttempt(CriClient cri, ImagePullCredentials credentials, ImagePu
             // an id from some runtimes, a digest from others
             Optional<Image> pulled = cri.imageStatus(reference);
             if (pulled.isEmpty()) {
-                faults.add("the runtime has pulled " + reference + ", but does not have it");
+                faults.add("the runtime pulled " + reference + ", but does not list it");
                 return false;
             }
             arrived.run();
@@ -68,7 +68,7 @@ record ImagePullAttempt(CriClient cri, ImagePullCredentials credentials, ImagePu
         try {
             records.tidy(cri::listImages);
         } catch (IOException | CriException e) {
-            LOG.debug("the records of pulls are tidied after the next one: {}", e.toString());
+            LOG.debug("Failed to prune the image pull records, retrying after the next pull: {}", e.toString());
         }
     }
 }

@@ -119,7 +119,7 @@ public final class ImagePullCredentials {
                 node.add(Json.parse(Files.readAllBytes(nodeFile.get())).path("auths"), RegistryCredential::ofNode);
             }
         } catch (IOException | JacksonException | IllegalArgumentException e) {
-            faults.accept("the node's " + nodeFile.orElseThrow() + " cannot be read as Docker's configuration");
+            faults.accept("the node's " + nodeFile.orElseThrow() + " is not a valid Docker configuration file");
         }
         providers.addTo(node, pod, image, own.account, faults);
         List<RegistryCredential> logins = new ArrayList<>(own.logins);

@@ -81,7 +81,8 @@ public final class ImagePullRecords {
         }
         if (lost) {
             LOG.error(
-                    "{} was damaged, so every image counts as pulled by somebody else; to trust those that are there, delete it and restart the agent",
+                    "Image pull records in {} were corrupt, so credentials are verified again for every"
+                            + " image; to trust the images on this node, delete the file and restart the agent",
                     file);
         }
     }

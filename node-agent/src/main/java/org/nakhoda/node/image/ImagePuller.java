@@ -209,7 +209,7 @@ public final class ImagePuller {
     @GuardedBy("lock")
     private void waitLocked(Pull pull, Pod pod, Asker asker, Instant now, List<Runnable> afterwards) {
         String named = "image \"" + pull.source.image + "\"";
-        Runnable queued = () -> tell(pod, asker, "Waiting for other pulls to end before pulling " + named);
+        Runnable queued = () -> tell(pod, asker, "Waiting for other pulls to finish before pulling " + named);
         Waiter before = pull.waiting.get(asker);
         if (before != null) {
             if (now.isAfter(before.told.plus(BETWEEN_NEWS))) {
@@ -257,7 +257,7 @@ public final class ImagePuller {
             failure = registries.pull(
                     waiting.values().iterator().next().pod, image, pull.source.own, () -> pull.arrived = true);
         } catch (RuntimeException e) {
-            LOG.error("pulling {} failed", image, e);
+            LOG.error("Failed to pull image {}", image, e);
             failure = Optional.of(e.toString());
         }
         finish(pull, began, failure).stream().map(Asker::podUid).distinct().forEach(wake);

@@ -24,7 +24,7 @@ public record ContainerLogSymlinks(Path folder) {
                                     + SUFFIX),
                     log);
         } catch (IOException e) {
-            LOG.warn("log collectors will not find {}: {}", log, e.toString());
+            LOG.warn("Failed to create the symlink {} for log collectors: {}", log, e.toString());
         }
     }
 

@@ -61,9 +61,9 @@ public final class LogRotation implements AutoCloseable {
             running.forEach(this::lookAfter);
             links.removeDangling(logs);
         } catch (CriException e) {
-            LOG.debug("logs are not rotated while the runtime does not answer: {}", e.getMessage());
+            LOG.debug("Skipping log rotation: the container runtime does not respond: {}", e.getMessage());
         } catch (IOException | RuntimeException e) {
-            LOG.warn("logs are not looked after, trying on: {}", e.toString());
+            LOG.warn("Failed to rotate container logs, retrying: {}", e.toString());
         }
     }
 
@@ -82,7 +82,7 @@ public final class LogRotation implements AutoCloseable {
                 rotate(container, log);
             }
         } catch (IOException | CriException e) {
-            LOG.warn("the log of the container {} is not rotated: {}", container, e.toString());
+            LOG.warn("Failed to rotate the log of container {}: {}", container, e.toString());
         }
     }
 

@@ -36,7 +36,7 @@ final class ApiServersFile {
         try {
             return Files.readAllLines(file).stream().map(ApiServersFile::server).toList();
         } catch (IOException | IllegalArgumentException e) {
-            LOG.warn("{} is ignored, the masters in it are learnt anew: {}", file, e.getMessage());
+            LOG.warn("Ignoring {}, the masters will be rediscovered: {}", file, e.getMessage());
             return List.of();
         }
     }
@@ -48,7 +48,7 @@ final class ApiServersFile {
                 && uri.getPort() > 0
                 && line.equals("https://" + uri.getHost() + ":" + uri.getPort());
         if (!whole) {
-            throw new IllegalArgumentException("\"" + line + "\" is not an API server");
+            throw new IllegalArgumentException("\"" + line + "\" is not an API server URL");
         }
         return uri;
     }

@@ -79,7 +79,7 @@ public final class KnownMasters implements AutoCloseable {
                     try {
                         learn(slices.get());
                     } catch (IOException | RuntimeException e) {
-                        LOG.warn("The cluster's masters could not be noted, trying on: {}", e.toString());
+                        LOG.warn("Failed to save the list of masters, retrying: {}", e.toString());
                     }
                 },
                 0,

@@ -22,8 +22,8 @@ final class Ipv6Sysctls {
     static void prepare(Path switches) throws IOException {
         Path off = switches.resolve("default/disable_ipv6");
         if (!Files.exists(off) || !value(off).equals("0")) {
-            throw new IOException("cluster-cidr has an IPv6 network, and this machine's kernel has IPv6 switched off;"
-                    + " `sysctl net.ipv6.conf.all.disable_ipv6=0` switches it on");
+            throw new IOException("cluster-cidr has an IPv6 network, but IPv6 is disabled on this machine; enable it"
+                    + " with `sysctl net.ipv6.conf.all.disable_ipv6=0`");
         }
         if (!value(switches.resolve("all/forwarding")).equals("0")) {
             return; // whoever has made it a router has chosen what it listens to

@@ -103,7 +103,7 @@ final class NetworkRepair {
             podLinks.put(pod, link);
             LOG.warn("Another program removed the route to pod address {}, restored it", pod);
         } catch (IOException e) {
-            LOG.debug("The route to pod address {} is not restored: {}", pod, e.getMessage());
+            LOG.debug("Failed to restore the route to pod address {}: {}", pod, e.getMessage());
         }
     }
 }

@@ -70,7 +70,7 @@ public final class NodeBridge {
         Map<String, String> options = options(podCidrs, present);
         set(options);
         if (!present.exists) {
-            LOG.info("{} made for pods of {}", NAME, podCidrs);
+            LOG.info("Set up the bridge {} for the pod network {}", NAME, podCidrs);
         }
         return options.keySet();
     }

@@ -180,16 +180,13 @@ public final class NodeNetwork implements AutoCloseable {
                 || !plan.podCidrs().equals(next.podCidrs())
                 || !plan.dnsAddresses().equals(next.dnsAddresses())) {
             if (!settings.ownNetwork()) {
-                LOG.info("Another network connects the pods; DNS answers at {}", next.dnsAddresses());
+                LOG.info("Pod networking is provided by another CNI plugin; cluster DNS is at {}", next.dnsAddresses());
             } else {
-                LOG.info(
-                        "Pods of this node get addresses of {}; DNS answers at {}",
-                        next.podCidrs(),
-                        next.dnsAddresses());
+                LOG.info("Pod CIDRs of this node are {}; cluster DNS is at {}", next.podCidrs(), next.dnsAddresses());
                 if (next.podCidrs().size() < settings.clusterCidrs().size()) {
-                    LOG.warn(
-                            "Pods of this node have no IPv6 addresses, for it is older than the cluster's IPv6 network: drain"
-                                    + " it, delete its Node object, and start it again");
+                    LOG.warn("Pods on this node get no IPv6 addresses, because the node was registered"
+                            + " before the cluster had an IPv6 network: drain it, delete its Node object,"
+                            + " and restart it");
                 }
             }
         }

@@ -55,9 +55,9 @@ final class NodeRoutes {
     private static void attempt(String command) {
         try {
             ip(command);
-            LOG.info("pods of other nodes: {}", command);
+            LOG.info("Updating the routes to other nodes' pods: {}", command);
         } catch (IOException e) {
-            LOG.warn("the way to another node's pods is not as it should be: {}", e.getMessage());
+            LOG.warn("Failed to update a route to another node's pods: {}", e.getMessage());
         }
     }
 

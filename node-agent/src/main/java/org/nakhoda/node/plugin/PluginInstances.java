@@ -40,7 +40,7 @@ final class PluginInstances {
             instances.removeIf(instance -> instance.socket().equals(socket));
             several = instances.size() > 1;
             if (inUse.socket().equals(socket) && !handOverLocked()) {
-                LOG.info("The driver {} is gone", inUse.plugin().name());
+                LOG.info("Deregistered the driver {}", inUse.plugin().name());
                 handler.deregister(inUse.plugin());
             }
         }
@@ -54,7 +54,7 @@ final class PluginInstances {
                 instances.add(instances.remove(i));
                 return true;
             } catch (PluginRegistrationException e) {
-                LOG.warn("The driver {} cannot go on at {}: {}", plugin.name(), plugin.endpoint(), e.getMessage());
+                LOG.warn("Failed to switch the driver {} to {}: {}", plugin.name(), plugin.endpoint(), e.getMessage());
             }
         }
         return false;

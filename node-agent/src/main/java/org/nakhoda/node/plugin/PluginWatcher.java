@@ -79,7 +79,7 @@ public final class PluginWatcher implements AutoCloseable {
             Files.createDirectories(folder);
             Files.createDirectories(folder.resolveSibling("plugins"));
         } catch (IOException e) {
-            LOG.error("Drivers cannot register in {}; set kubelet-dir to another folder: {}", folder, e.toString());
+            LOG.error("Drivers cannot register in {}; set kubelet-dir to another directory: {}", folder, e.toString());
         }
         looking = Optional.of(timer.scheduleWithFixedDelay(this::look, 0, LOOK.toMillis(), TimeUnit.MILLISECONDS));
     }
@@ -135,7 +135,7 @@ public final class PluginWatcher implements AutoCloseable {
                 }
             });
         } catch (IOException e) {
-            LOG.debug("{} cannot be listed: {}", folder, e.toString());
+            LOG.debug("Failed to list {}: {}", folder, e.toString());
         }
         return found;
     }
@@ -152,7 +152,7 @@ public final class PluginWatcher implements AutoCloseable {
             try {
                 progress.registered = Optional.of(register(socket, info));
                 outcome.setPluginRegistered(true);
-                LOG.info("The driver {} ({}) has registered", info.getName(), info.getType());
+                LOG.info("Registered the driver {} ({})", info.getName(), info.getType());
             } catch (PluginRegistrationException e) {
                 outcome.setError(String.valueOf(e.getMessage()));
                 complain(socket, progress, outcome.getError());
@@ -174,11 +174,11 @@ public final class PluginWatcher implements AutoCloseable {
     private PluginInstances register(UnixSocketFile socket, PluginInfo info) throws PluginRegistrationException {
         PluginHandler handler = handlers.get(info.getType());
         if (handler == null) {
-            throw new PluginRegistrationException("type: this node takes "
+            throw new PluginRegistrationException("type: this node supports "
                     + String.join(", ", new TreeSet<>(handlers.keySet())) + ", not \"" + info.getType() + "\"");
         }
         if (info.getName().isEmpty()) {
-            throw new PluginRegistrationException("name: a driver must have one");
+            throw new PluginRegistrationException("name: must not be empty");
         }
         if (!info.getEndpoint().isEmpty()
                 && (!info.getEndpoint().startsWith("/") || info.getEndpoint().indexOf(0) >= 0)) {
@@ -195,7 +195,7 @@ public final class PluginWatcher implements AutoCloseable {
 
     private static void complain(UnixSocketFile socket, Progress progress, String fault) {
         if (!fault.equals(progress.fault)) {
-            LOG.warn("The registration by {} has failed: {}", socket.path(), fault);
+            LOG.warn("Failed to register the plugin at {}: {}", socket.path(), fault);
         }
         progress.fault = fault;
     }

@@ -40,7 +40,7 @@ final class ContainerGarbageCollector {
                 try {
                     services.cri().removePodSandbox(sandbox.id());
                 } catch (CriException e) {
-                    LOG.debug("sandbox {} not removed: {}", sandbox.id(), e.getMessage());
+                    LOG.debug("Failed to remove sandbox {}: {}", sandbox.id(), e.getMessage());
                 }
             }
         }
@@ -60,7 +60,7 @@ final class ContainerGarbageCollector {
                 Files.deleteIfExists(message.get());
             }
         } catch (CriException | IOException e) {
-            LOG.debug("container {} not removed: {}", container.id(), e.getMessage());
+            LOG.debug("Failed to remove container {}: {}", container.id(), e.getMessage());
         }
     }
 }

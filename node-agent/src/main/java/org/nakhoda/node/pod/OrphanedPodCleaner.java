@@ -27,7 +27,7 @@ record OrphanedPodCleaner(Removal removal, Executor executor) {
         try {
             files.uids().forEach(uid -> remove(uid, 0));
         } catch (IOException e) {
-            LOG.warn("files of former pods not removed: {}", e.getMessage());
+            LOG.warn("Failed to clean up the directories of orphaned pods: {}", e.getMessage());
         }
     }
 
@@ -35,7 +35,7 @@ record OrphanedPodCleaner(Removal removal, Executor executor) {
         try {
             removal.remove(uid);
         } catch (IOException | CriException e) {
-            LOG.warn("files of the former pod {} not removed yet: {}", uid, e.getMessage());
+            LOG.warn("Failed to clean up the directory of the orphaned pod {}, retrying: {}", uid, e.getMessage());
             DelayScheduler.after(BACKOFF.delay(failures), executor, () -> remove(uid, failures + 1));
         }
     }

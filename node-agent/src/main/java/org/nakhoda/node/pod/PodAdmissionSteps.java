@@ -68,7 +68,7 @@ final class PodAdmissionSteps {
     }
 
     private void refuse(PodState state, Pod pod, PodRuntimeState runtime, Failure why) {
-        LOG.info("{} is refused: {}", state.identity, why.message());
+        LOG.info("Rejected pod {}: {}", state.identity, why.message());
         state.failure = Optional.of(why);
         state.over = true;
         services.events().warning(pod, "", why.reason(), why.message());

@@ -106,7 +106,7 @@ public record PodPlan(
             for (RuntimeContainer left : round.lingering()) {
                 stops.add(new Stop(
                         left,
-                        "Container " + left.name() + " is restarted with all others",
+                        "Container " + left.name() + " is restarted together with all other containers of the pod",
                         Optional.of(Duration.ZERO)));
             }
             round.cause().ifPresent(cause -> {

@@ -347,7 +347,7 @@ final class PodSync {
             }
             return Optional.empty();
         } catch (ContainerStartException e) {
-            LOG.debug("{}: container {} not started: {}", state.identity, name, e.getMessage());
+            LOG.debug("Pod {}: failed to start container {}: {}", state.identity, name, e.getMessage());
             state.waiting.put(name, new WaitingReason(e.reason(), e.getMessage()));
             latest.filter(RuntimeContainer::exited).ifPresent(ended -> services.backoff()
                     .restarted(uid, ended, services.clock().instant()));
@@ -355,7 +355,7 @@ final class PodSync {
             state.waiting.put(
                     name,
                     new WaitingReason(
-                            "CreateContainerConfigError", "the API server cannot be asked: " + e.getMessage()));
+                            "CreateContainerConfigError", "the API server request failed: " + e.getMessage()));
         }
         return Optional.of(state.starts.failed(name, services.clock().instant()));
     }

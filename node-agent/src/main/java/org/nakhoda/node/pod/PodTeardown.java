@@ -58,7 +58,7 @@ final class PodTeardown {
         try {
             clear(state, runtime, leave);
         } catch (CriException | IOException e) {
-            LOG.warn("{} is not cleared away yet: {}", state.identity, e.getMessage());
+            LOG.warn("Failed to tear down pod {}, retrying: {}", state.identity, e.getMessage());
             return new PodSync.Outcome.Again(state.teardownRetries.next());
         }
         if (!state.removed() && (leave || !statusStands)) {

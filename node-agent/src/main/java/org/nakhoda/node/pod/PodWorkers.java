@@ -171,7 +171,7 @@ public final class PodWorkers implements EvictionManager.Pods, GracefulNodeShutd
         boolean retrying = false;
         try {
             if (!pods.containsKey(identity.uid())) {
-                LOG.info("{} is nobody's pod any more, removing it", identity);
+                LOG.info("Removing the orphaned pod {}", identity);
                 teardown.removeOrphan(identity);
             }
         } catch (CriException | IOException e) {
@@ -210,7 +210,7 @@ public final class PodWorkers implements EvictionManager.Pods, GracefulNodeShutd
         if (state.removed() || !state.deleting()) {
             pods.remove(uid);
             services.statuses().forget(uid);
-            LOG.info("{} is removed", state.identity);
+            LOG.info("Removed pod {}", state.identity);
         }
         // else its object is about to disappear, and the source will say so
         return Result.done();

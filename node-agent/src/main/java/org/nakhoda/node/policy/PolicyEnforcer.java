@@ -188,7 +188,7 @@ public final class PolicyEnforcer implements NetworkPolicyGate, AutoCloseable {
         warnings.setAll(plan.warnings());
         saved.stopRestoring();
         if (table.apply(plan.table())) {
-            LOG.debug("{} network policies are in force", current.size());
+            LOG.debug("Enforcing {} network policies", current.size());
         }
         local.cover(all).forEach(wake);
         cost = Duration.ofNanos(System.nanoTime() - began);

@@ -82,10 +82,10 @@ final class RemotePods implements AutoCloseable {
         if (shown == missed) {
             missed = !shown;
             if (shown) {
-                LOG.info("Selectors of network policies find the pods of all nodes now");
+                LOG.info("Network policy selectors now match pods on all nodes");
             } else {
-                LOG.warn("Selectors of network policies find this node's own pods only, for the masters do not show it"
-                        + " others: are they of an earlier release?");
+                LOG.warn("Network policy selectors match only pods on this node, because the masters do not"
+                        + " allow it to list other pods; they may run an earlier release");
             }
         }
         if (!shown) {

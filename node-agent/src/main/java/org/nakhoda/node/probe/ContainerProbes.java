@@ -139,7 +139,7 @@ final class ContainerProbes {
                     Math.max(0, delay.toMillis()),
                     TimeUnit.MILLISECONDS);
         } catch (RejectedExecutionException e) {
-            LOG.debug("no more probes of {}: the agent is stopping", container.getName());
+            LOG.debug("Stopping the probes of {}: the agent is stopping", container.getName());
         }
     }
 
@@ -160,7 +160,12 @@ final class ContainerProbes {
                         pod, container.getName(), "Unhealthy", kind.title + " probe errored: " + e.getMessage());
             }
         } catch (RuntimeException e) {
-            LOG.error("the {} probe of {}/{} broke", kind, pod.getMetadata().getName(), container.getName(), e);
+            LOG.error(
+                    "Failed to run the {} probe of {}/{}",
+                    kind,
+                    pod.getMetadata().getName(),
+                    container.getName(),
+                    e);
         }
         if (!done) {
             Duration period = Duration.ofSeconds(orElse(probe.getPeriodSeconds(), 10));

@@ -258,7 +258,7 @@ public final class HttpProbe {
             context.init(null, new TrustManager[] {new TrustAnyone()}, null);
             return context.getSocketFactory();
         } catch (GeneralSecurityException e) {
-            throw new IllegalStateException("this Java runtime has no TLS", e);
+            throw new IllegalStateException("TLS is not available in this Java runtime", e);
         }
     }
 

@@ -57,7 +57,7 @@ final class ProbeAction {
         } catch (IllegalArgumentException e) {
             throw new ProbeException(e.getMessage(), e);
         }
-        throw new ProbeException("the probe has no action that this node knows", null);
+        throw new ProbeException("the probe has no action that this node supports", null);
     }
 
     /** A probe that could not be carried out. */

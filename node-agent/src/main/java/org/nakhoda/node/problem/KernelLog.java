@@ -34,7 +34,7 @@ final class KernelLog {
                         .ifPresent(line -> reader.accept(line, line.sinceBoot().compareTo(begin) > 0));
             }
         } catch (IOException e) {
-            LOG.info("the kernel's troubles are not reported, for its log cannot be read: {}", e.getMessage());
+            LOG.info("Failed to read the kernel log, so kernel problems are not reported: {}", e.getMessage());
         }
     }
 

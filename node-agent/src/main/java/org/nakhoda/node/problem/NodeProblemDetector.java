@@ -57,7 +57,7 @@ public final class NodeProblemDetector {
             // a runtime makes its socket anew when it starts
             runtime.at(Files.getLastModifiedTime(runtimeSocket).toInstant());
         } catch (IOException e) {
-            LOG.debug("the runtime is not there: {}", e.toString());
+            LOG.debug("Container runtime is not available: {}", e.toString());
         }
         return List.of(
                 hung.map(text -> condition("KernelDeadlock", true, "RuntimeHung", text))
@@ -65,7 +65,7 @@ public final class NodeProblemDetector {
                 Files.isWritable(folder)
                         ? condition(
                                 "ReadonlyFilesystem", false, "FilesystemIsNotReadOnly", "Filesystem is not read-only")
-                        : condition("ReadonlyFilesystem", true, "FilesystemIsReadOnly", folder + " cannot be written"),
+                        : condition("ReadonlyFilesystem", true, "FilesystemIsReadOnly", folder + " is not writable"),
                 restarts("FrequentKubeletRestart", agent, "the agent"),
                 restarts("FrequentContainerdRestart", runtime, "the runtime"));
     }

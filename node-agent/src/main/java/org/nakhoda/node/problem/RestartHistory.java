@@ -26,7 +26,7 @@ final class RestartHistory {
         try {
             Files.readAllLines(file).forEach(line -> times.add(Instant.parse(line)));
         } catch (IOException | DateTimeParseException e) {
-            LOG.debug("no earlier starts are known: {}", e.toString());
+            LOG.debug("Failed to read the restart history: {}", e.toString());
         }
     }
 
@@ -37,7 +37,7 @@ final class RestartHistory {
             try {
                 Files.write(file, times.stream().map(Instant::toString).toList());
             } catch (IOException e) {
-                LOG.debug("a start is not noted: {}", e.toString());
+                LOG.debug("Failed to record a restart: {}", e.toString());
             }
         }
     }

@@ -75,7 +75,7 @@ record ConntrackRoute(IpAddress address, int port, IpAddress answering, int answ
         try {
             HostCommand.run(deletion(family, protocol).toArray(String[]::new));
         } catch (IOException e) {
-            LOG.debug("{} has ended by itself: {}", this, e.getMessage());
+            LOG.debug("Conntrack entry {} has already expired: {}", this, e.getMessage());
         }
     }
 

@@ -37,7 +37,7 @@ final class ConntrackSettings {
                     Files.writeString(file, Long.toString(least));
                 }
             } catch (IOException | NumberFormatException e) {
-                LOG.debug("{} stays as it is: {}", file, e.toString());
+                LOG.debug("Failed to change {}: {}", file, e.toString());
             }
         });
     }

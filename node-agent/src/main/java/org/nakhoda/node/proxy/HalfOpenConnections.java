@@ -27,7 +27,9 @@ final class HalfOpenConnections {
                             family, Protocol.TCP, route -> silent.contains(route.answering()), "--state", "SYN_SENT")
                     .forEach(route -> route.forget(family, Protocol.TCP));
         } catch (IOException e) {
-            LOG.warn("clients may go on waiting for endpoints that do not answer: {}", e.getMessage());
+            LOG.warn(
+                    "Failed to remove half-open connections to unreachable endpoints, clients may hang: {}",
+                    e.getMessage());
         }
     }
 }

@@ -109,7 +109,10 @@ final class HealthServer implements AutoCloseable {
 
         @Override
         public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
-            LOG.debug("A health check from {} failed: {}", context.channel().remoteAddress(), cause.toString());
+            LOG.debug(
+                    "Failed to serve a health check from {}: {}",
+                    context.channel().remoteAddress(),
+                    cause.toString());
             context.close();
         }
     }

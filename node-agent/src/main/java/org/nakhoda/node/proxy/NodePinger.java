@@ -62,13 +62,14 @@ final class NodePinger implements AutoCloseable {
             if (!others.isEmpty()) {
                 others.forEach(name -> LOG.info(
                         silent.has(name)
-                                ? "node {} does not answer: its endpoints get no new connections while there are others"
-                                : "node {} answers again",
+                                ? "Node {} is unreachable: its endpoints get no new connections"
+                                        + " while other endpoints exist"
+                                : "Node {} is reachable again",
                         name));
                 changed.accept(others);
             }
         } catch (RuntimeException e) {
-            LOG.warn("the other nodes are not asked whether they are there", e);
+            LOG.warn("Failed to check whether the other nodes are reachable", e);
         }
     }
 

@@ -61,7 +61,7 @@ final class ProxyRulesetWriter {
         state = State.KNOWN;
         written = System.nanoTime();
         if (before != State.KNOWN) {
-            LOG.debug("the table {} is written whole", ProxyRuleset.table(family));
+            LOG.debug("Rewriting the whole nftables table {}", ProxyRuleset.table(family));
         }
         return true;
     }
@@ -96,7 +96,7 @@ final class ProxyRulesetWriter {
                     nft.load(deletion);
                 }
             } catch (IOException e) {
-                LOG.debug("chains that nobody needs are still there: {}", e.getMessage());
+                LOG.debug("Failed to delete unused nftables chains: {}", e.getMessage());
                 state = State.UNSEEN;
             }
         }
@@ -107,7 +107,7 @@ final class ProxyRulesetWriter {
             return ProxyRuleset.Present.of(
                     nft.run("--terse", "list", "table", ProxyNodeConfig.keyword(family), ProxyRuleset.NAME));
         } catch (IOException e) {
-            LOG.debug("there is no table {} yet: {}", ProxyRuleset.table(family), e.getMessage());
+            LOG.debug("Table {} does not exist in nftables yet: {}", ProxyRuleset.table(family), e.getMessage());
             return ProxyRuleset.Present.of("");
         }
     }
@@ -118,7 +118,7 @@ final class ProxyRulesetWriter {
         try {
             Nftables.HOST.load(removal(Family.IPV6));
         } catch (IOException e) {
-            LOG.debug("there are no IPv6 rules to remove: {}", e.getMessage());
+            LOG.debug("No IPv6 rules to remove: {}", e.getMessage());
         }
     }
 

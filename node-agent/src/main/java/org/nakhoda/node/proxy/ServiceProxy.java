@@ -235,7 +235,7 @@ public final class ServiceProxy implements AutoCloseable {
                 nodeHealth = Optional.of(opened);
             }
         } catch (IOException e) {
-            LOG.warn("load balancers cannot ask for this node at port {}: {}", ProxyHealthz.PORT, e.getMessage());
+            LOG.warn("Failed to serve load balancer health checks on port {}: {}", ProxyHealthz.PORT, e.getMessage());
         }
     }
 

@@ -267,8 +267,8 @@ final class ServiceTable {
                         .map(IpPrefix::masked)
                         .ifPresentOrElse(
                                 ranges::add,
-                                () -> problems.add(
-                                        "A load balancer source range admits nobody: it is not a network such as 192.0.2.0/24."));
+                                () -> problems.add("A load balancer source range matches no client: it is not a CIDR"
+                                        + " such as 192.0.2.0/24."));
             }
             // Kubernetes reads 0.0.0.0/0 as "no restriction", also for IPv6
             if (ranges.stream()

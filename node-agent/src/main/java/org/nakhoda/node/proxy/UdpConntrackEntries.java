@@ -60,7 +60,10 @@ final class UdpConntrackEntries {
                 route.forget(family, Protocol.UDP);
             }
         } catch (IOException e) {
-            LOG.warn("UDP clients may go on asking endpoints that are gone: {}", e.getMessage());
+            LOG.warn(
+                    "Failed to delete stale UDP conntrack entries, clients may still be sent to deleted"
+                            + " endpoints: {}",
+                    e.getMessage());
         }
     }
 }

@@ -55,7 +55,7 @@ public final class NodeLease implements AutoCloseable {
                 pause = retries.next();
                 if (!failing && !closed) {
                     LOG.warn(
-                            "lease of node {} not renewed, trying on: {}",
+                            "Failed to renew the lease of node {}, retrying: {}",
                             node.getMetadata().getName(),
                             e.getMessage());
                 }

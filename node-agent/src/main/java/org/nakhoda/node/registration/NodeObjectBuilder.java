@@ -210,7 +210,7 @@ final class NodeObjectBuilder {
                                             + c.getMessage());
                                 }
                             },
-                            () -> faults.add("container runtime does not say whether it is " + required));
+                            () -> faults.add("container runtime does not report the condition " + required));
         }
         if (measured.health.shuttingDown()) {
             faults.add("node is shutting down");

@@ -116,13 +116,13 @@ public final class NodeRegistration implements AutoCloseable {
                     adopt(registered);
                 }
                 written = null;
-                LOG.info("node {} is registered", name);
+                LOG.info("Registered node {}", name);
                 loop.start();
                 return registered;
             } catch (KubernetesClientException | CriException e) {
                 if (!Objects.equals(complaint, e.getMessage())) {
                     complaint = e.getMessage();
-                    LOG.warn("node {} cannot be registered yet, trying on: {}", name, complaint);
+                    LOG.warn("Failed to register node {}, retrying: {}", name, complaint);
                 }
                 Thread.sleep(retries.next().toMillis());
             }
@@ -163,18 +163,18 @@ public final class NodeRegistration implements AutoCloseable {
             try {
                 pause = update() ? LOOK : LOOK_UNTIL_READY;
                 if (failing && written != null) {
-                    LOG.info("status of node {} is written again", name);
+                    LOG.info("Status updates of node {} succeed again", name);
                 }
                 retries.reset();
                 failing = false;
             } catch (KubernetesClientException | CriException e) {
                 if (!failing && !closed) {
-                    LOG.warn("status of node {} not written, trying on: {}", name, e.getMessage());
+                    LOG.warn("Failed to update the status of node {}, retrying: {}", name, e.getMessage());
                 }
                 failing = true;
                 pause = retries.next();
             } catch (RuntimeException e) {
-                LOG.error("status of node {} not written", name, e);
+                LOG.error("Failed to update the status of node {}", name, e);
             }
             try {
                 if (looks.tryAcquire(pause.toMillis(), TimeUnit.MILLISECONDS)) {
@@ -202,7 +202,7 @@ public final class NodeRegistration implements AutoCloseable {
             if (node == null && !lasting) {
                 if (saidReady) {
                     LOG.warn(
-                            "node {} was removed from the cluster; it comes back when its agent is started again",
+                            "Node {} was deleted from the cluster; it registers again when its agent is restarted",
                             name);
                 }
                 saidReady = false;
@@ -224,7 +224,7 @@ public final class NodeRegistration implements AutoCloseable {
             writtenAt = now;
         }
         if (ready && !saidReady) {
-            LOG.info("node {} is ready", name);
+            LOG.info("Node {} is ready", name);
             announce("NodeReady");
         }
         saidReady = ready;

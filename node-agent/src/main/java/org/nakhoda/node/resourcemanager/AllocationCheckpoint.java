@@ -43,7 +43,8 @@ public final class AllocationCheckpoint<E> {
                                 List.copyOf(Json.mapper().readerForListOf(type).<List<E>>readValue(list))));
             } catch (JacksonException e) {
                 LOG.error(
-                        "{} is damaged. Delete the pods that hold what it tells of, or others may be given the same: {}",
+                        "Checkpoint {} is corrupt. Delete the pods that hold the resources recorded in it,"
+                                + " or those may be allocated twice: {}",
                         file,
                         e.getOriginalMessage());
                 read.clear();
@@ -106,7 +107,7 @@ public final class AllocationCheckpoint<E> {
             try {
                 writeLocked(next);
             } catch (IOException e) {
-                LOG.warn("{} is not written: {}", file, e.toString());
+                LOG.warn("Failed to write the checkpoint {}: {}", file, e.toString());
             }
             return true;
         }

@@ -70,16 +70,16 @@ public final class PodLifecycleEventGenerator implements AutoCloseable {
                 compare();
                 activity.ended(OperationMetrics.Kind.RELIST, "", began);
                 if (!reachable) {
-                    LOG.info("the container runtime answers again");
+                    LOG.info("Container runtime responds again");
                 }
                 reachable = true;
             } catch (CriException e) {
                 if (reachable && !closed) {
-                    LOG.warn("the container runtime does not answer, trying on: {}", e.getMessage());
+                    LOG.warn("Container runtime does not respond, retrying: {}", e.getMessage());
                 }
                 reachable = false;
             } catch (RuntimeException e) {
-                LOG.error("comparing the runtime's lists failed", e);
+                LOG.error("Failed to relist pods and containers (PLEG)", e);
             }
             pause(following ? RELIST : RELIST_WITHOUT_EVENTS);
             activity.ended(OperationMetrics.Kind.RELIST_INTERVAL, "", began);
@@ -139,13 +139,13 @@ public final class PodLifecycleEventGenerator implements AutoCloseable {
                 }
                 following = false;
                 if (e.kind() == CriException.Kind.UNIMPLEMENTED) {
-                    LOG.info("the container runtime has no event stream: looking every second instead");
+                    LOG.info("Container runtime has no event stream, polling every second instead");
                     return;
                 }
-                LOG.debug("the runtime's event stream broke: {}", e.getMessage());
+                LOG.debug("Container runtime event stream failed: {}", e.getMessage());
             } catch (RuntimeException e) {
                 following = false;
-                LOG.error("following the runtime's events failed, trying again", e);
+                LOG.error("Failed to watch container runtime events, retrying", e);
             }
             pause(RECONNECT);
         }

@@ -124,7 +124,7 @@ public final class AgentServer implements AutoCloseable {
             throw new IOException("cannot listen on port " + port + ": " + e.getMessage(), e);
         }
         int actual = ((InetSocketAddress) listener.localAddress()).getPort();
-        LOG.info("listening on port {}", actual);
+        LOG.info("Listening on port {}", actual);
         return actual;
     }
 

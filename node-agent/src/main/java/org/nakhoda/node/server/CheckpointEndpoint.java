@@ -41,7 +41,7 @@ public final class CheckpointEndpoint {
     String make(AgentRoute route) throws HttpErrorException {
         List<String> parts = route.segments();
         if (parts.size() != 3) {
-            throw HttpErrorException.notFound("the path is /checkpoint/NAMESPACE/POD/CONTAINER");
+            throw HttpErrorException.notFound("the path must be /checkpoint/NAMESPACE/POD/CONTAINER");
         }
         Duration limit = route.query()
                 .number("timeout")

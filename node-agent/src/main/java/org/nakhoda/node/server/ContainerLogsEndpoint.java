@@ -50,7 +50,7 @@ public final class ContainerLogsEndpoint {
     void answer(Channel channel, AgentRoute route) throws HttpErrorException {
         List<String> path = route.segments();
         if (path.size() != 3) {
-            throw HttpErrorException.badRequest("the path is /containerLogs/NAMESPACE/POD/CONTAINER");
+            throw HttpErrorException.badRequest("the path must be /containerLogs/NAMESPACE/POD/CONTAINER");
         }
         QueryParameters query = route.query();
         LogOptions options = options(query);
@@ -72,12 +72,12 @@ public final class ContainerLogsEndpoint {
                     .run();
             response.end();
         } catch (NoSuchFileException e) {
-            throw HttpErrorException.notFound("the log of container \"" + name + "\" is gone");
+            throw HttpErrorException.notFound("the log of container \"" + name + "\" no longer exists");
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             channel.close();
         } catch (IOException e) {
-            LOG.debug("log of {}/{} not sent to its end: {}", path.get(1), name, e.toString());
+            LOG.debug("Failed to send the whole log of {}/{}: {}", path.get(1), name, e.toString());
             channel.close();
         }
     }

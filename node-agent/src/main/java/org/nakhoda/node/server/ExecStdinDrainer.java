@@ -53,9 +53,9 @@ public final class ExecStdinDrainer implements AutoCloseable {
             if (e.kind() == CriException.Kind.UNIMPLEMENTED) {
                 return;
             }
-            LOG.debug("the runtime's stream of exits broke: {}", e.getMessage());
+            LOG.debug("Container runtime stream of exec exits failed: {}", e.getMessage());
         } catch (RuntimeException e) {
-            LOG.error("following the ends of commands failed, trying again", e);
+            LOG.error("Failed to watch for exec exits, retrying", e);
         }
         after(RECONNECT, this::follow);
     }
@@ -64,7 +64,7 @@ public final class ExecStdinDrainer implements AutoCloseable {
         try {
             ExecPipes.withInput(state, container, exec).ifPresent(pipes -> look(pipes, FIRST_LOOK));
         } catch (IOException e) {
-            LOG.warn("cannot look for unread input of a command in container {}: {}", container, e.toString());
+            LOG.warn("Failed to check for unread exec input in container {}: {}", container, e.toString());
         }
     }
 

@@ -41,7 +41,8 @@ record LogQuery(
         }
         Optional<Long> boot = query.number("boot");
         if (boot.filter(number -> number > 0).isPresent()) {
-            throw HttpErrorException.badRequest("boot must be 0 for the present one, -1 for the one before, and so on");
+            throw HttpErrorException.badRequest(
+                    "boot must be 0 for the current boot, -1 for the previous one, and so on");
         }
         try {
             return new LogQuery(
@@ -51,7 +52,7 @@ record LogQuery(
                     tail,
                     boot);
         } catch (PatternSyntaxException e) {
-            throw HttpErrorException.badRequest("pattern is no regular expression: " + e.getDescription());
+            throw HttpErrorException.badRequest("pattern is not a valid regular expression: " + e.getDescription());
         }
     }
 
@@ -59,7 +60,7 @@ record LogQuery(
         try {
             return query.text(name).map(text -> OffsetDateTime.parse(text).toInstant());
         } catch (DateTimeParseException e) {
-            throw HttpErrorException.badRequest(name + " is no time such as 2026-01-31T12:00:00Z");
+            throw HttpErrorException.badRequest(name + " is not a timestamp such as 2026-01-31T12:00:00Z");
         }
     }
 

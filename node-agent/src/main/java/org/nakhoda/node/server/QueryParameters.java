@@ -32,7 +32,7 @@ record QueryParameters(Map<String, List<String>> parameters) {
         try {
             return text.map(Long::valueOf);
         } catch (NumberFormatException e) {
-            throw HttpErrorException.badRequest(name + " is no number: " + text.orElse(""));
+            throw HttpErrorException.badRequest(name + " is not a number: " + text.orElse(""));
         }
     }
 }

@@ -72,7 +72,7 @@ public final class ReadOnlyEndpoints {
             system.answer(route, response);
             response.end();
         } catch (IOException e) {
-            LOG.debug("A system log was not sent completely: {}", e.toString());
+            LOG.debug("Failed to send a whole system log: {}", e.toString());
             channel.close();
         }
     }

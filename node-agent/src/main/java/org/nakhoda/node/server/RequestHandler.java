@@ -104,7 +104,7 @@ final class RequestHandler extends SimpleChannelInboundHandler<FullHttpRequest> 
         } catch (CriException e) {
             text(context, request, HttpResponseStatus.INTERNAL_SERVER_ERROR, e.getMessage());
         } catch (RuntimeException e) {
-            LOG.error("{} {} failed", request.method(), request.uri(), e);
+            LOG.error("Failed to handle {} {}", request.method(), request.uri(), e);
             text(context, request, HttpResponseStatus.INTERNAL_SERVER_ERROR, e.toString());
         }
     }
@@ -136,7 +136,7 @@ final class RequestHandler extends SimpleChannelInboundHandler<FullHttpRequest> 
             SslHandler tls = context.pipeline().get(SslHandler.class);
             if (tls == null) {
                 throw new HttpErrorException(
-                        HttpResponseStatus.REQUEST_TIMEOUT, "the client has gone before its turn came");
+                        HttpResponseStatus.REQUEST_TIMEOUT, "the client disconnected while the request was queued");
             }
             X509Certificate client = (X509Certificate) tls.engine().getSession().getPeerCertificates()[0];
             Subject subject = Subject.ofClient(client);
@@ -171,7 +171,7 @@ final class RequestHandler extends SimpleChannelInboundHandler<FullHttpRequest> 
 
     @Override
     public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
-        LOG.debug("connection of {} broke: {}", context.channel().remoteAddress(), cause.toString());
+        LOG.debug("Connection from {} failed: {}", context.channel().remoteAddress(), cause.toString());
         context.close();
     }
 }

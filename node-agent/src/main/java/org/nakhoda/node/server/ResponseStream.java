@@ -47,7 +47,7 @@ final class ResponseStream implements LogStream.Sink {
             written.awaitUninterruptibly();
         }
         if (!channel.isActive()) {
-            throw new IOException("the reader has gone");
+            throw new IOException("the client disconnected");
         }
     }
 

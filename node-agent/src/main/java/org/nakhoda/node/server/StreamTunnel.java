@@ -78,7 +78,7 @@ final class StreamTunnel extends ChannelInboundHandlerAdapter {
                 .addListener((ChannelFutureListener) connected -> {
                     if (!connected.isSuccess()) {
                         LOG.warn(
-                                "the runtime's streaming server does not answer: {}",
+                                "Container runtime streaming server does not respond: {}",
                                 connected.cause().toString());
                         client.close();
                         return;
@@ -180,7 +180,7 @@ final class StreamTunnel extends ChannelInboundHandlerAdapter {
 
     @Override
     public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
-        LOG.debug("a stream broke: {}", cause.toString());
+        LOG.debug("Stream failed: {}", cause.toString());
         context.close();
     }
 }

@@ -41,7 +41,7 @@ public final class StreamingEndpoints {
                     "the path must end with /NAMESPACE/POD[/UID]" + (forward ? "" : "/CONTAINER"));
         }
         if (!request.headers().contains(HttpHeaderNames.UPGRADE)) {
-            throw HttpErrorException.badRequest("this needs a connection that is upgraded to SPDY/3.1 or websocket");
+            throw HttpErrorException.badRequest("this endpoint requires a connection upgrade to SPDY/3.1 or websocket");
         }
         Pod pod = pods.find(path.get(0), path.get(1))
                 .filter(found -> path.size() == withoutUid
@@ -113,7 +113,7 @@ public final class StreamingEndpoints {
                 try {
                     forward.addPort(Integer.parseInt(port.strip()));
                 } catch (NumberFormatException e) {
-                    throw HttpErrorException.badRequest("port is no number: " + port);
+                    throw HttpErrorException.badRequest("port is not a number: " + port);
                 }
             }
         }

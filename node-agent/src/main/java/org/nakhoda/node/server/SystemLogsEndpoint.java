@@ -31,12 +31,12 @@ public record SystemLogsEndpoint(boolean allowed, Path own, Path system) {
         if (!allowed) {
             throw new HttpErrorException(
                     HttpResponseStatus.METHOD_NOT_ALLOWED,
-                    "this node does not show its logs; start it with --system-logs true");
+                    "system log access is disabled on this node; start it with --system-logs true");
         }
         QueryParameters parameters = route.query();
         LogQuery query = LogQuery.of(parameters);
         if (parameters.all("query").size() > 1) {
-            throw HttpErrorException.badRequest("query is given more than once; ask for one service or file at a time");
+            throw HttpErrorException.badRequest("query is given more than once; request one service or file at a time");
         }
         Optional<String> name = parameters.text("query");
         if (name.isEmpty()) {
@@ -62,7 +62,7 @@ public record SystemLogsEndpoint(boolean allowed, Path own, Path system) {
     }
 
     private HttpErrorException missing(String name) {
-        return HttpErrorException.notFound("there is no log " + name + " below " + system);
+        return HttpErrorException.notFound("log " + name + " not found in " + system);
     }
 
     private static void plain(Path file, LogStream.Sink sink) throws IOException {
@@ -84,7 +84,7 @@ public record SystemLogsEndpoint(boolean allowed, Path own, Path system) {
 
     private static void lines(Path file, LogQuery query, LogStream.Sink sink) throws HttpErrorException, IOException {
         if (Files.isDirectory(file)) {
-            throw HttpErrorException.badRequest("query names a folder; name a file in it");
+            throw HttpErrorException.badRequest("query is a directory; specify a file in it");
         }
         try (InputStream in = Files.newInputStream(file)) {
             query.copy(in, sink);
@@ -93,7 +93,7 @@ public record SystemLogsEndpoint(boolean allowed, Path own, Path system) {
 
     private void service(String name, LogQuery query, LogStream.Sink sink) throws HttpErrorException, IOException {
         if (!SERVICE.matcher(name).matches()) {
-            throw HttpErrorException.badRequest("query is neither a service's name nor a file's, which has a slash");
+            throw HttpErrorException.badRequest("query must be a service name, or a file path that contains a slash");
         }
         Path ours = own.resolve((name.equals("kubelet") ? "node" : name) + ".log");
         if (Files.isRegularFile(ours)) {

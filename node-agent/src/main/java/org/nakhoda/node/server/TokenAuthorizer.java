@@ -83,7 +83,7 @@ public final class TokenAuthorizer {
         } catch (KubernetesClientException e) {
             throw new HttpErrorException(
                     HttpResponseStatus.SERVICE_UNAVAILABLE,
-                    "the API server cannot be asked about the token: " + e.getMessage());
+                    "the token review request to the API server failed: " + e.getMessage());
         } finally {
             reviewing.release();
         }

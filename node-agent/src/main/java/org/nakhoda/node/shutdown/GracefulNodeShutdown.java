@@ -52,7 +52,7 @@ public final class GracefulNodeShutdown {
     }
 
     public void end(Pods pods) {
-        LOG.info("the machine shuts down; its pods have {} s to end", whole.toSeconds());
+        LOG.info("Machine is shutting down; its pods have {} s to terminate", whole.toSeconds());
         Map<Boolean, List<Pod>> byRank =
                 pods.active().stream().collect(Collectors.partitioningBy(PodSpecs::isCritical));
         end(pods, byRank.get(false), whole.minus(critical));

@@ -18,7 +18,8 @@ final class Systemd {
                     .equals("stopping");
         } catch (IOException e) {
             LOG.warn(
-                    "shutdown-grace has no effect, for systemd cannot be asked whether the machine shuts down: {}",
+                    "Graceful node shutdown (shutdown-grace) is disabled: failed to query systemd for the"
+                            + " shutdown state: {}",
                     e.getMessage());
             return false;
         }

@@ -82,7 +82,7 @@ public final class MirrorPodStatusSink implements PodStatusSink {
                 writer.set(mirror, status, false);
             }
         } catch (KubernetesClientException e) {
-            LOG.debug("mirror of {} not written: {}", name, e.getMessage());
+            LOG.debug("Failed to update the mirror pod of {}: {}", name, e.getMessage());
         }
     }
 
@@ -122,7 +122,7 @@ public final class MirrorPodStatusSink implements PodStatusSink {
         try {
             client.resource(mirror).withGracePeriod(0).delete();
         } catch (KubernetesClientException e) {
-            LOG.warn("mirror {} not removed: {}", ObjectName.of(mirror), e.getMessage());
+            LOG.warn("Failed to delete the mirror pod {}: {}", ObjectName.of(mirror), e.getMessage());
         }
     }
 }

@@ -48,7 +48,7 @@ record StaticPodManifests(String nodeName, KubernetesSerialization serialization
                     items.forEach(item -> pods.add(pod(item, source, origin)));
                 } catch (RuntimeException e) {
                     throw new IllegalArgumentException(
-                            "the document from line " + (linesBefore + 1) + " on: " + e.getMessage(), e);
+                            "the document starting at line " + (linesBefore + 1) + ": " + e.getMessage(), e);
                 }
             }
             linesBefore += (int) document.lines().count();
@@ -123,7 +123,7 @@ record StaticPodManifests(String nodeName, KubernetesSerialization serialization
             digest.update((nodeName + "\0" + origin + "\0").getBytes(StandardCharsets.UTF_8));
             return HexFormat.of().formatHex(digest.digest(content)).substring(0, 32);
         } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("every Java runtime has SHA-256", e);
+            throw new IllegalStateException("SHA-256 is not available", e);
         }
     }
 }

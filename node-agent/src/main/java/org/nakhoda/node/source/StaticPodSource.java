@@ -81,7 +81,7 @@ public final class StaticPodSource implements AutoCloseable {
             } catch (InterruptedException e) {
                 return;
             } catch (IOException | RuntimeException e) {
-                LOG.warn("manifests in {} not read: {}", folder, e.toString());
+                LOG.warn("Failed to read the static pod manifests in {}: {}", folder, e.toString());
             }
         }
     }
@@ -104,7 +104,7 @@ public final class StaticPodSource implements AutoCloseable {
         before.stream().filter(uid -> !known.contains(uid)).forEach(unwanted);
         for (Pod pod : byName.values()) {
             if (!before.contains(pod.getMetadata().getUid())) {
-                LOG.info("static pod {}", name(pod));
+                LOG.info("Found static pod {}", name(pod));
                 wanted.accept(pod);
             }
         }
@@ -123,7 +123,7 @@ public final class StaticPodSource implements AutoCloseable {
         try {
             pods = manifests.pods(content, source, origin);
         } catch (IllegalArgumentException e) {
-            LOG.error("{} is no manifest of pods; those that it had before stay: {}", origin, e.getMessage());
+            LOG.error("Invalid static pod manifest {}, keeping its previous pods: {}", origin, e.getMessage());
         }
         read.put(origin, new Read(ByteBuffer.wrap(content), pods));
         Set<String> names = new HashSet<>();
@@ -131,8 +131,7 @@ public final class StaticPodSource implements AutoCloseable {
                 .flatMap(one -> one.pods.stream())
                 .map(StaticPodSource::name)
                 .filter(name -> !names.add(name))
-                .forEach(name -> LOG.error(
-                        "the static pod {} is stated twice; the first by the names of the files counts", name));
+                .forEach(name -> LOG.error("Static pod {} is defined twice; using the first by file name", name));
     }
 
     private void fetch(URI from) {
@@ -144,7 +143,7 @@ public final class StaticPodSource implements AutoCloseable {
                 take(in.readNBytes(4 * Yaml.MAX_CHARACTERS), "http", from.toString());
             }
         } catch (IOException e) {
-            LOG.warn("pods not read from {}, the last ones stay: {}", from, e.toString());
+            LOG.warn("Failed to read static pods from {}, keeping the previous ones: {}", from, e.toString());
         }
     }
 

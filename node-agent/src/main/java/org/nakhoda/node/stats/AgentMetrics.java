@@ -19,37 +19,45 @@ public record AgentMetrics(OperationMetrics activity, Supplier<Map<NodeCertifica
 
     void write(PrometheusText text, Instant now) {
         count(
-                text.counter("kubelet_runtime_operations_total", "Calls to the container runtime."),
+                text.counter("kubelet_runtime_operations_total", "Number of container runtime operations."),
                 Kind.RUNTIME_CALL,
                 OPERATION);
         count(
-                text.counter("kubelet_runtime_operations_errors_total", "Those of them that have failed."),
+                text.counter(
+                        "kubelet_runtime_operations_errors_total", "Number of failed container runtime operations."),
                 Kind.RUNTIME_FAILURE,
                 OPERATION);
-        time(text.histogram("kubelet_runtime_operations_duration_seconds", "How long they took."), Kind.RUNTIME_CALL);
         time(
-                text.histogram("kubelet_pod_start_duration_seconds", "From the first news of a pod until it runs."),
+                text.histogram(
+                        "kubelet_runtime_operations_duration_seconds",
+                        "Duration of container runtime operations in seconds."),
+                Kind.RUNTIME_CALL);
+        time(
+                text.histogram(
+                        "kubelet_pod_start_duration_seconds",
+                        "Duration in seconds from first seeing a pod until it is running."),
                 Kind.POD_START);
         time(
-                text.histogram("kubelet_pod_worker_duration_seconds", "How long a turn of a pod's loop took."),
+                text.histogram("kubelet_pod_worker_duration_seconds", "Duration in seconds of one pod sync."),
                 Kind.POD_TURN);
         time(
                 text.histogram(
-                        "kubelet_pleg_relist_duration_seconds", "How long listing all that the runtime has took."),
+                        "kubelet_pleg_relist_duration_seconds",
+                        "Duration in seconds of relisting pods and containers (PLEG)."),
                 Kind.RELIST);
         time(
-                text.histogram("kubelet_pleg_relist_interval_seconds", "From one such listing to the next."),
+                text.histogram("kubelet_pleg_relist_interval_seconds", "Interval in seconds between relists (PLEG)."),
                 Kind.RELIST_INTERVAL);
-        count(text.counter("kubelet_evictions", "Pods that were evicted."), Kind.EVICTION, "eviction_signal");
+        count(text.counter("kubelet_evictions", "Number of pod evictions."), Kind.EVICTION, "eviction_signal");
         certificateEnds.get().forEach((kind, end) -> text.gauge(
                         "kubelet_certificate_manager_" + (kind == NodeCertificate.CLIENT ? "client" : "server")
                                 + "_ttl_seconds",
-                        "How long the certificate is still valid.")
+                        "Remaining validity of the certificate in seconds.")
                 .sample(MetricLabels.NONE, Duration.between(now, end).toSeconds()));
-        text.gauge("process_resident_memory_bytes", "The agent's own memory.")
+        text.gauge("process_resident_memory_bytes", "Resident memory of the node agent in bytes.")
                 .sample(MetricLabels.NONE, MachineInfo.ownResidentBytes());
         ProcessHandle.current().info().totalCpuDuration().ifPresent(used -> text.counter(
-                        "process_cpu_seconds_total", "The processors' time that the agent has taken.")
+                        "process_cpu_seconds_total", "CPU time used by the node agent in seconds.")
                 .sample(MetricLabels.NONE, used.toMillis() / 1000.0));
     }
 

@@ -46,7 +46,7 @@ final class NodeStatsCollector {
                         usage.ofMachine(host.memory(), host.swap(), host.usedSwap()),
                         Optional.empty(),
                         processes.network(FIRST_PROCESS)))
-                .orElseThrow(() -> new IllegalStateException("this machine has no control groups to read"));
+                .orElseThrow(() -> new IllegalStateException("no cgroups are mounted on this machine"));
         List<CgroupSample> tiers = names.tiers().stream()
                 .flatMap(tier -> measure(Owner.nobody(tier), host.booted()).stream())
                 .toList();

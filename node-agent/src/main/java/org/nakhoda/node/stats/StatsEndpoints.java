@@ -92,7 +92,7 @@ public final class StatsEndpoints implements AutoCloseable {
                     try {
                         task.run();
                     } catch (RuntimeException e) {
-                        LOG.warn("measuring the node failed, trying again in {} s", seconds, e);
+                        LOG.warn("Failed to collect node statistics, retrying in {} s", seconds, e);
                     }
                 },
                 0,

@@ -140,7 +140,8 @@ final class ContainerStatuses {
                         .build();
             case EXITED -> terminated(container);
             case CREATED -> waiting(new WaitingReason("ContainerCreating", null));
-            case UNKNOWN -> waiting(new WaitingReason("ContainerStatusUnknown", "the runtime does not know its state"));
+            case UNKNOWN ->
+                waiting(new WaitingReason("ContainerStatusUnknown", "the container runtime reports an unknown state"));
         };
     }
 

@@ -98,7 +98,7 @@ public final class PodStatusWriter implements AutoCloseable {
             }
         } catch (KubernetesClientException e) {
             if (e.getCode() == HttpURLConnection.HTTP_NOT_FOUND || isOtherPod(want, e)) {
-                LOG.debug("{} is gone from the API", want.pod);
+                LOG.debug("Pod {} no longer exists in the API", want.pod);
                 forget(uid);
                 return Result.done();
             }
@@ -138,7 +138,7 @@ public final class PodStatusWriter implements AutoCloseable {
         String options = "{\"kind\":\"DeleteOptions\",\"apiVersion\":\"v1\",\"gracePeriodSeconds\":0,"
                 + "\"preconditions\":{\"uid\":\"" + pod.uid() + "\"}}";
         client.raw("/api/v1/namespaces/" + pod.namespace() + "/pods/" + pod.name(), "DELETE", Json.parse(options));
-        LOG.info("{} is gone", pod);
+        LOG.info("Pod {} no longer exists", pod);
     }
 
     private JsonNode tree(PodStatus status) {

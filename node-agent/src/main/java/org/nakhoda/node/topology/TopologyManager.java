@@ -90,7 +90,7 @@ public final class TopologyManager implements NodeResourceManager {
                 try {
                     lack.supply.take(lack.demand, near);
                 } catch (IOException e) {
-                    throw InsufficientResourcesException.unexpected("a record that cannot be written: " + e);
+                    throw InsufficientResourcesException.unexpected("a failure to write the checkpoint: " + e);
                 }
             }
         }

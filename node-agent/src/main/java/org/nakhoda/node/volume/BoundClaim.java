@@ -32,7 +32,7 @@ public record BoundClaim(PersistentVolumeClaim claim, PersistentVolume volume) {
         PersistentVolumeClaim claim = objects.claim(pod.getMetadata().getNamespace(), name)
                 .orElseThrow(() -> new VolumeException("persistentvolumeclaim \"" + name + "\" not found"));
         if (volume.getEphemeral() != null && !OwnerReferences.isControlledBy(claim, pod)) {
-            throw new VolumeException("persistentvolumeclaim \"" + name + "\" was not made for this pod");
+            throw new VolumeException("persistentvolumeclaim \"" + name + "\" was not created for this pod");
         }
         if (!VolumeMatcher.isBound(claim)) {
             throw new VolumeException("persistentvolumeclaim \"" + name + "\" is not bound");

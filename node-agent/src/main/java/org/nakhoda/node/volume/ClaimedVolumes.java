@@ -71,8 +71,7 @@ final class ClaimedVolumes {
             throw new VolumeException(name + " is not mounted yet");
         }
         if ("Block".equals(volume.getSpec().getVolumeMode())) {
-            throw new VolumeException(
-                    name + " is of volumeMode Block, which this node does not support but by a CSI driver");
+            throw new VolumeException(name + " has volumeMode Block, which this node supports only with a CSI driver");
         }
         if (volume.getSpec().getHostPath() != null) {
             return HostPaths.resolve(

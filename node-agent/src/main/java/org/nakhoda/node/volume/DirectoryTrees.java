@@ -27,18 +27,18 @@ public final class DirectoryTrees {
             return;
         }
         if (Mount.isAt(root)) {
-            throw new IOException(root + " is not deleted, because it is still mounted; unmount it first");
+            throw new IOException("cannot delete " + root + " because it is still mounted; unmount it first");
         }
         List<Path> mounts = Mount.pointsUnder(root);
         if (!mounts.isEmpty()) {
             throw new IOException(
-                    root + " is not deleted, because " + mounts.get(0) + " is still mounted; unmount it first");
+                    "cannot delete " + root + " because " + mounts.get(0) + " is still mounted; unmount it first");
         }
         // rm prints a line for each file that it cannot delete, so only the end is kept.
         String errors =
                 HostCommand.run(TIMEOUT, "", "sh", "-c", "rm -rf -- \"$1\" 2>&1 | tail -c 500", "sh", root.toString());
         if (Files.exists(root, LinkOption.NOFOLLOW_LINKS)) {
-            throw new IOException(root + " is not deleted: " + errors.strip());
+            throw new IOException("failed to delete " + root + ": " + errors.strip());
         }
     }
 }

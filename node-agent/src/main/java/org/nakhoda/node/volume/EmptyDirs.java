@@ -63,9 +63,9 @@ public final class EmptyDirs {
         }
         throw new VolumeException(
                 meant.isEmpty()
-                        ? "medium " + medium
-                                + ": the pod requests no such pages; name them in a container's resources.limits"
-                        : "medium " + medium + ": the pod requests several sizes; name one, as in "
+                        ? "medium " + medium + ": the pod requests no such huge pages; request them in a container's"
+                                + " resources.limits"
+                        : "medium " + medium + ": the pod requests several huge page sizes; specify one, as in "
                                 + meant.get(0).medium());
     }
 

@@ -43,7 +43,7 @@ final class HostPaths {
                 case "Socket" -> require(isKind(target, SOCKET), path, "a socket file");
                 case "CharDevice" -> require(isKind(target, CHARACTER_DEVICE), path, "a character device");
                 case "BlockDevice" -> require(isKind(target, BLOCK_DEVICE), path, "a block device");
-                default -> throw new VolumeException("hostPath type \"" + type + "\" is not known");
+                default -> throw new VolumeException("unknown hostPath type \"" + type + "\"");
             }
         } catch (IOException e) {
             throw new VolumeException("hostPath " + path + ": " + e, e);

@@ -116,7 +116,7 @@ final class OpenDirectory implements Closeable {
                     .filter(number -> isAt(number, mark))
                     .findFirst();
         }
-        String number = found.orElseThrow(() -> new IOException("an open file is not found in " + DESCRIPTORS));
+        String number = found.orElseThrow(() -> new IOException("an open file was not found in " + DESCRIPTORS));
         lastNumber = Integer.parseInt(number);
         return DESCRIPTORS.resolve(number);
     }
@@ -159,7 +159,7 @@ final class OpenDirectory implements Closeable {
             Object held =
                     Files.readAttributes(inner.path, BasicFileAttributes.class).fileKey();
             if (!held.equals(attributes(name).fileKey())) {
-                throw new NoSuchFileException(name.toString(), null, "no folder of the volume");
+                throw new NoSuchFileException(name.toString(), null, "not a directory of the volume");
             }
             return inner;
         } catch (IOException | RuntimeException e) {

@@ -75,12 +75,12 @@ public final class SubPaths {
                     Files.readAttributes(pin, BasicFileAttributes.class).fileKey();
             try (OpenDirectory held = OpenDirectory.of(root)) {
                 if (!mounted.equals(identity(held, root.relativize(part)))) {
-                    throw new IOException("it has been exchanged");
+                    throw new IOException("it was replaced while being opened");
                 }
             }
             return pin;
         } catch (IOException e) {
-            throw new VolumeException(part + " cannot be held for mounting: " + e, e);
+            throw new VolumeException("failed to open " + part + " for mounting: " + e, e);
         }
     }
 

@@ -59,10 +59,10 @@ public final class VolumeDirectoryRemover {
                         .metadata(metadata -> metadata.putObject("annotations")
                                 .put(DirectoryVolume.annotation(uid), DirectoryVolume.REMOVED))
                         .send(client);
-                LOG.info("the directory of volume {} is removed", DirectoryVolume.volumeName(uid));
+                LOG.info("Removed the directory of volume {}", DirectoryVolume.volumeName(uid));
             }
         } catch (KubernetesClientException e) {
-            LOG.debug("Could not tell that directories of volumes are removed, to be tried again: {}", e.toString());
+            LOG.debug("Failed to report removed volume directories, retrying: {}", e.toString());
         } finally {
             working.unlock();
         }

@@ -49,7 +49,7 @@ public final class VolumeFile {
         path.forEach(ahead::add);
         for (int steps = 0; !ahead.isEmpty(); steps++) {
             if (steps == MOST_STEPS) {
-                throw new VolumeException("lies behind too many links or folders");
+                throw new VolumeException("has too many levels of symbolic links or directories");
             }
             OpenDirectory folder = entered.element();
             Path name = ahead.pop();
@@ -71,7 +71,7 @@ public final class VolumeFile {
                 }
             }
         }
-        throw new VolumeException("is no regular file");
+        throw new VolumeException("is not a regular file");
     }
 
     private static void follow(Path link, Deque<Path> ahead) throws VolumeException {

@@ -86,7 +86,7 @@ public final class VolumeManager {
                 .findFirst()
                 .or(() -> claimed.remembered(pod, name))
                 .orElseThrow(() -> new VolumeException(
-                        "MountVolume.SetUp failed for volume \"" + name + "\" : the API server cannot be asked: "
+                        "MountVolume.SetUp failed for volume \"" + name + "\" : the API server request failed: "
                                 + failure.getMessage(),
                         failure));
     }

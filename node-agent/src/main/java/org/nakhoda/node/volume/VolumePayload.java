@@ -71,7 +71,7 @@ public final class VolumePayload {
             throw new VolumeException("path \"" + path + "\" must stay inside the volume");
         }
         if (names.get(0).startsWith("..")) {
-            throw new VolumeException("path \"" + path + "\" must not begin with '..'");
+            throw new VolumeException("path \"" + path + "\" must not start with '..'");
         }
         return names;
     }

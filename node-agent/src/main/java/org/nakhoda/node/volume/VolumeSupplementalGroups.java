@@ -40,7 +40,7 @@ public final class VolumeSupplementalGroups {
             if (pod.getStatus() != null && "Running".equals(pod.getStatus().getPhase())) {
                 return; // An earlier release has started it, without these groups.
             }
-            throw new IOException("the API server cannot be asked: " + e.getMessage(), e);
+            throw new IOException("the API server request failed: " + e.getMessage(), e);
         }
         Files.createDirectories(file.getParent());
         Path written = Files.write(file.resolveSibling(file.getFileName() + ".new"), groups);

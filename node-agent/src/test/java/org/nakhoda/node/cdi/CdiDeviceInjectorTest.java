@@ -67,9 +67,9 @@ class CdiDeviceInjectorTest {
     @ParameterizedTest
     @CsvSource({
         "hooked, needs hooks",
-        "numbered, another minor",
+        "numbered, a different minor",
         "guarded, nosuid",
-        "absent, does not have",
+        "absent, does not exist on the node",
         "other, broken.yaml"
     })
     void a_container_is_not_made_with_less(String device, String why) {

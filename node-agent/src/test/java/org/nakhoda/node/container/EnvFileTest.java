@@ -67,10 +67,10 @@ class EnvFileTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
             ~secret~A='one'  | line 2: '=' is missing
-            A ='secret'      | line 1: a name must stand right before the '='
-            ='secret'        | line 1: a name must stand right before the '='
-            A=secret         | line 1: the value must stand in single quotes
-            A=               | line 1: the value must stand in single quotes
+            A ='secret'      | line 1: a name must directly precede the '='
+            ='secret'        | line 1: a name must directly precede the '='
+            A=secret         | line 1: the value must be in single quotes
+            A=               | line 1: the value must be in single quotes
             B='~'~A='secret~ | line 3: the quote is not closed
             A='one' secret   | line 1: only a comment may follow the closing quote
             """)
@@ -117,8 +117,8 @@ class EnvFileTest {
         Files.createSymbolicLink(volume.resolve("circle"), Path.of("circle"));
         Files.write(volume.resolve("huge"), new byte[2 << 20]);
 
-        assertThatThrownBy(() -> from("pipe", true)).hasMessageContaining("is no regular file");
-        assertThatThrownBy(() -> from("circle", true)).hasMessageContaining("too many links");
+        assertThatThrownBy(() -> from("pipe", true)).hasMessageContaining("is not a regular file");
+        assertThatThrownBy(() -> from("circle", true)).hasMessageContaining("too many levels of symbolic links");
         assertThatThrownBy(() -> from("huge", true)).hasMessageContaining("more than 1048576 bytes");
     }
 }

@@ -51,7 +51,7 @@ class UserNamespaceAllocatorTest {
         UserNamespaceAllocator later = ranges(two, two, 9);
 
         assertThat(List.of(ofA, ofB)).containsExactlyInAnyOrder(655360, 720896);
-        assertThat(later.allot(pod("c")).orElseThrow().message()).contains("other pods have all the ids");
+        assertThat(later.allot(pod("c")).orElseThrow().message()).contains("are in use by other pods");
         later.keepOnly(Set.of("a"));
         assertThat(first(later, "c")).isEqualTo(ofB);
         assertThat(first(later, "a")).isEqualTo(ofA);

@@ -134,7 +134,7 @@ class DnsProcessTest {
                     files.zone().resolveSibling("cut"), Arrays.copyOf(Files.readAllBytes(files.zone()), 60));
             Files.move(cut, files.zone(), StandardCopyOption.REPLACE_EXISTING);
 
-            assertThatThrownBy(process::refresh).hasMessageEndingWith("is damaged");
+            assertThatThrownBy(process::refresh).hasMessageEndingWith("is corrupt");
 
             assertThat(lookUp()).isEqualTo("10.96.0.50");
         }

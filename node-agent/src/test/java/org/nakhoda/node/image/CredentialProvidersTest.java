@@ -73,7 +73,7 @@ class CredentialProvidersTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"echo hunter2; exit 4, exit 4", "echo hunter2, no CredentialProviderResponse"})
+    @CsvSource({"echo hunter2; exit 4, exit code 4", "echo hunter2, not a CredentialProviderResponse"})
     void a_failure_is_told_without_what_the_program_printed(String script, String fault) throws Exception {
         assertThat(ask(providers(ENTRY, script), "a.example.org/x")).isEmpty();
 
@@ -90,6 +90,11 @@ class CredentialProvidersTest {
                 .isThrownBy(() -> providers(
                         ENTRY + "," + ENTRY + ", {name: ../q, defaultCacheDuration: 10, tokenAttributes: {}}", ""))
                 .withMessageContainingAll(
-                        "twice", "no program", "matchImages", "apiVersion", "defaultCacheDuration", "tokenAttributes");
+                        "is a duplicate",
+                        "is not an executable",
+                        "matchImages",
+                        "apiVersion",
+                        "defaultCacheDuration",
+                        "tokenAttributes");
     }
 }

@@ -47,6 +47,6 @@ class ImagePullCredentialsTest {
         credentials.all(pod, "r.example/i", credentials.of(pod, "r.example/i", reported::add), reported::add);
 
         assertThat(reported)
-                .containsExactly("pull", "the node's " + file + " cannot be read as Docker's configuration");
+                .containsExactly("pull", "the node's " + file + " is not a valid Docker configuration file");
     }
 }

@@ -45,7 +45,7 @@ class Ipv6SysctlsTest {
 
     @Test
     void a_machine_without_ipv6_is_told_how_to_get_it() throws IOException {
-        assertThatThrownBy(() -> Ipv6Sysctls.prepare(switches)).hasMessageContaining("IPv6 switched off");
+        assertThatThrownBy(() -> Ipv6Sysctls.prepare(switches)).hasMessageContaining("IPv6 is disabled");
         machine("1", "0");
         assertThatThrownBy(() -> Ipv6Sysctls.prepare(switches)).hasMessageContaining("net.ipv6.conf.all.disable_ipv6");
     }

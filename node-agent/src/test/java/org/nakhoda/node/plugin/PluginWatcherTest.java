@@ -86,7 +86,7 @@ class PluginWatcherTest {
         UnixServer driver = driver("a.sock", "CSIPlugin");
         expect("not now", "register a.sock", "taken");
         UnixServer other = driver("b.sock", "Toaster");
-        expect("type: this node takes CSIPlugin, not \"Toaster\"");
+        expect("type: this node supports CSIPlugin, not \"Toaster\"");
         other.close();
         driver.close();
     }

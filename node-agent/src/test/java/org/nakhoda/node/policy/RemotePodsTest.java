@@ -163,7 +163,7 @@ class RemotePodsTest {
             logger.removeHandler(handler);
             handler.flush();
         }
-        assertThat(log.toString(StandardCharsets.UTF_8)).containsOnlyOnce("the masters do not show");
+        assertThat(log.toString(StandardCharsets.UTF_8)).containsOnlyOnce("the masters do not allow it to list");
 
         status = 200;
         known();

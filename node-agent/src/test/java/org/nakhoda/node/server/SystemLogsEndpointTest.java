@@ -69,13 +69,13 @@ class SystemLogsEndpointTest {
 
     @ParameterizedTest
     @CsvSource({
-        "../secret, there is no log",
-        "link, there is no log",
-        "?query=link, there is no log",
-        "?query=../secret, there is no log",
-        "?query=--follow, neither a service",
-        "?query=node&pattern=(, pattern is no",
-        "?query=node&sinceTime=today, sinceTime is no time",
+        "../secret, not found in",
+        "link, not found in",
+        "?query=link, not found in",
+        "?query=../secret, not found in",
+        "?query=--follow, must be a service name",
+        "?query=node&pattern=(, pattern is not a valid",
+        "?query=node&sinceTime=today, sinceTime is not a timestamp",
         "?query=node&tailLines=-1, tailLines must",
         "?query=node&query=baker, more than once"
     })

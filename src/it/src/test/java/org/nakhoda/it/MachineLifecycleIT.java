@@ -102,8 +102,8 @@ class MachineLifecycleIT {
     void its_logs_are_asked_for_through_the_api() {
         String logs = "get --raw /api/v1/nodes/node-a/proxy/logs/?query=%s";
 
-        assertThat(kubectl.ok(logs, "kubelet&pattern=is.registered&tailLines=1"))
-                .endsWith("node node-a is registered\n")
+        assertThat(kubectl.ok(logs, "kubelet&pattern=Registered.node&tailLines=1"))
+                .endsWith("Registered node node-a\n")
                 .hasLineCount(1);
         assertThat(kubectl.ok(logs, "containerd")).contains("containerd successfully booted");
         assertThat(kubectl.call(logs, "kubelet&tailLines=many").err()).contains("BadRequest");

@@ -280,7 +280,7 @@ class RuntimesIT extends ImagePullContract {
         stage.runs("odd");
         // containerd hands it to runc in JSON, which has U+FFFD for such a byte
         assertThat(stage.in("odd", "printf %s \"$BOTH\" | xxd -p")).matches("c3a961(ff|efbfbd)62");
-        eventually(() -> assertThat(stage.events("zero")).contains("variable KEY has a zero byte"));
+        eventually(() -> assertThat(stage.events("zero")).contains("variable KEY contains a NUL byte"));
     }
 
     @Test

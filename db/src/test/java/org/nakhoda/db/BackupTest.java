@@ -126,28 +126,28 @@ class BackupTest extends BackupFixture {
         int lastLine = text.lastIndexOf("\n", text.length() - 2) + 1;
 
         destroyAndPlace(Arrays.copyOf(whole, whole.length / 2), "");
-        assertRefused(BackupException.Reason.CUT_OFF, "cut off after");
+        assertRefused(BackupException.Reason.CUT_OFF, "truncated after");
         place(Arrays.copyOf(whole, whole.length - 4), "");
-        assertRefused(BackupException.Reason.CUT_OFF, "cut off after");
+        assertRefused(BackupException.Reason.CUT_OFF, "truncated after");
         place(compressed(text.substring(0, lastLine).getBytes(StandardCharsets.UTF_8)), "");
-        assertRefused(BackupException.Reason.CUT_OFF, "cut off after 101 lines");
+        assertRefused(BackupException.Reason.CUT_OFF, "truncated after 101 lines");
         place(compressed(text.replaceFirst("one", "two").getBytes(StandardCharsets.UTF_8)), "");
         assertRefused(BackupException.Reason.DAMAGED, "checksum");
         place(compressed((text + text).getBytes(StandardCharsets.UTF_8)), "");
-        assertRefused(BackupException.Reason.DAMAGED, "follows after its end");
+        assertRefused(BackupException.Reason.DAMAGED, "unexpected data after the end");
         byte[] flipped = whole.clone();
         flipped[whole.length / 2] ^= 0x40;
         place(flipped, "");
-        assertRefused(BackupException.Reason.DAMAGED, "the backup is damaged");
+        assertRefused(BackupException.Reason.DAMAGED, "the backup is corrupt");
         place(
                 compressed(text.replaceFirst("\"nakhodaBackup\":1", "\"nakhodaBackup\":9")
                         .getBytes(StandardCharsets.UTF_8)),
                 "");
         assertRefused(BackupException.Reason.OTHER_FORMAT, "format 9");
         place(compressed("{\"a\":1}\n".getBytes(StandardCharsets.UTF_8)), "");
-        assertRefused(BackupException.Reason.NOT_A_BACKUP, "no backup");
+        assertRefused(BackupException.Reason.NOT_A_BACKUP, "not a backup");
         place(lines, "");
-        assertRefused(BackupException.Reason.NOT_A_BACKUP, "not compressed");
+        assertRefused(BackupException.Reason.NOT_A_BACKUP, "not gzip-compressed");
 
         Files.delete(waiting());
         store = open(OPTIONS);

@@ -106,11 +106,11 @@ class PointInTimeRestoreTest extends BackupFixture {
         byte[] backup = compressed(backup());
 
         destroyAndPlace(backup, "2");
-        assertRefused(BackupException.Reason.OUTSIDE_OF_HISTORY, "as of revision 0 to 1, which is from ");
+        assertRefused(BackupException.Reason.OUTSIDE_OF_HISTORY, "as of revision 0 to 1, that is, from ");
         place(backup, Instant.now().plusSeconds(60).toString());
-        assertRefused(BackupException.Reason.OUTSIDE_OF_HISTORY, "as of revision 0 to 1, which is from ");
+        assertRefused(BackupException.Reason.OUTSIDE_OF_HISTORY, "as of revision 0 to 1, that is, from ");
         place(backup, "2020-01-01T00:00:00+01:00");
-        assertRefused(BackupException.Reason.OUTSIDE_OF_HISTORY, "as of revision 0 to 1, which is from ");
+        assertRefused(BackupException.Reason.OUTSIDE_OF_HISTORY, "as of revision 0 to 1, that is, from ");
     }
 
     @Test
@@ -152,6 +152,6 @@ class PointInTimeRestoreTest extends BackupFixture {
 
         assertRefused(
                 BackupException.Reason.OUTSIDE_OF_HISTORY,
-                "as of revision " + changed.revision() + " to " + newest + ", which is from ");
+                "as of revision " + changed.revision() + " to " + newest + ", that is, from ");
     }
 }

@@ -173,14 +173,14 @@ class BackupIT {
                 .isEqualTo("rw-------");
         Result refused = cluster.nakhoda(words("restore", file.toString(), "--control-plane-only"));
         assertThat(refused.exit()).isEqualTo(1);
-        assertThat(refused.err()).contains("there is a cluster in");
+        assertThat(refused.err()).contains("a cluster already exists in");
         kubectl.ok("delete configmap log -n harbour");
         long old = revision();
         destroy();
         String said = restore(encryptedWith("first"));
 
         // then everything is as it was
-        assertThat(said).contains("The backup holds no keys");
+        assertThat(said).contains("The backup contains no keys");
         assertThat(objects()).isEqualTo(before);
         assertThat(kubectl.ok("get deployment crew -n harbour -o jsonpath={.metadata.uid}"))
                 .isEqualTo(deployment);
@@ -231,7 +231,7 @@ class BackupIT {
         kubectl.ok("create configmap later -n harbour");
 
         // when
-        assertThat(backUp("--with-keys")).contains("Restoring it needs the secretbox key \"first\"");
+        assertThat(backUp("--with-keys")).contains("Restoring it requires the secretbox key \"first\"");
         try (InputStream lines = new GZIPInputStream(Files.newInputStream(file))) {
             assertThat(new String(lines.readAllBytes(), StandardCharsets.UTF_8))
                     .contains("masts")
@@ -243,7 +243,7 @@ class BackupIT {
         String said = restore("--as-of", Long.toString(asOf), encryptedWith("second", "first"));
 
         // then
-        assertThat(said).contains("as of revision " + asOf).contains("The keys are the backup's");
+        assertThat(said).contains("as of revision " + asOf).contains("The keys were restored from the backup");
         assertThat(objects()).isEqualTo(before);
         assertThat(kubectl.call("get configmap later -n harbour").err()).contains("not found");
         kubectl.run("--kubeconfig", oldKubeconfig.toString(), "get", "namespaces")

@@ -186,8 +186,8 @@ class SchedulerIT {
         eventually(() -> {
             assertThat(nakhoda("why plain"))
                     .contains(
-                            "2 nodes are full; the nearest is east: it lacks 200m cpu",
-                            "It is tried again when a node comes or changes, or a pod ends");
+                            "2 nodes have insufficient resources; the closest match is east: it lacks 200m cpu",
+                            "Scheduling is retried when a node is added or updated, or a pod terminates");
         });
 
         kubectl.apply(pod("urgent", "2", "priorityClassName: scheduled"));
@@ -200,7 +200,7 @@ class SchedulerIT {
                 "DisruptionTarget",
                 "PreemptionByScheduler");
         await("events", "..message", "Preempted by pod ", " on node east");
-        assertThat(nakhoda("why urgent")).contains("Room is being made for it on east", "scheduled/small");
+        assertThat(nakhoda("why urgent")).contains("It is nominated for east", "scheduled/small");
 
         kubectl.ok("-n %s delete pod small --force", NAMESPACE);
         await("pod/urgent", ".spec.nodeName}{.status.conditions[0].status", "eastTrue");
@@ -302,7 +302,8 @@ class SchedulerIT {
         assertThat(nakhoda("what-if drain east")).contains("1 pod would move.", "scheduled/db from east to west");
         assertThat(cluster.nakhoda(List.of("what-if", "remove-zone", "north")).err())
                 .contains("no node has the label");
-        assertThat(nakhoda("why db")).contains("scheduled/db is on east", "the best of 2", "NodeResourcesFit");
+        assertThat(nakhoda("why db"))
+                .contains("scheduled/db was scheduled to east", "the best of 2", "NodeResourcesFit");
         assertThat(kubectl.ok("-n %s get pods,whatifs -o name", NAMESPACE).lines())
                 .containsExactly("pod/db");
         kubectl.ok("-n %s delete deployment web", NAMESPACE);

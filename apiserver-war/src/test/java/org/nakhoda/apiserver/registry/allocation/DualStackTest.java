@@ -262,7 +262,7 @@ class DualStackTest {
                 .isEqualTo("10.96.0.0/24");
         assertThatThrownBy(() -> settings("fd00:96::/108"))
                 .isInstanceOf(InvalidSettingsException.class)
-                .hasMessageContaining("name one IPv4 network");
+                .hasMessageContaining("specify one IPv4 network");
         assertThatThrownBy(() -> settings("10.96.0.0/24,fd00:96::1/108")).hasMessageContaining("fd00:96::/108");
         assertThatThrownBy(() -> settings("10.96.0.0/24,fd00::/48")).hasMessageContaining("from 64 to 124");
     }

@@ -62,7 +62,7 @@ class KubectlHistoryTest {
             assertThat(history("deployments --as-of " + first + " -oname").orFail())
                     .endsWith("deployment.apps/web\n");
             assertThat(history("deploy -la=none --as-of " + first).orFail())
-                    .endsWith("There were no deployments then.\n");
+                    .endsWith("No deployments existed at that time.\n");
             assertThat(history("deploy/web --diff --from " + first).orFail())
                     .contains("--- revision " + first)
                     .contains("- " + image + ": \"web:1\"\n+ " + image + ": \"web:2\"\n");

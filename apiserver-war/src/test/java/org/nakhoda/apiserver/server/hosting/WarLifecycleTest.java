@@ -78,12 +78,12 @@ class WarLifecycleTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
             data-dir             | /proc/nakhoda               | NAKHODA_DATA_DIR
-            data-dir             | /dev/null/data              | /dev/null is no folder
+            data-dir             | /dev/null/data              | /dev/null is not a directory
             api-port             | many                        | api-port: "many" is not a number
-            settings             | /no/such/file               | /no/such/file cannot be read
+            settings             | /no/such/file               | cannot read the settings file /no/such/file
             data-source          | jdbc/none                   | the server has no data source jdbc/none
-            data-source          | jdbc:postgresql:state       | goes into database-url
-            join                 | https://127.0.0.1:1         | join: has no --token
+            data-source          | jdbc:postgresql:state       | for a JDBC URL use database-url
+            join                 | https://127.0.0.1:1         | join: --token is missing
             master-url           | https://127.0.0.1:1         | the WAR is a master
             scheduler-kubeconfig | /no/such/file               | nakhoda kubeconfig --for scheduler
             """)
@@ -100,7 +100,7 @@ class WarLifecycleTest {
                 "nakhoda join --token abcdef.0123456789abcdef --ca-hash sha256:" + "a".repeat(64)
                         + " https://127.0.0.1:" + FreePorts.on("127.0.0.1") + " --control-plane");
 
-        assertThat(refusal()).contains("nothing answers").doesNotContain("0123456789");
+        assertThat(refusal()).contains("cannot connect to").doesNotContain("0123456789");
     }
 
     @ParameterizedTest

@@ -87,7 +87,7 @@ public final class ComponentLifecycle implements AutoCloseable {
         try {
             executor.execute(this::beatHere);
         } catch (RejectedExecutionException e) {
-            LOG.debug("{} is closed or busy, and misses a beat", part.component());
+            LOG.debug("Skipping a tick of {}: it is closed or busy", part.component());
         }
     }
 
@@ -118,7 +118,7 @@ public final class ComponentLifecycle implements AutoCloseable {
             }
             work.beat().run();
         } catch (RuntimeException e) {
-            LOG.error("a beat of {} has failed", part.component(), e);
+            LOG.error("A tick of {} failed", part.component(), e);
         } finally {
             lifeLock.unlock();
         }

@@ -49,7 +49,9 @@ public enum ControlPlaneComponent {
         } catch (RuntimeException e) {
             // a parser's message would quote the file, keys and all
             throw new InvalidSettingsException(List.of(kubeconfig.key() + ": " + file
-                    + (Files.isReadable(Path.of(file)) ? " is no kubeconfig with a current context" : " cannot be read")
+                    + (Files.isReadable(Path.of(file))
+                            ? " is not a kubeconfig with a current context"
+                            : " cannot be read")
                     + "; `nakhoda kubeconfig --for " + name().toLowerCase(Locale.ROOT) + "` on a master prints one"));
         }
     }

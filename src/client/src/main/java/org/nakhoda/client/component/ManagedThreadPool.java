@@ -71,10 +71,13 @@ final class ManagedThreadPool implements Executor, AutoCloseable {
             over = true;
             for (Thread thread : made) {
                 if (thread.getState() == Thread.State.NEW) {
-                    LOG.debug("{} was made, and is started only to end", thread.getName());
+                    LOG.debug("Starting the unused thread {} so that it can exit", thread.getName());
                     thread.start();
                 } else if (!ended && thread.isAlive()) {
-                    LOG.warn("{} has not ended, at {}", thread.getName(), Arrays.toString(thread.getStackTrace()));
+                    LOG.warn(
+                            "Thread {} did not stop, it is at {}",
+                            thread.getName(),
+                            Arrays.toString(thread.getStackTrace()));
                     continue;
                 }
                 thread.join(ENDING.toMillis());

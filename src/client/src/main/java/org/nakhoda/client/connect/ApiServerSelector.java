@@ -104,9 +104,9 @@ public final class ApiServerSelector {
             current = all.get((all.indexOf(server) + 1) % all.size());
             returnAt = server.equals(configured) ? clock.instant().plus(RETURN) : returnAt;
             if (away) {
-                LOG.debug("The API server {} does not answer either, going on at {}: {}", server, current, why);
+                LOG.debug("API server {} does not respond either, failing over to {}: {}", server, current, why);
             } else {
-                LOG.warn("The API server {} does not answer, going on at {}: {}", server, current, why);
+                LOG.warn("API server {} does not respond, failing over to {}: {}", server, current, why);
             }
             away = true;
         } finally {
@@ -155,7 +155,7 @@ public final class ApiServerSelector {
     @GuardedBy("serversLock")
     private void backLocked() {
         if (away) {
-            LOG.info("The API server {} answers again", configured);
+            LOG.info("API server {} responds again", configured);
             away = false;
         }
     }

@@ -47,7 +47,7 @@ public final class BoundedBody<T> implements BodySubscriber<T> {
             body.onNext(pieces);
         } else {
             subscription.cancel();
-            body.onError(new IOException("the answer is longer than " + longest + " bytes"));
+            body.onError(new IOException("the response is longer than " + longest + " bytes"));
         }
     }
 

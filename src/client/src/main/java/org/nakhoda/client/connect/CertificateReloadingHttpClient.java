@@ -63,7 +63,7 @@ final class CertificateReloadingHttpClient implements Supplier<HttpClient> {
         try {
             client = HttpClients.build(builder.sslContext(certificates.read()));
         } catch (IOException | GeneralSecurityException e) {
-            LOG.error("The renewed client certificate cannot be read, going on with the one before", e);
+            LOG.error("Failed to read the renewed client certificate, still using the previous one", e);
         }
     }
 }

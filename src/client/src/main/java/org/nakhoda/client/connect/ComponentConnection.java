@@ -32,7 +32,7 @@ public final class ComponentConnection {
             return bySettings(component, settings.get());
         }
         return ClientConfiguration.inCluster(environment)
-                .orElseThrow(() -> new IllegalStateException("no way to the API server: set the system property "
+                .orElseThrow(() -> new IllegalStateException("no API server is configured: set the system property "
                         + KUBECONFIG_PROPERTY + " to a kubeconfig of the " + component + ", or "
                         + Settings.FILE_PROPERTY + " to the cluster's settings file, or run in a pod"));
     }

@@ -56,8 +56,8 @@ public final class HttpsControlPlane implements ControlPlane, AutoCloseable {
                 ? user.substring(SERVICE_ACCOUNTS.length()).split(":", -1)
                 : new String[0];
         if (account.length != 2) {
-            throw new IllegalArgumentException("the credential of " + component + " cannot stand for " + user
-                    + "; it can for system:" + component + " and for service accounts");
+            throw new IllegalArgumentException("the credential of " + component + " cannot impersonate " + user
+                    + "; it can impersonate only system:" + component + " and service accounts");
         }
         return connection
                 .withToken(new ServiceAccountTokens(ownClient(), account[0], account[1], InstantSource.system()))

@@ -66,12 +66,12 @@ final class LeaseLeaderElector implements AutoCloseable {
 
     private void won() {
         leading.set(true);
-        LOG.info("{} holds the lease kube-system/{}", identity, lease);
+        LOG.info("Candidate {} acquired the lease kube-system/{}", identity, lease);
     }
 
     private void lost() {
         if (leading.getAndSet(false)) {
-            LOG.warn("{} lost the lease kube-system/{}", identity, lease);
+            LOG.warn("Candidate {} lost the lease kube-system/{}", identity, lease);
         }
     }
 

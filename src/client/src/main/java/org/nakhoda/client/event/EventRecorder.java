@@ -117,7 +117,7 @@ public final class EventRecorder {
         waitingLock.lock();
         try {
             if (waiting.size() >= MOST_WAITING) {
-                LOG.debug("Dropped event {} of {}: too many wait", reason, regarding.getName());
+                LOG.debug("Dropped event {} of {}: the queue is full", reason, regarding.getName());
                 return;
             }
             Instant now = clock.instant();
@@ -147,7 +147,7 @@ public final class EventRecorder {
                 write(entry);
             } catch (RuntimeException e) {
                 LOG.debug(
-                        "Could not write event {} of {}: {}", entry.reason(), entry.regarding.getName(), e.toString());
+                        "Failed to write event {} of {}: {}", entry.reason(), entry.regarding.getName(), e.toString());
             }
         }
     }

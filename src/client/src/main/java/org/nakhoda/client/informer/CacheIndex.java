@@ -31,7 +31,7 @@ final class CacheIndex<T extends HasMetadata> {
         try {
             return values.apply(object);
         } catch (RuntimeException e) {
-            LOG.error("Cannot index {} {}", object.getKind(), ObjectName.of(object), e);
+            LOG.error("Failed to index {} {}", object.getKind(), ObjectName.of(object), e);
             return List.of();
         }
     }

@@ -111,7 +111,7 @@ public final class Informer<T extends HasMetadata> implements Lister<T> {
         try {
             handler.accept(change);
         } catch (RuntimeException e) {
-            LOG.error("A handler of {} failed on {}", kind.getSimpleName(), ObjectName.of(change.latest()), e);
+            LOG.error("An event handler of {} failed on {}", kind.getSimpleName(), ObjectName.of(change.latest()), e);
         }
     }
 
@@ -209,7 +209,7 @@ public final class Informer<T extends HasMetadata> implements Lister<T> {
             try {
                 last = reader.apply(json);
             } catch (JacksonException e) {
-                LOG.debug("the last state of {} cannot be read: {}", metadata.name(), e.getOriginalMessage());
+                LOG.debug("Failed to decode the last state of {}: {}", metadata.name(), e.getOriginalMessage());
             }
             unreadable.remove(metadata.name());
             forget(metadata.name(), last);
@@ -222,7 +222,7 @@ public final class Informer<T extends HasMetadata> implements Lister<T> {
             unseen.remove(metadata.name());
             if (unreadable.add(metadata.name())) {
                 LOG.warn(
-                        "The {} {} cannot be read and is passed over until it changes: {}",
+                        "Failed to decode {} {}, skipping it until it changes: {}",
                         kind.getSimpleName(),
                         metadata.name(),
                         fault.getOriginalMessage());

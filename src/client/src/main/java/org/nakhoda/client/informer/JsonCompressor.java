@@ -60,13 +60,13 @@ final class JsonCompressor {
             for (int at = 0; at < size; ) {
                 int read = inflater.inflate(json, at, size - at);
                 if (read == 0) {
-                    throw new IllegalStateException("a packed object ends early");
+                    throw new IllegalStateException("a compressed object is truncated");
                 }
                 at += read;
             }
             return json;
         } catch (DataFormatException e) {
-            throw new IllegalStateException("a packed object is damaged", e);
+            throw new IllegalStateException("a compressed object is corrupt", e);
         } finally {
             inflater.end();
         }

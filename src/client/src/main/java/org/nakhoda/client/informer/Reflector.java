@@ -147,7 +147,7 @@ final class Reflector {
             try {
                 executor.execute(this::drain);
             } catch (RejectedExecutionException e) {
-                LOG.debug("the executor has ended, and with it the informer of {}", collection.path());
+                LOG.debug("Stopping the informer of {}: its executor is shut down", collection.path());
             }
         }
     }
@@ -157,9 +157,9 @@ final class Reflector {
             try {
                 tasks.remove().run();
             } catch (RejectedExecutionException e) {
-                LOG.debug("the executor has ended before a change of {} was dealt with", collection.path());
+                LOG.debug("Dropped a change of {}: the executor is shut down", collection.path());
             } catch (RuntimeException e) {
-                LOG.error("a change of {} could not be dealt with", collection.path(), e);
+                LOG.error("Failed to process a change of {}", collection.path(), e);
             }
         } while (waiting.decrementAndGet() > 0);
     }
@@ -353,9 +353,9 @@ final class Reflector {
             }
             delay = BACKOFF.delay(failures++);
             if (failures == TROUBLE) {
-                LOG.warn("Cannot {} {} now, trying again: {}", what, collection.path(), why);
+                LOG.warn("Failed to {} {}, retrying: {}", what, collection.path(), why);
             } else {
-                LOG.debug("Cannot {} {} now, again in {}: {}", what, collection.path(), delay, why);
+                LOG.debug("Failed to {} {}, retrying in {}: {}", what, collection.path(), delay, why);
             }
             troubled = failures >= TROUBLE;
         } finally {
@@ -408,7 +408,7 @@ final class Reflector {
             try {
                 return event(WatchEvent.of(text));
             } catch (JacksonException e) {
-                LOG.warn("Unreadable event in the watch of {}: {}", collection.path(), e.getOriginalMessage());
+                LOG.warn("Failed to decode an event in the watch of {}: {}", collection.path(), e.getOriginalMessage());
                 return false;
             }
         }

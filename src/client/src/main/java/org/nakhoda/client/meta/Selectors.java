@@ -38,7 +38,7 @@ public final class Selectors {
             case "NotIn" -> LabelSelector.Operator.NOT_IN;
             case "Exists" -> LabelSelector.Operator.EXISTS;
             case "DoesNotExist" -> LabelSelector.Operator.DOES_NOT_EXIST;
-            default -> throw new IllegalArgumentException("no such operator of a label selector: " + name);
+            default -> throw new IllegalArgumentException("unknown label selector operator: " + name);
         };
     }
 }

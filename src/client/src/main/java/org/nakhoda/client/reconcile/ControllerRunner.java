@@ -261,7 +261,7 @@ public final class ControllerRunner<K> {
         try {
             executor.execute(() -> turn(current));
         } catch (RejectedExecutionException e) {
-            LOG.warn("Controller {} stops: its executor takes no more work ({})", name, e.toString());
+            LOG.warn("Controller {} is stopping: its executor rejects new tasks ({})", name, e.toString());
             stop();
             endTurn(current);
         }
@@ -333,20 +333,20 @@ public final class ControllerRunner<K> {
                         // deleted a moment ago, as the next look will show
                         || api.getCode() == HttpURLConnection.HTTP_NOT_FOUND && failures == 1);
         if (overtaken) {
-            LOG.debug("Controller {} lost an update of {}, again in {}", name, key, delay);
+            LOG.debug("Controller {} had an update conflict on {}, retrying in {}", name, key, delay);
             return ReconcileObserver.Outcome.CONFLICT;
         }
         if (state() != State.RUNNING) {
-            LOG.debug("Controller {} could not finish {} while it stopped: {}", name, key, e.toString());
+            LOG.debug("Controller {} did not finish {} during shutdown: {}", name, key, e.toString());
         } else {
             LOG.warn(
-                    "Controller {} failed on {} ({} in a row), again in {}: {}",
+                    "Controller {} failed to reconcile {} ({} in a row), retrying in {}: {}",
                     name,
                     key,
                     failures,
                     delay,
                     e.toString());
-            LOG.debug("Controller {} failed on {}", name, key, e);
+            LOG.debug("Controller {} failed to reconcile {}", name, key, e);
         }
         return ReconcileObserver.Outcome.FAILED;
     }
@@ -376,7 +376,7 @@ public final class ControllerRunner<K> {
         /** How many keys are worked on at a time; 4 unless set. */
         public Builder<K> workers(int count) {
             if (count < 1) {
-                throw new IllegalArgumentException("a controller needs a worker, not " + count);
+                throw new IllegalArgumentException("a controller needs at least one worker, not " + count);
             }
             workers = count;
             return this;

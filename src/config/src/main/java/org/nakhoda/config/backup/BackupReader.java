@@ -58,9 +58,9 @@ public final class BackupReader {
         try {
             return new BackupReader(new GZIPInputStream(in, BUFFER));
         } catch (ZipException e) {
-            throw new BackupException(Reason.NOT_A_BACKUP, "this is no backup: it is not compressed by gzip", e);
+            throw new BackupException(Reason.NOT_A_BACKUP, "not a backup: the file is not gzip-compressed", e);
         } catch (EOFException e) {
-            throw new BackupException(Reason.CUT_OFF, "the backup is cut off at its beginning", e);
+            throw new BackupException(Reason.CUT_OFF, "the backup is truncated in its header", e);
         }
     }
 
@@ -76,7 +76,7 @@ public final class BackupReader {
     /** By which a whole backup is told from others. */
     public String sha256() {
         if (sha256.isEmpty()) {
-            throw new IllegalStateException("the backup is not read to its end");
+            throw new IllegalStateException("the backup has not been read completely");
         }
         return sha256;
     }
@@ -125,14 +125,14 @@ public final class BackupReader {
                         document(parser, line));
             case "before" -> {
                 if (!(last instanceof BackupRecord.Event event)) {
-                    throw damaged("line " + (lines + 1) + " does not follow an event", null);
+                    throw damaged("line " + (lines + 1) + " is not preceded by an event", null);
                 }
                 yield new BackupRecord.Before(revision(about, "revision"), event.key(), document(parser, line));
             }
             case "key" ->
                 new BackupRecord.KeyFile(
                         text(about, "name"), Base64.getDecoder().decode(text(about, "base64")));
-            default -> throw damaged("line " + (lines + 1) + " is of the unknown kind " + kind, null);
+            default -> throw damaged("line " + (lines + 1) + " has the unknown kind " + kind, null);
         };
     }
 
@@ -141,8 +141,7 @@ public final class BackupReader {
             JsonNode first = Json.parse(line);
             int format = first.path("nakhodaBackup").asInt(0);
             if (format == 0) {
-                throw new BackupException(
-                        Reason.NOT_A_BACKUP, "this is no backup: its first line is none of a backup's");
+                throw new BackupException(Reason.NOT_A_BACKUP, "not a backup: the first line is not a backup header");
             }
             if (format != BackupHeader.PLAIN_FORMAT && format != BackupHeader.ENCRYPTED_FORMAT) {
                 throw new BackupException(
@@ -165,18 +164,17 @@ public final class BackupReader {
             count(line);
             return read;
         } catch (JacksonException | IllegalArgumentException | DateTimeException e) {
-            throw new BackupException(
-                    Reason.NOT_A_BACKUP, "this is no backup: its first line is none of a backup's", e);
+            throw new BackupException(Reason.NOT_A_BACKUP, "not a backup: the first line is not a backup header", e);
         }
     }
 
     private void end(JsonNode about) throws IOException {
         String counted = HexFormat.of().formatHex(digest.digest());
         if (about.path("lines").asLong(-1) != lines || !text(about, "sha256").equals(counted)) {
-            throw damaged("its checksum is not the one of its " + lines + " lines", null);
+            throw damaged("the checksum does not match its " + lines + " lines", null);
         }
         if (at < limit || more()) {
-            throw damaged("something follows after its end", null);
+            throw damaged("unexpected data after the end", null);
         }
         sha256 = counted;
     }
@@ -216,7 +214,7 @@ public final class BackupReader {
         } catch (EOFException e) {
             throw cutOff(e);
         } catch (ZipException e) {
-            throw damaged("it cannot be uncompressed after line " + lines, e);
+            throw damaged("decompression failed after line " + lines, e);
         }
         if (limit <= 0) {
             limit = 0;
@@ -231,17 +229,17 @@ public final class BackupReader {
         } catch (EOFException e) {
             throw cutOff(e);
         } catch (ZipException e) {
-            throw damaged("something else than a backup follows after its end", e);
+            throw damaged("unexpected data that is not a backup after the end", e);
         }
     }
 
     private BackupException cutOff(Throwable cause) {
         return new BackupException(
-                Reason.CUT_OFF, "the backup is not whole: it is cut off after " + lines + " lines", cause);
+                Reason.CUT_OFF, "the backup is incomplete: it is truncated after " + lines + " lines", cause);
     }
 
     private static BackupException damaged(String how, Throwable cause) {
-        return new BackupException(Reason.DAMAGED, "the backup is damaged: " + how, cause);
+        return new BackupException(Reason.DAMAGED, "the backup is corrupt: " + how, cause);
     }
 
     /** What follows in the line; a document is not read, so it may be as deep as one alone. */
@@ -253,7 +251,7 @@ public final class BackupReader {
             return parser.getString().getBytes(StandardCharsets.UTF_8);
         }
         if (!form.equals("document") || parser.currentToken() != JsonToken.START_OBJECT) {
-            throw new IllegalArgumentException("there is no document");
+            throw new IllegalArgumentException("the document is missing");
         }
         int from = (int) parser.currentTokenLocation().getByteOffset();
         return Arrays.copyOfRange(line, from, line.length - 1);

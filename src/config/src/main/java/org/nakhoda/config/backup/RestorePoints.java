@@ -108,7 +108,7 @@ public final class RestorePoints {
         for (int event = 0; event < events && revision(event) >= earliest.value(); event++) {
             since = time(event);
         }
-        return "the backup can be restored as of revision " + earliest + " to " + header.revision() + ", which is from "
+        return "the backup can be restored as of revision " + earliest + " to " + header.revision() + ", that is, from "
                 + since + " to " + header.created();
     }
 }

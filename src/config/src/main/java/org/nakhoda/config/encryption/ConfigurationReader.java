@@ -43,11 +43,11 @@ final class ConfigurationReader {
         } catch (YamlException e) {
             // its message quotes the text
             Matcher line = LINE.matcher(e.getMessage());
-            faults.add("it is not one YAML document" + (line.find() ? ", see " + line.group() : ""));
+            faults.add("not a single valid YAML document" + (line.find() ? ", see " + line.group() : ""));
         }
         if (!faults.isEmpty()) {
             throw new EncryptionException(
-                    EncryptionConfiguration.SETTING + " (" + source + ") cannot be used: " + String.join("; ", faults));
+                    EncryptionConfiguration.SETTING + " (" + source + ") is invalid: " + String.join("; ", faults));
         }
         return new EncryptionConfiguration(source, rules, keys, plugins);
     }
@@ -68,8 +68,7 @@ final class ConfigurationReader {
                 .ifPresentOrElse(
                         pattern -> rule(new Rule(pattern, writing), at),
                         () -> fault(
-                                at,
-                                "write it in lower case, like secrets, deployments.apps, '*.apps', '*.' or '*.*'")));
+                                at, "must be lowercase, such as secrets, deployments.apps, '*.apps', '*.' or '*.*'")));
     }
 
     private void rule(Rule rule, String path) {
@@ -79,13 +78,13 @@ final class ConfigurationReader {
                 .filter(other -> other.covers(pattern.resource(), pattern.group()))
                 .findFirst();
         if (pattern.group().equals("events.k8s.io")) {
-            fault(path, "these are stored in the core group, so write events");
+            fault(path, "these are stored in the core group; use events");
         } else if (pattern.group().equals("extensions")) {
-            fault(path, "the group extensions is gone, so name the resource's present group");
+            fault(path, "the group extensions was removed; use the resource's current group");
         } else if (earlier.isEmpty()) {
             rules.add(rule);
         } else if (earlier.get().wildcard()) {
-            fault(path, pattern + " has no effect after " + earlier.get() + ", so move it before that or remove it");
+            fault(path, pattern + " has no effect after " + earlier.get() + "; move it before that or remove it");
         }
     }
 
@@ -105,9 +104,9 @@ final class ConfigurationReader {
         } else if (field.equals(KmsPlugin.PROVIDER)) {
             return Optional.of(plugin(settings, at).key(""));
         } else if (!field.equals("identity")) {
-            fault(path, "give exactly one of " + PROVIDERS);
+            fault(path, "must have exactly one of " + PROVIDERS);
         } else if (!settings.isObject() || !settings.isEmpty()) {
-            fault(at, "write identity: {}");
+            fault(at, "must be identity: {}");
         }
         found.forEach(key -> keys.put(key.id(), key));
         return found.stream().findFirst().map(EncryptionKey::id);
@@ -116,20 +115,20 @@ final class ConfigurationReader {
     private KmsPlugin plugin(JsonNode kms, String path) {
         onlyFields(kms, path, "apiVersion", "name", "endpoint", "timeout");
         if (!text(kms.path("apiVersion")).equals("v2")) {
-            fault(path + ".apiVersion", "write v2, for KMS v1 is not supported");
+            fault(path + ".apiVersion", "must be v2; KMS v1 is not supported");
         }
         String endpoint = text(kms.path("endpoint"));
         if (!endpoint.startsWith(UNIX + "/")) {
-            fault(path + ".endpoint", "name the plugin's socket, like unix:///run/kms.sock");
+            fault(path + ".endpoint", "must be the plugin's socket, such as unix:///run/kms.sock");
         }
         Optional<Duration> timeout =
                 kms.has("timeout") ? positive(text(kms.path("timeout"))) : Optional.of(KMS_TIMEOUT);
         if (timeout.isEmpty()) {
-            fault(path + ".timeout", "give a positive duration, like 3s");
+            fault(path + ".timeout", "must be a positive duration, such as 3s");
         }
         KmsPlugin plugin = new KmsPlugin(name(kms, path), endpoint.replaceFirst(UNIX, ""), timeout.orElse(KMS_TIMEOUT));
         if (!plugins.computeIfAbsent(plugin.name(), name -> plugin).equals(plugin)) {
-            fault(path + ".name", "another plugin has this name, so give each its own");
+            fault(path + ".name", "another plugin has this name; names must be unique");
         }
         return plugin;
     }
@@ -145,7 +144,7 @@ final class ConfigurationReader {
     private String name(JsonNode named, String path) {
         String name = text(named.path("name"));
         if (name.isEmpty()) {
-            fault(path + ".name", "give a name, as a string");
+            fault(path + ".name", "must be a non-empty string");
         }
         return name;
     }
@@ -153,17 +152,17 @@ final class ConfigurationReader {
     private Optional<EncryptionKey> key(EncryptionProvider provider, JsonNode key, String path) {
         onlyFields(key, path, "name", "secret");
         String name = name(key, path);
-        String remedy = ", so make one with `head -c 32 /dev/urandom | base64`";
+        String remedy = "; generate one with `head -c 32 /dev/urandom | base64`";
         byte[] secret;
         try {
             secret = Base64.getDecoder().decode(text(key.path("secret")).strip());
         } catch (IllegalArgumentException e) {
-            fault(path + ".secret", "it is not base64" + remedy);
+            fault(path + ".secret", "is not valid base64" + remedy);
             return Optional.empty();
         }
         if (!provider.keyBytes().contains(secret.length)) {
             String lengths = provider.keyBytes().stream().map(String::valueOf).collect(Collectors.joining(" or "));
-            fault(path + ".secret", "it has " + secret.length + " bytes instead of " + lengths + remedy);
+            fault(path + ".secret", "has " + secret.length + " bytes instead of " + lengths + remedy);
             return Optional.empty();
         }
         return Optional.of(new EncryptionKey(provider, name, secret));
@@ -171,7 +170,7 @@ final class ConfigurationReader {
 
     private void each(JsonNode list, String path, BiConsumer<JsonNode, String> reader) {
         if (!list.isArray() || list.isEmpty()) {
-            fault(path, "give a list with at least one entry");
+            fault(path, "must be a list with at least one entry");
             return;
         }
         for (int i = 0; i < list.size(); i++) {
@@ -183,14 +182,14 @@ final class ConfigurationReader {
         for (String field : object.propertyNames()) {
             if (!List.of(known).contains(field)) {
                 String which = WORD.matcher(field).matches() ? "the field " + field : "a field";
-                fault(path, which + " is unknown, so use only " + String.join(", ", known));
+                fault(path, which + " is unknown; supported fields: " + String.join(", ", known));
             }
         }
     }
 
     private void constant(JsonNode object, String field, String value) {
         if (!text(object.path(field)).equals(value)) {
-            fault(field, "write " + value);
+            fault(field, "must be " + value);
         }
     }
 

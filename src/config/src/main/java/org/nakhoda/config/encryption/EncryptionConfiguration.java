@@ -51,7 +51,7 @@ public final class EncryptionConfiguration {
             return parse(Files.readString(file), file.toString());
         } catch (IOException e) {
             throw new EncryptionException(SETTING + " (" + file + ") cannot be read ("
-                    + e.getClass().getSimpleName() + "): name a text file that this user may read");
+                    + e.getClass().getSimpleName() + "): it must be a text file that this user can read");
         }
     }
 
@@ -143,13 +143,13 @@ public final class EncryptionConfiguration {
 
     private String remedy(List<KeyId> missing) {
         if (source.isEmpty()) {
-            return SETTING + " is not set: name the cluster's EncryptionConfiguration with --" + SETTING;
+            return SETTING + " is not set: specify the cluster's EncryptionConfiguration with --" + SETTING;
         }
         String file = SETTING + " (" + source + ")";
         return missing.stream().allMatch(this::hasNamesake)
-                ? file
-                        + " has another secret under that name: put the former secret back, and give a new one a new name"
-                : file + " has no such key: add it after the keys that are there";
+                ? file + " has a different secret under that name: restore the previous secret, and give"
+                        + " the new one a new name"
+                : file + " has no such key: add it after the existing keys";
     }
 
     private boolean hasNamesake(KeyId id) {

@@ -28,7 +28,7 @@ public final class EncryptionKey {
             byte[] hash = mac.doFinal("nakhoda key fingerprint".getBytes(StandardCharsets.US_ASCII));
             return HexFormat.of().formatHex(hash, 0, FINGERPRINT_BYTES);
         } catch (GeneralSecurityException e) {
-            throw new IllegalStateException("every Java has " + HMAC, e);
+            throw new IllegalStateException(HMAC + " is not available", e);
         }
     }
 

@@ -20,7 +20,7 @@ public record KeyId(String provider, String name, String fingerprint) implements
     public static KeyId parse(String text) {
         String[] parts = text.split(":", -1);
         if (parts.length != 3) {
-            throw new IllegalArgumentException("a key is named by provider, name and fingerprint");
+            throw new IllegalArgumentException("a key ID consists of a provider, a name and a fingerprint");
         }
         return new KeyId(
                 parts[0],

@@ -32,7 +32,7 @@ public final class ProcessSettings {
         try {
             return Optional.of(SettingsFile.read(Path.of(file)));
         } catch (IOException e) {
-            throw new IllegalStateException("the settings file " + file + " cannot be read", e);
+            throw new IllegalStateException("cannot read the settings file " + file, e);
         }
     }
 

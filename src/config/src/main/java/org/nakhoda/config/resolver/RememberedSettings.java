@@ -97,7 +97,7 @@ final class RememberedSettings {
                 .filter(setting -> !lastValue(setting).isEmpty() && !fits(setting, SettingsFile.value(setting, asked)))
                 .map(setting -> setting.key() + ": the cluster in " + layout.data() + " has " + lastValue(setting)
                         + ", which cannot be changed to " + SettingsFile.value(setting, asked)
-                        + ". Leave the setting out, or create a new cluster with another --data-dir")
+                        + ". Omit the setting, or create a new cluster with another --data-dir")
                 .toList();
     }
 

@@ -35,7 +35,8 @@ public final class SettingsFile {
         Properties properties = new Properties();
         toMap(settings).forEach((setting, value) -> properties.setProperty(setting.key(), value));
         StringWriter text = new StringWriter();
-        properties.store(text, "Written by every start. Change flags, environment or nakhoda.properties instead.");
+        properties.store(
+                text, "Rewritten at every start. Change the flags, the environment or nakhoda.properties instead.");
         PrivateFiles.writeDurably(file, text.toString());
     }
 
@@ -55,7 +56,7 @@ public final class SettingsFile {
             }
         });
         StringWriter text = new StringWriter();
-        properties.store(text, "Written by nakhoda join. What all masters share must stay the same on each of them.");
+        properties.store(text, "Written by nakhoda join. Cluster-wide settings must be the same on all masters.");
         PrivateFiles.writeDurably(file, text.toString());
     }
 

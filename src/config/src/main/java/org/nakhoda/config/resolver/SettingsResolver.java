@@ -174,7 +174,7 @@ public final class SettingsResolver {
             return used.isEmpty()
                     ? List.of()
                     : PropertiesFile.read(used.get()).repeated().stream()
-                            .map(key -> used.get() + " sets " + key + " more than once, and only the last value counts")
+                            .map(key -> used.get() + " sets " + key + " more than once; the last value is used")
                             .toList();
         } catch (IOException | IllegalArgumentException e) {
             return List.of();

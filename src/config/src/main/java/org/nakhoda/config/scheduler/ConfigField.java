@@ -31,18 +31,18 @@ record ConfigField(JsonNode value, String path, List<String> faults) {
     /** An object without other fields than these: one that is misspelled would do nothing. */
     ConfigField only(String... names) {
         if (isSet() && !value.isObject()) {
-            fault("write an object, whose fields are " + String.join(", ", names));
+            fault("must be an object with the fields " + String.join(", ", names));
         }
         value.propertyNames().stream()
                 .filter(name -> !List.of(names).contains(name))
-                .forEach(name -> at(name).fault("no such field; there are " + String.join(", ", names)));
+                .forEach(name -> at(name).fault("unknown field; supported fields: " + String.join(", ", names)));
         return this;
     }
 
     List<ConfigField> items() {
         if (!value.isArray()) {
             if (isSet()) {
-                fault("write a list");
+                fault("must be a list");
             }
             return List.of();
         }
@@ -57,7 +57,7 @@ record ConfigField(JsonNode value, String path, List<String> faults) {
             return value.stringValue();
         }
         if (absent == null || isSet() && !value.isString()) {
-            fault("give a text");
+            fault("must be a string");
         }
         return absent == null ? "" : absent;
     }
@@ -65,7 +65,7 @@ record ConfigField(JsonNode value, String path, List<String> faults) {
     String oneOf(List<String> allowed, String absent) {
         String text = text(absent);
         if (!text.isEmpty() && !allowed.contains(text)) {
-            fault("\"" + text + "\" is none of " + String.join(", ", allowed));
+            fault("\"" + text + "\" must be one of " + String.join(", ", allowed));
         }
         return text;
     }
@@ -78,14 +78,14 @@ record ConfigField(JsonNode value, String path, List<String> faults) {
             return value.intValue();
         }
         if (isSet()) {
-            fault("give a whole number from " + least + " to " + most);
+            fault("must be an integer from " + least + " to " + most);
         }
         return absent;
     }
 
     boolean flag() {
         if (isSet() && !value.isBoolean()) {
-            fault("write true or false");
+            fault("must be true or false");
         }
         return value.isBoolean() && value.booleanValue();
     }
@@ -99,7 +99,7 @@ record ConfigField(JsonNode value, String path, List<String> faults) {
         } catch (IllegalArgumentException e) {
             // said below
         }
-        fault("give a duration, such as 5s");
+        fault("must be a duration, such as 5s");
         return absent;
     }
 

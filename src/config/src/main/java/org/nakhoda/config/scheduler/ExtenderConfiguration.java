@@ -50,7 +50,7 @@ public record ExtenderConfiguration(
                 "ignorable");
         String url = stated.at("urlPrefix").text(null).replaceFirst("/+$", "");
         if (!url.isEmpty() && !URL.matcher(url).matches()) {
-            stated.at("urlPrefix").fault("give a URL, such as http://127.0.0.1:8888/scheduler");
+            stated.at("urlPrefix").fault("must be a URL, such as http://127.0.0.1:8888/scheduler");
         }
         List<String> managed = new ArrayList<>();
         List<String> ignored = new ArrayList<>();
@@ -82,7 +82,7 @@ public record ExtenderConfiguration(
                 .only("insecure", "certFile", "keyFile", "caFile", "certData", "keyData", "caData");
         for (String name : List.of("caFile", "certFile", "keyFile")) {
             if (stated.at(name).isSet() && !new File(stated.at(name).text(null)).canRead()) {
-                stated.at(name).fault("name a file that the master can read");
+                stated.at(name).fault("must be a file that the master can read");
             }
         }
         ObjectNode tls = stated.value().isObject() ? stated.value().asObject().deepCopy() : Json.object();

@@ -78,7 +78,7 @@ public record PluginArguments(
         for (ConfigField one : list.items()) {
             DefaultPlugin.named(one.only("name", "args").at("name")).ifPresent(plugin -> {
                 if (stated.put(plugin, one.at("args")) != null) {
-                    one.at("name").fault(plugin + " has its arguments already");
+                    one.at("name").fault(plugin + " is configured more than once");
                 }
             });
         }
@@ -109,7 +109,7 @@ public record PluginArguments(
                 new Preemption(
                         preemption.at("minCandidateNodesPercentage").number(0, 100, 10),
                         preemption.at("minCandidateNodesAbsolute").number(0, Integer.MAX_VALUE, 100)));
-        stated.forEach((plugin, arguments) -> arguments.fault(plugin + " takes none"));
+        stated.forEach((plugin, arguments) -> arguments.fault(plugin + " takes no arguments"));
         return read;
     }
 
@@ -128,7 +128,7 @@ public record PluginArguments(
                     point.at("score").number(0, 10, 0));
         }
         if (shape.isEmpty() && strategy == Strategy.REQUESTED_TO_CAPACITY_RATIO) {
-            points.fault("give one point at least, such as {utilization: 100, score: 10}");
+            points.fault("must have at least one point, such as {utilization: 100, score: 10}");
         }
         return new Fit(
                 strategy,
@@ -174,7 +174,7 @@ public record PluginArguments(
             return Optional.empty();
         }
         if (list.value().valueStream().anyMatch(one -> one.has("labelSelector"))) {
-            list.fault("leave labelSelector out: it comes from each pod's services and controller");
+            list.fault("omit labelSelector: it is derived from each pod's Services and controller");
         } else {
             list.validate(
                     HandWrittenSchema.list("", BuiltinSchemas.of("io.k8s.api.core.v1.TopologySpreadConstraint")),

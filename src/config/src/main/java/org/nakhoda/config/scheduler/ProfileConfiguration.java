@@ -53,7 +53,7 @@ public record ProfileConfiguration(
             ConfigField here = stated.at(point.field());
             Map<DefaultPlugin, Integer> plugins = enabled(here);
             plugins.keySet().stream().filter(plugin -> !plugin.serves(point)).forEach(plugin -> here.at("enabled")
-                    .fault(plugin + " has nothing to do at this point"));
+                    .fault(plugin + " does not implement this extension point"));
             Set<DefaultPlugin> disabled = disabled(here);
             everywhere.forEach((plugin, weight) -> {
                 if (plugin.serves(point) && !disabled.contains(plugin)) {
@@ -61,7 +61,7 @@ public record ProfileConfiguration(
                 }
             });
             if (plugins.isEmpty() && (point == ExtensionPoint.BIND || point == ExtensionPoint.QUEUE_SORT)) {
-                here.fault("has to keep its plugin");
+                here.fault("its plugin cannot be disabled");
             }
             all.put(point, Collections.unmodifiableMap(plugins));
         }

@@ -35,7 +35,7 @@ public record SchedulerConfiguration(
             return parse(Files.readString(file));
         } catch (IOException e) {
             throw refusal(List.of(
-                    file + " cannot be read as text in UTF-8 (" + e.getClass().getSimpleName() + ")"));
+                    file + " cannot be read as UTF-8 text (" + e.getClass().getSimpleName() + ")"));
         }
     }
 
@@ -88,7 +88,7 @@ public record SchedulerConfiguration(
                         .filter(extender -> !extender.bindVerb().isEmpty())
                         .count()
                 > 1) {
-            root.at("extenders").fault("only one may have a bindVerb");
+            root.at("extenders").fault("only one extender may have a bindVerb");
         }
         List<String> theirs = extenders.stream()
                 .flatMap(extender -> extender.ignoredResources().stream())

@@ -63,10 +63,10 @@ public record AuditSettings(Optional<Path> policyFile, Log log, Webhook webhook)
                 reader.duration(Setting.AUDIT_WEBHOOK_INITIAL_BACKOFF));
         boolean kept = log.path().isPresent() || webhook.configFile().isPresent();
         if (policy.isPresent() && !kept) {
-            faults.add("audit-policy-file: its events would go nowhere: set audit-log-path or"
-                    + " audit-webhook-config-file, too");
+            faults.add("audit-policy-file: no audit backend is configured: also set audit-log-path or"
+                    + " audit-webhook-config-file");
         } else if (policy.isEmpty() && kept) {
-            faults.add("audit-policy-file: is missing: an audit log or webhook gets no events without a policy");
+            faults.add("audit-policy-file: is required: an audit log or webhook receives no events without a policy");
         }
         return new AuditSettings(policy, log, webhook);
     }

@@ -39,6 +39,6 @@ public final class FreePorts {
                 throw new UncheckedIOException(e);
             }
         }
-        throw new UncheckedIOException("no port of " + address + " can be had from " + FIRST + " on", taken);
+        throw new UncheckedIOException("no free port on " + address + " from " + FIRST + " upwards", taken);
     }
 }

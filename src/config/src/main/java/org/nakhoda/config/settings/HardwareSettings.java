@@ -73,16 +73,16 @@ public record HardwareSettings(
         if (read.cpuManager == Policy.STATIC
                 && reader.text(Setting.RESERVED_CPUS).isEmpty()
                 && (reservedCpu == null || reservedCpu.signum() == 0)) {
-            faults.add("cpu-manager: static must leave a processor to all other pods;"
-                    + " set reserved-cpus, such as 0, or reserved, such as cpu=1");
+            faults.add("cpu-manager: static must leave at least one CPU for other pods; set reserved-cpus,"
+                    + " such as 0, or reserved, such as cpu=1");
         }
         if (read.cpuManager == Policy.NONE && !options.isEmpty()) {
-            faults.add("cpu-manager-options: are those of the cpu-manager static; set it, too");
+            faults.add("cpu-manager-options: requires cpu-manager=static");
         }
         if (options.containsAll(
                 Set.of(CpuOption.DISTRIBUTE_CPUS_ACROSS_NUMA, CpuOption.PREFER_ALIGN_CPUS_BY_UNCORECACHE))) {
-            faults.add("cpu-manager-options: distribute-cpus-across-numa spreads what"
-                    + " prefer-align-cpus-by-uncorecache packs; leave one of them away");
+            faults.add("cpu-manager-options: distribute-cpus-across-numa and prefer-align-cpus-by-uncorecache"
+                    + " cannot be used together");
         }
         return read;
     }
@@ -94,7 +94,7 @@ public record HardwareSettings(
             int first = range.matches() ? Integer.parseInt(range.group(1)) : -1;
             int last = first >= 0 && range.group(2) != null ? Integer.parseInt(range.group(2)) : first;
             if (first < 0 || last < first) {
-                faults.add("reserved-cpus: \"" + item + "\" is no processor or range of them, as in 0,2-3");
+                faults.add("reserved-cpus: \"" + item + "\" is not a CPU number or range, such as 0,2-3");
             } else {
                 IntStream.rangeClosed(first, last).forEach(cpus::add);
             }

@@ -22,14 +22,14 @@ public record HostedSettings(
                 reader.file(Setting.SCHEDULER_KUBECONFIG),
                 reader.file(Setting.CONTROLLERS_KUBECONFIG));
         if (read.dataSource.isPresent() && text(reader, Setting.DATABASE_URL).isPresent()) {
-            faults.add("data-source: database-url is set, too; leave one of them away");
+            faults.add("data-source: cannot be used together with database-url");
         }
         if (!read.dataSource.orElse("").matches("(java:)?[^:]*")) {
-            faults.add(
-                    "data-source: is no name within the server, such as jdbc/nakhoda; a JDBC URL goes into database-url");
+            faults.add("data-source: must be a JNDI name, such as jdbc/nakhoda; for a JDBC URL use database-url");
         }
         if (read.join.isPresent() && read.partsOnly()) {
-            faults.add("join: no master runs here, for scheduler-kubeconfig or controllers-kubeconfig is set");
+            faults.add("join: cannot be used with scheduler-kubeconfig or controllers-kubeconfig, because no"
+                    + " master runs in this server");
         }
         return read;
     }

@@ -72,24 +72,26 @@ public record ImageSettings(
                 reader.items(Setting.IMAGE_VERIFICATION_ALLOWLIST));
         if (!proxy.isEmpty() && read.proxy.isEmpty()) {
             // not repeated, for it may have a password in it
-            faults.add("registry-proxy: is no http or https URL, such as http://proxy.example.com:3128");
+            faults.add("registry-proxy: is not an http or https URL, such as http://proxy.example.com:3128");
         }
         if (read.providerConfig.isPresent() != read.providerFolder.isPresent()) {
             faults.add("image-credential-provider-config and image-credential-provider-bin-dir: set both or neither");
         }
         if (!read.allowlist.isEmpty() && read.verification != Verification.ALLOWLISTED) {
-            faults.add("image-verification-allowlist: needs the image-verification " + Verification.ALLOWLISTED.text);
+            faults.add("image-verification-allowlist: requires image-verification=" + Verification.ALLOWLISTED.text);
         }
         read.allowlist.stream()
                 .filter(name -> !REPOSITORY.matcher(name).matches())
                 .forEach(name -> faults.add("image-verification-allowlist: \"" + name
-                        + "\" is no image without tag or digest, such as example.com/app or example.com/team/*"));
+                        + "\" is not an image name without tag or digest, such as example.com/app or"
+                        + " example.com/team/*"));
         if (!reader.text(Setting.CRI_SOCKET).isEmpty()) {
             List.of(Setting.REGISTRY_MIRRORS, Setting.REGISTRY_CA_FILE, Setting.REGISTRY_PROXY, Setting.IMAGE_ARCHIVES)
                     .stream()
                     .filter(setting -> !reader.text(setting).isEmpty())
-                    .forEach(setting -> faults.add(setting.key()
-                            + ": is for Nakhoda's own containerd; with cri-socket, configure that runtime instead"));
+                    .forEach(setting -> faults.add(
+                            setting.key() + ": applies only to the embedded containerd; with cri-socket, configure that"
+                                    + " runtime instead"));
         }
         return read;
     }
@@ -102,7 +104,7 @@ public record ImageSettings(
                     ? SettingsReader.webUrl(sides[1])
                     : Optional.empty();
             if (item.contains("@")) {
-                faults.add("registry-mirrors: a mirror's URL cannot have a user or a password in it");
+                faults.add("registry-mirrors: a mirror's URL must not contain a user name or password");
             } else if (url.isEmpty()) {
                 faults.add("registry-mirrors: \"" + item
                         + "\" is not REGISTRY=URL, such as example.com=https://mirror.example.com");

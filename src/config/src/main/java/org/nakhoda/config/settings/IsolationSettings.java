@@ -34,8 +34,9 @@ public record IsolationSettings(Swap swap, List<String> unsafeSysctls, boolean s
         List<String> sysctls = reader.items(Setting.ALLOWED_UNSAFE_SYSCTLS);
         sysctls.stream()
                 .filter(name -> !NAMESPACED.matcher(name).matches())
-                .forEach(name -> faults.add("allowed-unsafe-sysctls: \"" + name + "\" would change the whole machine;"
-                        + " a pod has its own net.*, fs.mqueue.*, kernel.shm*, kernel.msg* and kernel.sem"));
+                .forEach(name -> faults.add("allowed-unsafe-sysctls: \"" + name
+                        + "\" is not namespaced and would affect the whole machine; the namespaced sysctls"
+                        + " are net.*, fs.mqueue.*, kernel.shm*, kernel.msg* and kernel.sem"));
         return new IsolationSettings(
                 reader.choice(Setting.SWAP_BEHAVIOR, Swap.values(), Swap::text),
                 sysctls,

@@ -89,11 +89,11 @@ public record LoginSettings(Duration sessionIdle, Duration sessionLifetime, Oidc
                     + ": is missing: OpenID Connect needs both oidc-issuer-url and oidc-client-id");
         }
         if (oidc.algorithms().isEmpty() || !ALGORITHMS.containsAll(oidc.algorithms())) {
-            faults.add("oidc-signing-algs: \"" + reader.text(Setting.OIDC_SIGNING_ALGS) + "\" are not some of "
+            faults.add("oidc-signing-algs: \"" + reader.text(Setting.OIDC_SIGNING_ALGS) + "\" must be one or more of "
                     + String.join(", ", ALGORITHMS));
         }
         if (!oidc.scopes().contains("openid")) {
-            faults.add("oidc-scopes: without openid among them the provider gives no ID token");
+            faults.add("oidc-scopes: must include openid, or the provider issues no ID token");
         }
         for (String name : oidc.authParameters().keySet()) {
             if (OWN_PARAMETERS.contains(name)) {

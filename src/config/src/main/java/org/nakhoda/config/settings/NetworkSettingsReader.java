@@ -35,7 +35,7 @@ final class NetworkSettingsReader {
             if (parts.length == 2 && second.family() == Family.IPV6) {
                 return List.of(first, second);
             }
-            faults.add("cluster-cidr: name one IPv4 network, and at most one IPv6 network after it");
+            faults.add("cluster-cidr: specify one IPv4 network, and at most one IPv6 network after it");
         } catch (IllegalArgumentException e) {
             faults.add("cluster-cidr: " + e.getMessage());
         }
@@ -76,7 +76,7 @@ final class NetworkSettingsReader {
             try {
                 ranges.add(IpRange.parse(range.strip()));
             } catch (IllegalArgumentException e) {
-                faults.add(setting.key() + ": " + e.getMessage() + "; it may be " + words + ", too");
+                faults.add(setting.key() + ": " + e.getMessage() + "; other valid values: " + words);
             }
         }
         return List.copyOf(ranges);
@@ -111,8 +111,7 @@ final class NetworkSettingsReader {
         long four =
                 ranges.stream().filter(range -> range.family() == Family.IPV4).count();
         if (four != 1 || ranges.size() > 2) {
-            faults.add(
-                    "service-cidr: name one IPv4 network, which nodes route, and at most one IPv6 network beside it");
+            faults.add("service-cidr: specify one IPv4 network and at most one IPv6 network");
         }
         for (IpRange range : ranges) {
             pods.stream()

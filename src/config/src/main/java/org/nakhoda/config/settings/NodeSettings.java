@@ -120,11 +120,11 @@ public record NodeSettings(
         Duration critical = reader.durationOrZero(Setting.SHUTDOWN_GRACE_CRITICAL);
         if (grace.compareTo(LONGEST_SHUTDOWN) > 0) {
             faults.add("shutdown-grace: " + reader.text(Setting.SHUTDOWN_GRACE)
-                    + " is more than 4m, after which systemd would not wait much longer");
+                    + " exceeds the maximum of 4m, which keeps it within systemd's stop timeout");
         }
         if (critical.compareTo(grace) > 0) {
             faults.add("shutdown-grace-critical: " + reader.text(Setting.SHUTDOWN_GRACE_CRITICAL)
-                    + " is more than shutdown-grace, of which it is a part");
+                    + " exceeds shutdown-grace, which includes it");
         }
         ResourceList reserved = reserved(reader.items(Setting.RESERVED), faults);
         return new NodeSettings(
@@ -152,7 +152,7 @@ public record NodeSettings(
     private static Duration longestBackoff(SettingsReader reader, List<String> faults) {
         Duration longest = reader.duration(Setting.MAX_RESTART_BACKOFF);
         if (!longest.isZero() && (longest.toSeconds() < 1 || longest.compareTo(LONGEST_BACKOFF) > 0)) {
-            faults.add("max-restart-backoff: " + reader.text(Setting.MAX_RESTART_BACKOFF) + " is not from 1s to 5m");
+            faults.add("max-restart-backoff: " + reader.text(Setting.MAX_RESTART_BACKOFF) + " must be from 1s to 5m");
         }
         return longest;
     }
@@ -200,7 +200,7 @@ public record NodeSettings(
             amount.ifPresentOrElse(
                     known -> reserved.put(sides[0], known),
                     () -> faults.add("reserved: \"" + item
-                            + "\" is none of cpu=AMOUNT, memory=AMOUNT, ephemeral-storage=AMOUNT"));
+                            + "\" must be one of cpu=AMOUNT, memory=AMOUNT, ephemeral-storage=AMOUNT"));
         }
         return ResourceList.of(reserved);
     }
@@ -211,7 +211,7 @@ public record NodeSettings(
         }
         Optional<URI> url = SettingsReader.webUrl(text);
         if (url.isEmpty()) {
-            faults.add("manifest-url: \"" + text + "\" is no http or https URL");
+            faults.add("manifest-url: \"" + text + "\" is not an http or https URL");
         }
         return url;
     }

@@ -43,7 +43,7 @@ final class SettingsReader {
         }
         for (String key : given.keySet()) {
             if (!values.containsKey(key)) {
-                faults.add(key + ": no such setting; there are " + String.join(", ", values.keySet()));
+                faults.add(key + ": unknown setting; valid settings: " + String.join(", ", values.keySet()));
             }
         }
     }
@@ -98,7 +98,7 @@ final class SettingsReader {
                 oneOf(Setting.LOG_LEVEL, Set.of("DEBUG", "INFO", "WARN", "ERROR")),
                 HostedSettings.read(this, faults));
         if (settings.worker() && settings.controlPlaneOnly()) {
-            faults.add("control-plane-only: a worker, which has a master-url, has no control plane");
+            faults.add("control-plane-only: cannot be used with master-url, because a worker has no control plane");
         }
         if (settings.criSocket().isPresent() && settings.containerdConfigDir().isPresent()) {
             faults.add("containerd-config-dir: has no effect with cri-socket; configure that runtime itself");
@@ -184,7 +184,7 @@ final class SettingsReader {
         for (String option : options) {
             if (!option.startsWith("-")) {
                 faults.add(Setting.MASTER_JAVA_OPTIONS.key() + ": \"" + option
-                        + "\" is not an option of Java's, such as -Xlog:gc");
+                        + "\" is not a JVM option, such as -Xlog:gc");
             }
         }
         return options;
@@ -193,7 +193,7 @@ final class SettingsReader {
     private String cgroupRoot() {
         String name = text(Setting.CGROUP_ROOT).replaceFirst("^/", "");
         if (!CGROUP.matcher(name).matches()) {
-            faults.add("cgroup-root: \"" + name + "\" is not one name of letters, digits and '_', such as node2");
+            faults.add("cgroup-root: \"" + name + "\" must be a single name of letters, digits and '_', such as node2");
         }
         return name;
     }
@@ -201,7 +201,7 @@ final class SettingsReader {
     String oneOf(Setting setting, Set<String> allowed) {
         String value = text(setting);
         if (!allowed.contains(value)) {
-            faults.add(setting.key() + ": \"" + value + "\" is none of " + String.join(", ", allowed));
+            faults.add(setting.key() + ": \"" + value + "\" must be one of " + String.join(", ", allowed));
         }
         return value;
     }
@@ -216,7 +216,7 @@ final class SettingsReader {
                 .filter(value -> spelling.apply(value).equals(text))
                 .findFirst();
         if (found.isEmpty()) {
-            faults.add(setting.key() + ": \"" + text + "\" is none of "
+            faults.add(setting.key() + ": \"" + text + "\" must be one of "
                     + Stream.of(values).map(spelling).collect(Collectors.joining(", ")));
         }
         return found;
@@ -292,7 +292,7 @@ final class SettingsReader {
                 || addresses.size() == 2
                         && !(AddressValidation.isIpv4(addresses.get(0))
                                 && AddressValidation.isIpv6(addresses.get(1)))) {
-            faults.add("node-address: beside an IPv4 address there may be an IPv6 one after a comma, and no other");
+            faults.add("node-address: must be an IPv4 address, optionally followed by a comma and one IPv6 address");
         }
         return addresses;
     }
@@ -341,7 +341,7 @@ final class SettingsReader {
             return Optional.empty();
         }
         if (!url.startsWith("jdbc:postgresql:")) {
-            faults.add("database-url: \"" + url + "\" does not begin with jdbc:postgresql:");
+            faults.add("database-url: \"" + url + "\" does not start with jdbc:postgresql:");
         }
         return Optional.of(new Database(url, text(Setting.DATABASE_USER), text(Setting.DATABASE_PASSWORD)));
     }

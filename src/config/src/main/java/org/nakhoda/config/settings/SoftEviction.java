@@ -42,8 +42,8 @@ public record SoftEviction(
         }
         thresholds.keySet().stream()
                 .filter(signal -> !periods.containsKey(signal))
-                .forEach(signal -> faults.add("eviction-soft-grace-period: says nothing of " + signal.text()
-                        + ", which eviction-soft has; add " + signal.text() + "=1m or the like"));
+                .forEach(signal -> faults.add("eviction-soft-grace-period: has no entry for " + signal.text()
+                        + ", which eviction-soft uses; add one, such as " + signal.text() + "=1m"));
         return new SoftEviction(
                 thresholds,
                 Collections.unmodifiableMap(periods),

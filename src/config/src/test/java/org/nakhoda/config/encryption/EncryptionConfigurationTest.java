@@ -61,22 +61,22 @@ class EncryptionConfigurationTest {
                 .isInstanceOf(EncryptionException.class)
                 .hasMessageContainingAll(
                         "keys.yaml",
-                        "resources[0].resources[0]: write it in lower case",
+                        "resources[0].resources[0]: must be lowercase",
                         "resources[0].resources[1]:",
                         "resources[0].resources[2]:",
                         "resources[3]: these are stored in the core group",
                         "resources[5]: deployments.apps has no effect after *.apps",
-                        "providers[0].kms.apiVersion: write v2",
+                        "providers[0].kms.apiVersion: must be v2",
                         "kms.endpoint:",
                         "kms.timeout:",
-                        "secretbox.keys[0].secret: it has 16 bytes instead of 32",
+                        "secretbox.keys[0].secret: has 16 bytes instead of 32",
                         "keys[1].name:",
-                        "keys[1].secret: it is not base64",
+                        "keys[1].secret: is not valid base64",
                         "keys[2]: a field is unknown",
-                        "providers[2]: give exactly one of",
+                        "providers[2]: must have exactly one of",
                         "aescbc: the field key is unknown",
-                        "resources[1].providers: give a list",
-                        "resources[1].resources: give a list")
+                        "resources[1].providers: must be a list",
+                        "resources[1].resources: must be a list")
                 .hasMessageNotContaining(SECRET);
     }
 
@@ -84,7 +84,7 @@ class EncryptionConfigurationTest {
     @ValueSource(strings = {"", "[]", "7", "kind: Policy"})
     void another_document_is_refused(String text) {
         assertThatThrownBy(() -> EncryptionConfiguration.parse(text, "keys.yaml"))
-                .hasMessageContaining("kind: write EncryptionConfiguration");
+                .hasMessageContaining("kind: must be EncryptionConfiguration");
     }
 
     @Test
@@ -101,7 +101,7 @@ class EncryptionConfigurationTest {
 
         assertThat(here.lack(here.keys(), "it")).isEmpty();
         assertThat(here.lack(Set.of(new KeyId("aesgcm", "a", "00")), "it").orElseThrow())
-                .contains("another secret");
+                .contains("a different secret");
         assertThat(here.lack(Set.of(new KeyId("aesgcm", "b", "00")), "it").orElseThrow())
                 .contains("no such key");
     }

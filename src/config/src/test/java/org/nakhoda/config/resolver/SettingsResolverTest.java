@@ -72,9 +72,10 @@ class SettingsResolverTest {
         assertThatExceptionOfType(InvalidSettingsException.class)
                 .isThrownBy(() -> resolver.resolve(Map.of(Setting.CLUSTER_CIDR, "10.96.0.0/8"), Optional.of(file)))
                 .satisfies(e -> assertThat(e.faults())
-                        .anySatisfy(f -> assertThat(f).startsWith("api-prot: no such setting"))
+                        .anySatisfy(f -> assertThat(f).startsWith("api-prot: unknown setting"))
                         .anySatisfy(f -> assertThat(f).startsWith("log-level: "))
-                        .anySatisfy(f -> assertThat(f).startsWith("master-java-options: \"verbose\" is not an option"))
+                        .anySatisfy(
+                                f -> assertThat(f).startsWith("master-java-options: \"verbose\" is not a JVM option"))
                         .anySatisfy(f -> assertThat(f).startsWith("kubelet-port: "))
                         .anySatisfy(f -> assertThat(f).startsWith("cluster-cidr: ")));
     }
@@ -169,7 +170,7 @@ class SettingsResolverTest {
 
         assertThat(resolver(Map.of()).resolve(Map.of(), file).apiPort()).isEqualTo(1002);
         assertThat(resolver(Map.of()).repeatedKeys(Map.of(), file))
-                .containsExactly(file.get() + " sets api-port more than once, and only the last value counts");
+                .containsExactly(file.get() + " sets api-port more than once; the last value is used");
     }
 
     @ParameterizedTest

@@ -46,24 +46,24 @@ class SchedulerConfigurationTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
-            profile: [] | profile: no such field; there are apiVersion
-            profiles: none | profiles: write a list
-            profiles: [{}, {schedulerName: a}] | profiles[0].schedulerName: give a text
+            profile: [] | profile: unknown field; supported fields: apiVersion
+            profiles: none | profiles: must be a list
+            profiles: [{}, {schedulerName: a}] | profiles[0].schedulerName: must be a string
             profiles: [{schedulerName: a}, {schedulerName: a}] | profiles[1].schedulerName: another profile has this name
-            percentageOfNodesToScore: 101 | percentageOfNodesToScore: give a whole number from 0 to 100
-            profiles: [{plugins: {score: {enabled: [{name: Coscheduling}]}}}] | enabled[0].name: "Coscheduling" is none of SchedulingGates
-            profiles: [{plugins: {score: {enabled: [{name: NodePorts}]}}}] | score.enabled: NodePorts has nothing to do at this point
-            profiles: [{plugins: {multiPoint: {disabled: [{name: '*'}]}}}] | plugins.bind: has to keep its plugin
-            profiles: [{pluginConfig: [{name: NodePorts, args: {a: 1}}]}] | pluginConfig[0].args: NodePorts takes none
-            profiles: [{pluginConfig: [{name: NodeResourcesFit, args: {scoringStrategy: {type: Most}}}]}] | type: "Most" is none of
-            profiles: [{pluginConfig: [{name: NodeResourcesFit, args: {scoringStrategy: {type: RequestedToCapacityRatio}}}]}] | shape: give one point
-            profiles: [{pluginConfig: [{name: NodeAffinity, args: {addedAffinity: {required: {}}}}]}] | addedAffinity.required: no such field
+            percentageOfNodesToScore: 101 | percentageOfNodesToScore: must be an integer from 0 to 100
+            profiles: [{plugins: {score: {enabled: [{name: Coscheduling}]}}}] | enabled[0].name: "Coscheduling" must be one of SchedulingGates
+            profiles: [{plugins: {score: {enabled: [{name: NodePorts}]}}}] | score.enabled: NodePorts does not implement this extension point
+            profiles: [{plugins: {multiPoint: {disabled: [{name: '*'}]}}}] | plugins.bind: its plugin cannot be disabled
+            profiles: [{pluginConfig: [{name: NodePorts, args: {a: 1}}]}] | pluginConfig[0].args: NodePorts takes no arguments
+            profiles: [{pluginConfig: [{name: NodeResourcesFit, args: {scoringStrategy: {type: Most}}}]}] | type: "Most" must be one of
+            profiles: [{pluginConfig: [{name: NodeResourcesFit, args: {scoringStrategy: {type: RequestedToCapacityRatio}}}]}] | shape: must have at least one point
+            profiles: [{pluginConfig: [{name: NodeAffinity, args: {addedAffinity: {required: {}}}}]}] | addedAffinity.required: unknown field
             profiles: [{pluginConfig: [{name: PodTopologySpread, args: {defaultConstraints: [{maxSkew: 1}]}}]}] | needs defaultingType: List
             profiles: [{pluginConfig: [{name: PodTopologySpread, args: {defaultingType: List, defaultConstraints: [{maxSkew: 1}]}}]}] | defaultConstraints[0].topologyKey: Required
-            extenders: [{urlPrefix: 'localhost:80'}] | extenders[0].urlPrefix: give a URL
-            extenders: [{urlPrefix: 'http://a', httpTimeout: soon}] | extenders[0].httpTimeout: give a duration
-            extenders: [{urlPrefix: 'http://a', bindVerb: b}, {urlPrefix: 'http://b', bindVerb: b}] | only one may have a bindVerb
-            extenders: [{urlPrefix: 'https://a', tlsConfig: {caFile: /none}}] | tlsConfig.caFile: name a file
+            extenders: [{urlPrefix: 'localhost:80'}] | extenders[0].urlPrefix: must be a URL
+            extenders: [{urlPrefix: 'http://a', httpTimeout: soon}] | extenders[0].httpTimeout: must be a duration
+            extenders: [{urlPrefix: 'http://a', bindVerb: b}, {urlPrefix: 'http://b', bindVerb: b}] | only one extender may have a bindVerb
+            extenders: [{urlPrefix: 'https://a', tlsConfig: {caFile: /none}}] | tlsConfig.caFile: must be a file
             profiles: [ | line
             """)
     void a_fault_is_named_by_its_field(String file, String fault) {

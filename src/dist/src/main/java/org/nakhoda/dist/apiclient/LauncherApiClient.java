@@ -148,7 +148,8 @@ public final class LauncherApiClient {
             distrust = null;
             return Optional.of(answer);
         } catch (SSLHandshakeException e) {
-            distrust = server + " is not of the cluster whose keys are here (" + e.getMessage() + ")";
+            distrust = server + " does not belong to the cluster whose certificates are on this machine ("
+                    + e.getMessage() + ")";
             return Optional.empty();
         } catch (IOException e) {
             return Optional.empty();

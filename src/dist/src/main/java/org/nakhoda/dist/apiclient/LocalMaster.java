@@ -14,11 +14,11 @@ public final class LocalMaster {
     public static Settings settings(DataDirectoryLayout layout) throws UserErrorException, IOException {
         Settings settings = SettingsFile.readIfThere(layout.settingsFile())
                 .orElseThrow(() -> new UserErrorException("no cluster was started in " + layout.data()
-                        + "; start it with `nakhoda up`, or name the folder with --data-dir"));
+                        + "; start it with `nakhoda up`, or specify its directory with --data-dir"));
         if (settings.worker()) {
             throw new UserErrorException(
-                    "this machine is a worker, and has no keys for this; run it on a master, such as "
-                            + settings.apiServer().getHost());
+                    "this machine is a worker and has no administrator credentials; run this command on a"
+                            + " master, such as " + settings.apiServer().getHost());
         }
         return settings;
     }

@@ -46,18 +46,18 @@ public final class BackupOperation {
     public BackupHeader write(Path file, boolean withKeys) throws Exception {
         if (!Files.exists(layout.settingsFile())) {
             throw new UserErrorException(
-                    "there is no cluster in " + layout.data() + "; name its folder with --data-dir");
+                    "there is no cluster in " + layout.data() + "; specify its directory with --data-dir");
         }
         Path folder = file.toAbsolutePath().getParent();
         if (Files.isDirectory(file) || !Files.isDirectory(folder)) {
-            throw new UserErrorException(file + " cannot be written: name a file in a folder that is there");
+            throw new UserErrorException("cannot write " + file + ": specify a file in an existing directory");
         }
         List<KeyFile> keys = withKeys ? PkiBackupFiles.read(layout.pki()) : List.of();
         progress.begin("backup");
         HttpResponse<InputStream> answer = ask(LocalMaster.settings(layout));
         try (InputStream lines = answer.body()) {
             if (answer.statusCode() != 200) {
-                throw new UserErrorException("the cluster gives no backup: " + message(answer.statusCode(), lines));
+                throw new UserErrorException("the backup request failed: " + message(answer.statusCode(), lines));
             }
             BackupFile.Written written = BackupFile.write(
                     lines,
@@ -76,7 +76,7 @@ public final class BackupOperation {
             return written.header();
         } catch (BackupException e) {
             throw new UserErrorException(
-                    "the cluster broke off: " + e.getMessage() + "; `nakhoda logs master` may say why");
+                    "the backup was interrupted: " + e.getMessage() + "; check `nakhoda logs master`");
         }
     }
 
@@ -95,7 +95,7 @@ public final class BackupOperation {
                     BodyHandlers.ofInputStream());
         } catch (IOException e) {
             throw new UserErrorException(
-                    "the API server at " + server + " does not answer; start the cluster with `nakhoda up`");
+                    "the API server at " + server + " does not respond; start the cluster with `nakhoda up`");
         }
     }
 

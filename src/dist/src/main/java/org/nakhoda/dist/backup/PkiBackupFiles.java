@@ -49,7 +49,8 @@ final class PkiBackupFiles {
         for (KeyFile key : keys) {
             if (!NAME.matcher(key.name()).matches()) {
                 throw new BackupException(
-                        BackupException.Reason.DAMAGED, "the backup has a key with the impossible name " + key.name());
+                        BackupException.Reason.DAMAGED,
+                        "the backup contains a key with the invalid name " + key.name());
             }
         }
         PrivateFiles.createDirectory(pki);

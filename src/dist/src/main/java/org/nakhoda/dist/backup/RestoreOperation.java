@@ -66,8 +66,8 @@ public final class RestoreOperation {
     public Placed replace(Path file, RestoreTarget asked, Shutdown shutdown, Path formerDatabase) throws Exception {
         refuseIfBegun();
         if (Files.exists(layout.masters())) {
-            throw new UserErrorException("--replace is for a cluster that has always had one master. For several, see"
-                    + " how-to/backup.md#restore-in-place in the manual");
+            throw new UserErrorException("--replace works only for a cluster that has always had one master. For a"
+                    + " high-availability cluster, see how-to/backup.md#restore-in-place in the manual");
         }
         Checked checked = check(file, asked);
         // First, so that a full disk fails the command while the cluster still runs.
@@ -110,8 +110,8 @@ public final class RestoreOperation {
             throw new UserErrorException(file + ": " + e.getMessage());
         }
         if (!PkiBackupFiles.fit(layout.pki(), keys)) {
-            throw new UserErrorException("the backup holds keys, and there are others in " + layout.pki()
-                    + "; move that folder away to use the" + " backup's keys");
+            throw new UserErrorException("the backup contains keys, but " + layout.pki()
+                    + " contains different ones; move that directory away to use the backup's keys");
         }
         return new Checked(header, revision, keys);
     }
@@ -149,7 +149,7 @@ public final class RestoreOperation {
     private void refuseIfBegun() throws UserErrorException {
         if (Files.exists(backup)) {
             throw new UserErrorException("a restore into " + layout.data()
-                    + " has begun already; `nakhoda up` goes on with it, and" + " deleting " + backup + " cancels it");
+                    + " is already in progress; `nakhoda up` resumes it, and deleting " + backup + " cancels it");
         }
     }
 
@@ -159,9 +159,9 @@ public final class RestoreOperation {
         if (running
                 || Files.exists(layout.database())
                 || Files.exists(layout.data().resolve("masters"))) {
-            throw new UserErrorException("there is a cluster in " + layout.data()
-                    + ". Add --replace to replace its state and keep its volumes,"
-                    + " or name another folder with --data-dir");
+            throw new UserErrorException("a cluster already exists in " + layout.data()
+                    + ". Add --replace to replace its state and keep its volumes, or specify another"
+                    + " directory with --data-dir");
         }
     }
 }

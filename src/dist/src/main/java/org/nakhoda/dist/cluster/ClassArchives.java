@@ -90,7 +90,7 @@ final class ClassArchives {
         Files.writeString(madeFor, conditions());
         return missing().isEmpty()
                 ? "made"
-                : "not made for " + String.join(", ", missing()) + ": starts will be slower; see " + log;
+                : "not created for " + String.join(", ", missing()) + ": startup will be slower; see " + log;
     }
 
     private void warmUp(Settings settings, DataDirectoryLayout layout) throws Exception {

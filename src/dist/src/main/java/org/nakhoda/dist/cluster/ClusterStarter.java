@@ -140,7 +140,7 @@ public final class ClusterStarter {
         if (Files.exists(layout.joining())) {
             throw new UserErrorException(
                     "this machine has not finished joining a cluster; run the same `nakhoda join` command"
-                            + " again, or forget it with `nakhoda down --purge`");
+                            + " again, or discard it with `nakhoda down --purge`");
         }
     }
 
@@ -198,8 +198,8 @@ public final class ClusterStarter {
         }
         if (Instant.now().isAfter(end)) {
             throw new UserErrorException(
-                    "this worker has no certificate that is still valid; let it join again: `nakhoda token --worker`"
-                            + " on a master prints the command");
+                    "this worker has no valid certificate; join it again: `nakhoda token --worker` on a"
+                            + " master prints the command");
         }
     }
 
@@ -240,8 +240,8 @@ public final class ClusterStarter {
         Settings running = SettingsFile.read(layout.settingsFile());
         if (!running.equals(settings)) {
             throw new UserErrorException("the cluster in " + layout.data()
-                    + " is running with other settings; run `nakhoda down` first, or ask for the same ones (see "
-                    + layout.settingsFile() + ")");
+                    + " is running with different settings; run `nakhoda down` first, or use the same"
+                    + " settings (see " + layout.settingsFile() + ")");
         }
     }
 
@@ -266,7 +266,7 @@ public final class ClusterStarter {
             throw e.getCause() instanceof UserErrorException failure
                     ? failure
                     : new UserErrorException(
-                            "the images cannot be imported: " + e.getCause().getMessage());
+                            "failed to import the images: " + e.getCause().getMessage());
         }
         LauncherApiClient asNode = settings.worker() ? api : LauncherApiClient.asNode(settings, layout);
         waiting.await(
@@ -277,7 +277,7 @@ public final class ClusterStarter {
         }
         HostFirewall.problems(settings).forEach(progress::say);
         if (!settings.ownNetwork() && !api.nodeReady(settings.nodeName())) {
-            progress.say("The node is ready once its network is: apply that network's manifests.");
+            progress.say("The node becomes ready when a CNI plugin is installed: apply that plugin's manifests.");
         }
         DiskSpaceCheck.warning(settings).ifPresent(progress::say);
     }
@@ -292,7 +292,8 @@ public final class ClusterStarter {
             while (!containerd.answers()) {
                 waiting.requireHope();
                 if (System.nanoTime() > deadline) {
-                    throw new IOException("containerd does not answer; see " + layout.log(ClusterProcesses.CONTAINERD));
+                    throw new IOException(
+                            "containerd does not respond; see " + layout.log(ClusterProcesses.CONTAINERD));
                 }
                 Thread.sleep(POLL.toMillis());
             }

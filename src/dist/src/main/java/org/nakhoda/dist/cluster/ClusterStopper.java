@@ -79,15 +79,16 @@ public final class ClusterStopper {
             if (purge && troubles.isEmpty()) {
                 attempt("data", () -> {
                     FileTree.deleteThroughLink(layout.data());
-                    progress.say(layout.data() + " is deleted");
+                    progress.say("deleted " + layout.data());
                 });
                 if (worker) {
-                    progress.say("its masters still count it, unless it was removed before; run `nakhoda remove "
-                            + settings.get().nodeName() + "` on one of them");
+                    progress.say("this node is still registered in the cluster, unless it was removed before;"
+                            + " run `nakhoda remove " + settings.get().nodeName() + "` on a master");
                 }
                 if (several) {
-                    progress.say("if there are other masters, and it was not removed before, they still count it; run"
-                            + " `nakhoda masters remove " + settings.get().nodeName() + "` on one of them");
+                    progress.say("if there are other masters, this one is still a member, unless it was removed"
+                            + " before; run `nakhoda masters remove "
+                            + settings.get().nodeName() + "` on one of them");
                 }
             }
         }
@@ -171,7 +172,7 @@ public final class ClusterStopper {
         if (running.isPresent()) {
             running.get().stop(timeout);
             if (running.get().alive()) {
-                throw new IOException("process " + running.get().pid() + " cannot be stopped");
+                throw new IOException("failed to stop process " + running.get().pid());
             }
         }
         file.delete();
@@ -239,8 +240,8 @@ public final class ClusterStopper {
                 Duration.ofMinutes(2), ClusterProcesses.agentCommand(settings, distribution, "cleanup"));
         if (!result.ok()) {
             List<String> lines = result.lines();
-            throw new IOException("cleaning up did not succeed: "
-                    + String.join("\n", lines.subList(Math.max(0, lines.size() - 5), lines.size())));
+            throw new IOException(
+                    "cleanup failed: " + String.join("\n", lines.subList(Math.max(0, lines.size() - 5), lines.size())));
         }
     }
 

@@ -45,12 +45,12 @@ final class DnsHandover {
                 .start();
         files.started()
                 .write(ProcessRef.of(process.pid())
-                        .orElseThrow(() -> new IOException("the DNS process ended at once")));
+                        .orElseThrow(() -> new IOException("the DNS process exited immediately")));
         if (migrating) {
             HostCommand.attempt(
                     MIGRATION_TIMEOUT, ClusterProcesses.agentCommand(settings, distribution, "migrate-dns"));
             if (!Files.exists(files.zone())) {
-                throw new IOException("the Services cannot be read from the API");
+                throw new IOException("failed to read the Services from the API server");
             }
         }
     }

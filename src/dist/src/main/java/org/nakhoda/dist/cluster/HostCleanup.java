@@ -65,7 +65,7 @@ final class HostCleanup {
                 container.destroyForcibly();
             }
             shim.stop(Duration.ofSeconds(2));
-            removed.add("ended a container's shim, process " + shim.pid());
+            removed.add("stopped a container shim, process " + shim.pid());
         }
         return namespaces;
     }
@@ -171,7 +171,7 @@ final class HostCleanup {
             }
         }
         if (count > 0) {
-            removed.add("removed " + count + " control groups");
+            removed.add("removed " + count + " cgroups");
         }
     }
 

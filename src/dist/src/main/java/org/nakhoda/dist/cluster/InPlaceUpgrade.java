@@ -38,7 +38,7 @@ final class InPlaceUpgrade {
         if (!running || distribution.runs(layout)) {
             return false;
         }
-        progress.say("Another build of Nakhoda runs this cluster; this one takes over. Pods run on.");
+        progress.say("A different build of Nakhoda is running this cluster; upgrading in place. Pods keep running.");
         List<String> troubles = new ClusterStopper(layout, distribution, progress).keepPods();
         if (!troubles.isEmpty()) {
             throw new UserErrorException(String.join("\n", troubles));

@@ -19,8 +19,9 @@ public final class RequiredPackages {
         install(HostPackages.missing(ownRuntime, cniBinDir), progress);
         List<String> still = HostPackages.missing(ownRuntime, cniBinDir);
         if (!still.isEmpty()) {
-            throw new UserErrorException("after the installation this host still lacks " + String.join(" ", still)
-                    + "; are the CNI plugins elsewhere? See --cni-bin-dir");
+            throw new UserErrorException(String.join(" ", still)
+                    + " is still missing after the installation; if the CNI plugins are in another"
+                    + " directory, set --cni-bin-dir");
         }
     }
 
@@ -35,11 +36,11 @@ public final class RequiredPackages {
         }
         String names = String.join(" ", missing);
         if (!HostPackages.installable()) {
-            throw new UserErrorException("this host lacks what Debian calls " + names
-                    + "; install it with the host's package manager and run this again"
+            throw new UserErrorException("required packages are missing (Debian names: " + names
+                    + "); install them with the host's package manager and run this command again"
                     + HostPackages.searched(missing));
         }
-        progress.say("This host lacks " + names + "; installing with apt-get.");
+        progress.say("Installing missing packages with apt-get: " + names + ".");
         progress.step("host packages", () -> install(missing, names));
     }
 
@@ -48,7 +49,8 @@ public final class RequiredPackages {
             HostPackages.install(missing);
             return names + " installed";
         } catch (IOException e) {
-            throw new UserErrorException(e.getMessage() + "\nmend that, or install them yourself, and run this again");
+            throw new UserErrorException(
+                    e.getMessage() + "\nfix that, or install the packages manually, and run this command again");
         }
     }
 }

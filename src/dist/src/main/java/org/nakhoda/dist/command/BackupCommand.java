@@ -35,15 +35,15 @@ final class BackupCommand extends ClusterCommand {
         }
         System.out.println();
         if (withKeys) {
-            System.out.println(
-                    "warning: whoever reads " + file + " can do anything in the cluster; keep it like a key");
+            System.out.println("warning: anyone who can read " + file
+                    + " has full access to the cluster; protect it like a private key");
         } else {
-            System.out.println("It holds the cluster's Secrets. The keys and certificates are not in it: keep "
+            System.out.println("The backup contains the cluster's Secrets, but not its keys and certificates: back up "
                     + layout().pki() + " too, or use --with-keys.");
         }
         if (!needed.isEmpty()) {
-            System.out.println("Restoring it needs " + KeyId.inWords(needed)
-                    + ": keep the file of encryption-provider-config, apart from the backup.");
+            System.out.println("Restoring it requires " + KeyId.inWords(needed)
+                    + ": keep the encryption-provider-config file, separately from the backup.");
         }
         return 0;
     }

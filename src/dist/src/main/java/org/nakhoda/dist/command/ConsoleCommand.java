@@ -46,7 +46,7 @@ final class ConsoleCommand extends ClusterCommand {
         if (port != null && (link || port < 0 || port > 65_535)) {
             throw new InvalidSettingsException(List.of(
                     link
-                            ? "port: with --link nothing is served here; leave one of them away"
+                            ? "port: --port and --link cannot be used together"
                             : "port: \"" + port + "\" is not a number from 0 to 65535"));
         }
         ClusterAccess access =
@@ -57,7 +57,7 @@ final class ConsoleCommand extends ClusterCommand {
         }
         try (LocalConsoleProxy console = LocalConsoleProxy.open(Optional.ofNullable(port), access)) {
             String address = access.link(console.address());
-            System.out.println("The console is served until this is ended with Ctrl-C. The link logs in once.");
+            System.out.println("Serving the console until you press Ctrl-C. The login link works once.");
             System.out.println(BEFORE_LINK + address);
             console.keepToAReadyMaster();
         }
@@ -72,7 +72,7 @@ final class ConsoleCommand extends ClusterCommand {
                     ? instead
                     : BEFORE_LINK + ClusterAccess.asAdministrator(layout).link();
         } catch (UserErrorException | IOException | GeneralSecurityException e) {
-            return instead + "; there is none now: "
+            return instead + "; failed to create one now: "
                     + String.valueOf(e.getMessage()).replaceAll("\\s+", " ");
         }
     }

@@ -26,7 +26,7 @@ final class DemoCommand extends ClusterCommand {
     public Integer call() throws Exception {
         Settings settings = settings();
         if (settings.controlPlaneOnly()) {
-            throw new UserErrorException("the demo runs pods and needs a node; leave --control-plane-only away");
+            throw new UserErrorException("the demo runs pods and needs a node; omit --control-plane-only");
         }
         if (settings.worker()) {
             throw new UserErrorException("this machine is a worker; run the demo on a master, such as "
@@ -49,7 +49,7 @@ final class DemoCommand extends ClusterCommand {
     private static String advice(DataDirectoryLayout layout, Settings settings, Demo.Outcome outcome) {
         return """
 
-                It answers on http://%s/ (its ClusterIP) and http://%s:%d/ (its NodePort). Try:
+                It is served at http://%s/ (its ClusterIP) and http://%s:%d/ (its NodePort). Try:
 
                   export KUBECONFIG=%s
                   kubectl -n demo get pods -o wide

@@ -55,8 +55,8 @@ final class DoctorCommand extends ClusterCommand {
         }
         if (token == null || hash == null) {
             throw new UserErrorException(
-                    "to look at a cluster takes --token and --ca-hash, too; copy all that `nakhoda token` prints"
-                            + " after `join`");
+                    "checking a cluster also requires --token and --ca-hash; copy everything that `nakhoda"
+                            + " token` prints after `join`");
         }
         URI url = JoinParameters.url(server);
         Settings asked =

@@ -32,20 +32,21 @@ final class DownCommand extends ClusterCommand {
     public Integer call() throws Exception {
         DataDirectoryLayout layout = layout();
         if (purge && keepPods) {
-            throw new UserErrorException("pods cannot go on without their data: --purge or --keep-pods");
+            throw new UserErrorException(
+                    "--purge and --keep-pods cannot be used together: pods cannot run without their data");
         }
         if (!Files.isDirectory(layout.data())) {
             System.out.println("There is no cluster in " + layout.data() + ".");
             return 0;
         }
         if (purge && !yes && !confirmed(layout)) {
-            System.out.println("Nothing was done.");
+            System.out.println("Cancelled.");
             return 1;
         }
         try (ProgressReporter progress = ProgressReporter.onStandardOutput()) {
             ClusterStopper stop = new ClusterStopper(layout, Distribution.current(), progress);
             List<String> troubles = keepPods ? stop.runKeepingPods() : stop.run(purge);
-            troubles.forEach(trouble -> System.err.println("not done: " + trouble));
+            troubles.forEach(trouble -> System.err.println("failed: " + trouble));
             return troubles.isEmpty() ? 0 : 1;
         }
     }

@@ -39,7 +39,7 @@ final class KubeconfigCommand extends ClusterCommand {
         DataDirectoryLayout layout = layout();
         Path file = layout.adminKubeconfig();
         if (!Files.exists(file)) {
-            throw new UserErrorException("there is no " + file + " yet; start the cluster with `nakhoda up`");
+            throw new UserErrorException(file + " does not exist yet; start the cluster with `nakhoda up`");
         }
         if (part != null) {
             System.out.print(ofPart(layout));
@@ -54,7 +54,7 @@ final class KubeconfigCommand extends ClusterCommand {
         SortedMap<String, String> servers = MastersApi.of(layout).servers();
         String own = SettingsFile.read(layout.settingsFile()).nodeName();
         if (servers.isEmpty()) {
-            throw new UserErrorException("the API server names no masters");
+            throw new UserErrorException("the API server lists no masters");
         }
         return Kubeconfig.renderAdmin(servers, servers.containsKey(own) ? own : servers.firstKey(), layout.pki());
     }
@@ -63,7 +63,8 @@ final class KubeconfigCommand extends ClusterCommand {
         ControlPlaneComponent named = Stream.of(ControlPlaneComponent.values())
                 .filter(each -> !all && each.name().equalsIgnoreCase(part))
                 .findFirst()
-                .orElseThrow(() -> new UserErrorException("--for takes scheduler or controllers, and no --all"));
+                .orElseThrow(() -> new UserErrorException(
+                        "--for must be scheduler or controllers, and cannot be used with --all"));
         Settings settings = LocalMaster.settings(layout);
         return Kubeconfig.renderFor(
                 named.certificate(), layout.pki(), settings.apiServerForOthers().toString());

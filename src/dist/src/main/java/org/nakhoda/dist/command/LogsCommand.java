@@ -46,8 +46,8 @@ final class LogsCommand extends ClusterCommand {
             return 0;
         }
         if (!there.contains(component)) {
-            throw new UserErrorException(
-                    "no log of \"" + component + "\" in " + layout.logs() + "; there are " + String.join(", ", there));
+            throw new UserErrorException("no log for \"" + component + "\" in " + layout.logs() + "; available logs: "
+                    + String.join(", ", there));
         }
         Path log = layout.log(component);
         System.out.println(LogTail.tail(log, lines));

@@ -34,7 +34,7 @@ final class MastersCommand extends ClusterCommand {
         @Override
         public Integer call() throws Exception {
             MastersApi.of(layout()).transfer(name);
-            System.out.println(name + " leads.");
+            System.out.println(name + " is now the leader.");
             return 0;
         }
     }
@@ -52,7 +52,8 @@ final class MastersCommand extends ClusterCommand {
         public Integer call() throws Exception {
             MastersApi.of(layout()).remove(name);
             System.out.println(
-                    name + " is no master any more; if it still runs, stop it there with `nakhoda down --purge`.");
+                    name + " is no longer a master; if it is still running, stop it with `nakhoda down --purge`"
+                            + " on its machine.");
             System.out.println(
                     "Its certificates are revoked, and with them the kubeconfigs from that machine. Its copies of the cluster's CA keys stay valid.");
             return 0;
@@ -75,12 +76,12 @@ final class MastersCommand extends ClusterCommand {
         public Integer call() throws Exception {
             QuorumRecovery survivor = QuorumRecovery.in(layout());
             if (!yes && !confirmed()) {
-                System.out.println("Nothing was done.");
+                System.out.println("Cancelled.");
                 return 1;
             }
             survivor.leaveTheLost();
-            System.out.println("This master is on its own: start it with `nakhoda up`, and let others join it.\n"
-                    + "On the machines of the others: `nakhoda down --purge` before anything else.");
+            System.out.println("This is now the only master: start it with `nakhoda up`, then join new masters.\nOn"
+                    + " the former masters, run `nakhoda down --purge` before anything else.");
             return 0;
         }
 
@@ -88,10 +89,9 @@ final class MastersCommand extends ClusterCommand {
             Console console = System.console();
             return console != null
                     && "yes"
-                            .equals(
-                                    console.readLine(
-                                            "Writes that only the other masters had will be lost, and a master that comes"
-                                                    + " back as it was would be a second cluster.\nAre they lost for good? Type yes: "));
+                            .equals(console.readLine("Writes that reached only the other masters will be lost, and"
+                                    + " a master that restarts with its old data would form a second"
+                                    + " cluster.\nAre the other masters permanently lost? Type yes: "));
         }
     }
 }

@@ -25,7 +25,7 @@ final class RemoveCommand extends ClusterCommand {
         try (ProgressReporter progress = ProgressReporter.onStandardOutput()) {
             NodeOperations.of(layout()).remove(name, force, progress);
         }
-        System.out.println("On its machine, `nakhoda down --purge` stops what still runs there.");
+        System.out.println("Run `nakhoda down --purge` on that machine to stop what is still running there.");
         return 0;
     }
 }

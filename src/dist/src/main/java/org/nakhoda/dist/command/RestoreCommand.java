@@ -50,8 +50,7 @@ final class RestoreCommand extends ClusterCommand {
     public Integer call() throws Exception {
         Settings settings = settings();
         if (settings.worker()) {
-            throw new UserErrorException(
-                    "this machine is a worker, and the state is with the masters; restore it on one of them");
+            throw new UserErrorException("this machine is a worker; restore the backup on a master");
         }
         DataDirectoryLayout layout = new DataDirectoryLayout(settings.dataDir());
         if (replace && !settings.embeddedDatabase()) {
@@ -68,7 +67,7 @@ final class RestoreCommand extends ClusterCommand {
             RestoreOperation.Placed placed = replace
                     ? restore.replace(file, asked, () -> stop(layout, progress), formerDatabase)
                     : restore.place(file, asked);
-            progress.done("backup", "whole, from " + placed.header().created());
+            progress.done("backup", "intact, created " + placed.header().created());
             ClusterStarter start = new ClusterStarter(settings, Distribution.current(), progress);
             start.run();
             progress.close();
@@ -117,9 +116,10 @@ final class RestoreCommand extends ClusterCommand {
                 """.formatted(
                 placed.asOf(),
                 placed.withKeys()
-                        ? "The keys are the backup's: tokens and kubeconfigs from before are valid."
-                        : "The backup holds no keys: unless " + layout.pki() + " was put back before, they are\n"
-                                + "new, and tokens and kubeconfigs from before are worthless.",
+                        ? "The keys were restored from the backup: existing tokens and kubeconfigs" + " remain valid."
+                        : "The backup contains no keys: unless you restored " + layout.pki()
+                                + " first, new keys\nwere generated, and existing tokens and kubeconfigs are"
+                                + " no longer valid.",
                 layout.restore().resolve("restored.gz"));
     }
 }

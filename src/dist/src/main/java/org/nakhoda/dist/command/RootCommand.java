@@ -97,7 +97,7 @@ public final class RootCommand {
             return "nakhoda: " + denied.getFile() + ": permission denied; run this as the user who owns it, or as root";
         }
         if (fault instanceof NoSuchFileException missing) {
-            return "nakhoda: " + missing.getFile() + ": there is no such file";
+            return "nakhoda: " + missing.getFile() + ": no such file or directory";
         }
         return "nakhoda: " + (fault.getMessage() == null ? fault.toString() : fault.getMessage());
     }

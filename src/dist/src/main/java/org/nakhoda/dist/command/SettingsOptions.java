@@ -64,7 +64,7 @@ final class SettingsOptions {
     static Settings settings(List<ParseResult> parsed) {
         SettingsResolver resolver = new SettingsResolver(System.getenv(), HostDefaults.current());
         resolver.unknownVariables()
-                .forEach(name -> System.err.println("warning: " + name + " is no setting and has no effect"));
+                .forEach(name -> System.err.println("warning: " + name + " is not a known setting and is ignored"));
         resolver.repeatedKeys(flags(parsed), file(parsed))
                 .forEach(warning -> System.err.println("warning: " + warning));
         return running(layout(parsed))

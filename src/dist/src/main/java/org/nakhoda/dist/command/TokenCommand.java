@@ -41,7 +41,7 @@ final class TokenCommand extends ClusterCommand {
 
     @Override
     public Integer call() throws Exception {
-        return create(layout(), worker, nodeName, ttl, "made by nakhoda token");
+        return create(layout(), worker, nodeName, ttl, "created by nakhoda token");
     }
 
     @Command(
@@ -56,7 +56,7 @@ final class TokenCommand extends ClusterCommand {
         @Option(
                 names = "--description",
                 paramLabel = "TEXT",
-                defaultValue = "made by nakhoda token",
+                defaultValue = "created by nakhoda token",
                 description = "A note that `nakhoda token list` shows.")
         private String description;
 
@@ -99,7 +99,7 @@ final class TokenCommand extends ClusterCommand {
         public Integer call() throws Exception {
             DataDirectoryLayout layout = layout();
             tokens(layout, LocalMaster.settings(layout)).delete(id);
-            System.out.println("The token is deleted.");
+            System.out.println("Deleted the token.");
             return 0;
         }
     }
@@ -116,8 +116,7 @@ final class TokenCommand extends ClusterCommand {
         System.out.println("nakhoda join --token " + token + " --ca-hash " + hash + " " + settings.apiServerForOthers()
                 + (worker ? "" : " --control-plane")
                 + nodeName.map(name -> " --node-name " + name).orElse(""));
-        System.err.println(
-                "Run this on the machine that is to be a " + (worker ? "worker" : "master") + ", within " + ttl + ".");
+        System.err.println("Run this command on the new " + (worker ? "worker" : "master") + " within " + ttl + ".");
         return 0;
     }
 

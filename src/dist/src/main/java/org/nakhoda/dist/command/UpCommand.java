@@ -49,7 +49,7 @@ final class UpCommand extends ClusterCommand {
 
                     Next: nakhoda status here, nakhoda nodes on a master; `nakhoda up` starts this worker again
                     """.formatted(
-                    settings.nodeName(), fresh ? "is up" : "was running already", server, layout.data(), layout.logs());
+                    settings.nodeName(), fresh ? "is up" : "was already running", server, layout.data(), layout.logs());
         }
         return """
 
@@ -63,7 +63,7 @@ final class UpCommand extends ClusterCommand {
 
                 Next: kubectl get nodes, nakhoda demo, nakhoda console, nakhoda status, nakhoda down
                 """.formatted(
-                        fresh ? "is up" : "was running already",
+                        fresh ? "is up" : "was already running",
                         layout.adminKubeconfig(),
                         server,
                         layout.data(),

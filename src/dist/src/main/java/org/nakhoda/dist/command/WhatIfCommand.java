@@ -50,7 +50,7 @@ final class WhatIfCommand extends ClusterCommand {
         }
         Matcher scale = SCALE.matcher(String.join(" ", words));
         if (!scale.matches()) {
-            throw new UserErrorException("\"" + String.join(" ", words) + "\" is none of: " + CHANGES);
+            throw new UserErrorException("unknown change \"" + String.join(" ", words) + "\"; expected " + CHANGES);
         }
         spec.putObject("scale")
                 .put(

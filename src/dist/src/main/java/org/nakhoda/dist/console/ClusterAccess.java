@@ -93,7 +93,7 @@ public final class ClusterAccess {
     public static ClusterAccess byKubeconfig(Path file)
             throws UserErrorException, IOException, GeneralSecurityException {
         if (!Files.isReadable(file)) {
-            throw new UserErrorException("--kubeconfig " + file + ": there is no such file, or it may not be read");
+            throw new UserErrorException("--kubeconfig " + file + ": the file does not exist or is not readable");
         }
         Config config;
         URI server;
@@ -101,14 +101,14 @@ public final class ClusterAccess {
             config = client.getConfiguration();
             server = URI.create(config.getMasterUrl());
         } catch (RuntimeException e) {
-            throw new UserErrorException("--kubeconfig " + file + ": cannot be used: "
+            throw new UserErrorException("--kubeconfig " + file + ": invalid kubeconfig: "
                     + (e.getCause() == null ? e : e.getCause()).getMessage());
         }
         if (!"https".equals(server.getScheme())
                 || server.getHost() == null
                 || server.getPath().length() > 1) {
-            throw new UserErrorException(
-                    "--kubeconfig " + file + ": its server " + server + " is not a master's https://HOST:PORT");
+            throw new UserErrorException("--kubeconfig " + file + ": the server " + server
+                    + " is not a master URL of the form https://HOST:PORT");
         }
         URI root = URI.create("https://" + server.getRawAuthority());
         return new ClusterAccess(
@@ -149,15 +149,15 @@ public final class ClusterAccess {
                     return new Ticket(server, secret);
                 }
                 if (answer.code() < SERVER_FAULT) {
-                    throw new UserErrorException(server + " gives no ticket for the console: " + answer.message());
+                    throw new UserErrorException(server + " did not issue a console login ticket: " + answer.message());
                 }
                 troubles.add(server + ": " + answer.message());
             } catch (IOException e) {
                 troubles.add(server + ": " + (e.getMessage() == null ? "cannot be reached" : e.getMessage()));
             }
         }
-        throw new UserErrorException(
-                "no master answers; is one running (`nakhoda status`)?\n  " + String.join("\n  ", troubles));
+        throw new UserErrorException("no master responds; check that one is running with `nakhoda status`\n  "
+                + String.join("\n  ", troubles));
     }
 
     /** Those that were known from the start. */

@@ -57,7 +57,7 @@ final class CookieIsolation {
                     + Base64.getUrlEncoder().withoutPadding().encodeToString(both)
                     + header.substring(end);
         } catch (GeneralSecurityException e) {
-            throw new IllegalStateException("every Java has AES-GCM", e);
+            throw new IllegalStateException("AES-GCM is not available", e);
         }
     }
 

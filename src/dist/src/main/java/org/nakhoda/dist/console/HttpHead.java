@@ -27,7 +27,7 @@ record HttpHead(String line, List<Map.Entry<String, String>> headers) {
             room -= line.length();
             String[] parts = line.split(":", 2);
             if (parts.length < 2 || !NAME.matcher(parts[0]).matches()) {
-                throw new IOException("a header has no name");
+                throw new IOException("an HTTP header has no name");
             }
             headers.add(Map.entry(parts[0], parts[1].strip()));
         }
@@ -39,7 +39,7 @@ record HttpHead(String line, List<Map.Entry<String, String>> headers) {
         StringBuilder line = new StringBuilder();
         for (int octet = in.read(); octet != '\n'; octet = in.read()) {
             if (octet < 0 || line.length() >= longest) {
-                throw new IOException(octet < 0 ? "the connection has ended" : "a head is too long");
+                throw new IOException(octet < 0 ? "the connection was closed" : "the HTTP headers are too long");
             }
             if (octet != '\r') {
                 line.append((char) octet);
@@ -66,7 +66,7 @@ record HttpHead(String line, List<Map.Entry<String, String>> headers) {
     long length() throws IOException {
         String length = header("content-length");
         if (!length.matches("\\d{0,18}")) {
-            throw new IOException("a body's length is no number");
+            throw new IOException("Content-Length is not a number");
         }
         return length.isEmpty() ? -1 : Long.parseLong(length);
     }

@@ -58,8 +58,8 @@ public final class LocalConsoleProxy implements AutoCloseable {
             ports = listen(port.orElse(USUAL_PORT));
         } catch (BindException e) {
             if (port.orElse(0) != 0) {
-                throw new UserErrorException("--port " + port.get() + " of localhost cannot be had: " + e.getMessage()
-                        + "; name another, or 0 for any");
+                throw new UserErrorException("cannot listen on localhost --port " + port.get() + ": " + e.getMessage()
+                        + "; choose another port, or 0 for any free port");
             }
             ports = listen(0);
         }
@@ -100,7 +100,7 @@ public final class LocalConsoleProxy implements AutoCloseable {
                     conversations.remove(conversation);
                 });
             } catch (IOException e) {
-                LOG.debug("a connection is not taken: {}", e.toString());
+                LOG.debug("Failed to accept a connection: {}", e.toString());
             }
         }
     }

@@ -50,7 +50,7 @@ final class MasterSelector {
                 troubles.add(master + ": " + e.getMessage());
             }
         }
-        throw new IOException("no master answers: " + String.join("; ", troubles));
+        throw new IOException("no master responds: " + String.join("; ", troubles));
     }
 
     private Line connect(URI master) throws IOException {
@@ -90,7 +90,7 @@ final class MasterSelector {
                         .toList());
             }
         } catch (IOException e) {
-            LOG.debug("which masters there are is not learnt: {}", e.toString());
+            LOG.debug("Failed to list the masters: {}", e.toString());
         }
     }
 

@@ -72,7 +72,7 @@ final class ProxyConnection implements AutoCloseable {
                 }
             }
         } catch (IOException e) {
-            LOG.debug("a browser's connection is over: {}", e.toString());
+            LOG.debug("Browser connection closed: {}", e.toString());
         } finally {
             close();
         }
@@ -82,10 +82,10 @@ final class ProxyConnection implements AutoCloseable {
     private boolean admit(HttpHead request) throws IOException {
         if (!OF_THIS_MACHINE.matcher(request.header("host")).matches()
                 || !request.word(1).startsWith("/")) {
-            return refuse(Reason.FORBIDDEN, "this console answers to the name localhost alone");
+            return refuse(Reason.FORBIDDEN, "this console accepts only the host name localhost");
         }
         if (!request.header("transfer-encoding").isEmpty()) {
-            return refuse(Reason.BAD_REQUEST, "a body needs a Content-Length here, as browsers send it");
+            return refuse(Reason.BAD_REQUEST, "a request with a body must have a Content-Length header");
         }
         if (line == null) {
             try {
@@ -136,7 +136,7 @@ final class ProxyConnection implements AutoCloseable {
                 goesOn = answer.word(1).equals("100") || carryBody(asked.poll(), answer, in, out);
             }
         } catch (IOException e) {
-            LOG.debug("a connection to {} is over: {}", line.master(), e.toString());
+            LOG.debug("Connection to {} closed: {}", line.master(), e.toString());
         } finally {
             close();
         }
@@ -168,7 +168,7 @@ final class ProxyConnection implements AutoCloseable {
         do {
             String digits = HttpHead.line(in, HEX);
             if (!digits.matches("\\p{XDigit}{1,15}")) {
-                throw new IOException("a chunk has no size");
+                throw new IOException("an HTTP chunk has no size");
             }
             size = Long.parseLong(digits, HEX);
             out.write((digits + "\r\n").getBytes(StandardCharsets.US_ASCII));
@@ -182,7 +182,7 @@ final class ProxyConnection implements AutoCloseable {
         while (left > 0) {
             int count = in.read(buffer, 0, (int) Math.min(buffer.length, left));
             if (count < 0) {
-                throw new EOFException("a body has broken off");
+                throw new EOFException("the HTTP body is truncated");
             }
             out.write(buffer, 0, count);
             left -= count;
@@ -201,7 +201,7 @@ final class ProxyConnection implements AutoCloseable {
                 Socket far = line == null ? null : line.plain()) {
             asked.clear();
         } catch (IOException e) {
-            LOG.debug("a connection has ended badly: {}", e.toString());
+            LOG.debug("Connection failed: {}", e.toString());
         }
     }
 }

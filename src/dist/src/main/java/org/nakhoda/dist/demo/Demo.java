@@ -73,7 +73,7 @@ public final class Demo {
             Map<String, Integer> answers = new TreeMap<>();
             ask(URI.create("http://" + address + "/"), REQUESTS / 2, answers);
             ask(URI.create("http://" + nodeAddress + ":" + nodePort + "/"), REQUESTS / 2, answers);
-            progress.done("requests", REQUESTS + " answered by " + answers.size() + " pods");
+            progress.done("requests", REQUESTS + " served by " + answers.size() + " pods");
             return new Outcome(address, nodePort, answers);
         }
     }
@@ -145,7 +145,7 @@ public final class Demo {
             }
             if (System.nanoTime() > deadline) {
                 throw new UserErrorException(
-                        uri + " does not answer: " + problem + "; see `nft list table ip nakhoda`");
+                        uri + " does not respond: " + problem + "; see `nft list table ip nakhoda`");
             }
             Thread.sleep(100);
         }

@@ -34,7 +34,7 @@ public final class DatabasePreflightRunner {
         }
         String said = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8).strip();
         if (process.waitFor() != 0) {
-            return Optional.of("the database of database-url cannot be tried: " + MAIN_CLASS + " ended with code "
+            return Optional.of("failed to check the database at database-url: " + MAIN_CLASS + " exited with code "
                     + process.exitValue());
         }
         return Optional.of(said).filter(fault -> !fault.isEmpty());

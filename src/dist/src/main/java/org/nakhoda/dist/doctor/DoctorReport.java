@@ -51,11 +51,11 @@ public final class DoctorReport {
     /** What a start does by itself is no fault. The kernel can be tried when they are there. */
     private static PreflightCheck packages(String missing) throws IOException {
         return HostPackages.installable()
-                ? new PreflightCheck("packages (a start installs " + missing + ")", List::of)
+                ? new PreflightCheck("packages (`nakhoda up` installs " + missing + ")", List::of)
                 : new PreflightCheck(
                         "packages",
-                        () -> List.of("this host lacks what Debian calls " + missing
-                                + "; install it with the host's package manager"));
+                        () -> List.of("required packages are missing (Debian names: " + missing
+                                + "); install them with the host's package manager"));
     }
 
     public DoctorReport and(PreflightCheck check) {
@@ -72,7 +72,7 @@ public final class DoctorReport {
         boolean well = true;
         for (PreflightCheck check : checks) {
             List<String> faults = check.faults();
-            out.println((faults.isEmpty() ? "ok     " : "fault  ") + check.name());
+            out.println((faults.isEmpty() ? "ok     " : "error  ") + check.name());
             faults.forEach(fault -> out.println(fault.indent(7).stripTrailing()));
             well &= faults.isEmpty();
         }

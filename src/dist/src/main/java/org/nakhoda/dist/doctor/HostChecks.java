@@ -53,9 +53,10 @@ public final class HostChecks {
         }
         List<String> hosted = Setting.HOSTED.stream()
                 .filter(setting -> !SettingsFile.value(setting, settings).isEmpty())
-                .map(
-                        setting -> setting.key()
-                                + ": is for the WAR in an application server of your own; take it out of the environment and of nakhoda.properties (the launcher has database-url and `nakhoda join`)")
+                .map(setting ->
+                        setting.key() + ": applies only to the WAR in your own application server; remove it from"
+                                + " the environment and from nakhoda.properties (with the launcher, use"
+                                + " database-url and `nakhoda join`)")
                 .toList();
         if (!hosted.isEmpty()) {
             checks.add(new PreflightCheck("settings", () -> hosted));
@@ -111,7 +112,7 @@ public final class HostChecks {
 
     /** Whether the data folder can hold a cluster. */
     public PreflightCheck dataFolder() {
-        return new PreflightCheck("data folder", () -> {
+        return new PreflightCheck("data directory", () -> {
             List<String> faults = new ArrayList<>(new DataDirectoryCheck(settings).faults());
             if (!settings.controlPlaneOnly() && settings.criSocket().isEmpty()) {
                 new Containerd(layout).socketFault().ifPresent(faults::add);

@@ -34,13 +34,14 @@ public final class JoinCheck {
         return PreflightCheck.one("joining " + server, () -> {
             SSLContext trusting = ClusterCaDiscovery.trusting(new ClusterCaDiscovery(server, clock).authority(hash));
             VersionCheck.require(
-                    new JoinApiClient(server, trusting, Optional.empty()), "all machines of a cluster have", clock);
+                    new JoinApiClient(server, trusting, Optional.empty()), "all machines of a cluster must run", clock);
             JoinApiClient api = new JoinApiClient(server, trusting, Optional.of(token.toString()));
             if (settings.worker()) {
                 admitted(settings, api, clock);
             } else if (api.get("/version", LIMIT).code() == UNAUTHORIZED) {
                 throw new UserErrorException(
-                        "the token is wrong or has expired; make a new command with `nakhoda token` on a master");
+                        "the token is invalid or has expired; create a new join command with `nakhoda"
+                                + " token` on a master");
             }
             return Optional.empty();
         });

@@ -54,16 +54,16 @@ final class NetworkOverlapCheck {
         return ranges.stream()
                 .filter(range -> range.toPrefix().contains(server))
                 .findFirst()
-                .map(range -> setting + " " + range + " has this machine's name server " + server
-                        + " in it; choose a network that nothing else uses with --" + setting);
+                .map(range -> setting + " " + range + " contains this machine's name server " + server
+                        + "; choose an unused network with --" + setting);
     }
 
     /** Pods reach the API server and their node at the node's address, which their own loopback device would answer. */
     static Optional<String> loopbackFault(Settings settings) {
         return settings.nodeAddress().startsWith("127.")
                 ? Optional.of("pods cannot reach the API server at the node address " + settings.nodeAddress()
-                        + "; connect this machine to a network, or name its address with --node-address. A machine without any network"
-                        + " can be given one with `ip address add 192.0.2.1/32 dev lo`")
+                        + "; connect this machine to a network, or set its address with --node-address. On a"
+                        + " machine without a network, add an address with `ip address add 192.0.2.1/32 dev" + " lo`")
                 : Optional.empty();
     }
 
@@ -78,8 +78,8 @@ final class NetworkOverlapCheck {
         return links.stream()
                 .filter(Link::own)
                 .filter(link -> IpRange.Family.of(link.address()) == range.family() && range.contains(link.address()))
-                .map(link -> setting + " " + range + " has this machine's own address " + link.address() + " ("
-                        + link.name() + ") in it; choose a network that nothing else uses with --" + setting)
+                .map(link -> setting + " " + range + " contains this machine's own address " + link.address() + " ("
+                        + link.name() + "); choose an unused network with --" + setting)
                 .toList();
     }
 }

@@ -30,9 +30,9 @@ public record PreflightCheck(String name, Question question) {
         } catch (UserErrorException e) {
             return List.of(e.getMessage());
         } catch (IOException e) {
-            return List.of("this cannot be looked at: " + e);
+            return List.of("the check could not be run: " + e);
         } catch (Exception e) {
-            throw new IllegalStateException("the check of " + name + " is broken", e);
+            throw new IllegalStateException("the " + name + " check failed unexpectedly", e);
         }
     }
 

@@ -41,8 +41,8 @@ final class RunningClusterChecks {
         if (component.ok()) {
             return Optional.empty();
         }
-        String what = component.process().isPresent() ? component.health() : "it does not run";
-        return Optional.of(what + "; `nakhoda logs " + component.name() + "` says why, and `nakhoda up` waits for it");
+        String what = component.process().isPresent() ? component.health() : "not running";
+        return Optional.of(what + "; check `nakhoda logs " + component.name() + "`, or wait for it with `nakhoda up`");
     }
 
     static List<String> ending(Path pki, Instant now) throws IOException, GeneralSecurityException {
@@ -52,7 +52,7 @@ final class RunningClusterChecks {
                 Instant end =
                         Pem.certificate(Files.readString(file)).getNotAfter().toInstant();
                 if (now.plus(LATE).isAfter(end)) {
-                    faults.add(file + (now.isAfter(end) ? " ended at " : " ends at ") + end
+                    faults.add(file + (now.isAfter(end) ? " expired at " : " expires at ") + end
                             + " and was not renewed; `nakhoda down` and `nakhoda up` renew it");
                 }
             }

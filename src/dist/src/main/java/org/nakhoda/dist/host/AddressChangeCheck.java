@@ -28,10 +28,10 @@ public final class AddressChangeCheck {
             return Optional.empty();
         }
         String remedy = Files.isDirectory(new DataDirectoryLayout(settings.dataDir()).masters())
-                ? "remove this master with `nakhoda masters remove " + settings.nodeName() + "` and let it join again"
+                ? "remove this master with `nakhoda masters remove " + settings.nodeName() + "` and join it again"
                 : "run `nakhoda down` and `nakhoda up`, with the new address in node-address if that is set";
         return Optional.of("this machine no longer has the address " + address
-                + ", to which pods and other nodes are still sent. Give it that address again, or " + remedy);
+                + ", which pods and other nodes still use. Restore that address, or " + remedy);
     }
 
     private static boolean isLocal(String address) throws IOException {

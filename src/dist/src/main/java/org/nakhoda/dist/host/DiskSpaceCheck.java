@@ -22,10 +22,10 @@ public final class DiskSpaceCheck {
         long free = disk.getUsableSpace();
         return free >= needed
                 ? Optional.empty()
-                : Optional.of("The disk of " + settings.dataDir() + " has " + inMebibytes(free) + " free, and below "
+                : Optional.of("The disk of " + settings.dataDir() + " has " + inMebibytes(free) + " free. Below "
                         + inMebibytes(needed)
-                        + " the node evicts its pods and takes no others. Make room, or start it with"
-                        + " --eviction-hard 'memory.available<100Mi,nodefs.available<1Gi'.");
+                        + " the node evicts its pods and accepts no new ones. Free up disk space, or start"
+                        + " the node with --eviction-hard 'memory.available<100Mi,nodefs.available<1Gi'.");
     }
 
     private static Quantity inMebibytes(long bytes) {

@@ -29,8 +29,8 @@ public final class HostNameWorkaround {
         if (hasAddress() || HostCommand.attempt(Duration.ofSeconds(30), RENAMED).ok()) {
             return Optional.empty();
         }
-        return Optional.of(
-                "this machine's name has no address, which the application server needs; as root: echo \"127.0.1.1 $(hostname)\" >> /etc/hosts");
+        return Optional.of("this machine's host name does not resolve, which the application server requires; run as"
+                + " root: echo \"127.0.1.1 $(hostname)\" >> /etc/hosts");
     }
 
     private static boolean hasAddress() {

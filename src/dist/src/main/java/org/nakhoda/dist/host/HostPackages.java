@@ -53,11 +53,11 @@ public final class HostPackages {
     public static String searched(List<String> missing) {
         String text = "";
         if (missing.contains("containernetworking-plugins")) {
-            text +=
-                    "\nCNI plugins are looked for in --cni-bin-dir, or else in /usr/lib/cni, /usr/libexec/cni and /opt/cni/bin.";
+            text += "\nCNI plugins are searched for in --cni-bin-dir, or else in /usr/lib/cni,"
+                    + " /usr/libexec/cni and /opt/cni/bin.";
         }
         if (missing.contains("busybox-static")) {
-            text += "\nA statically linked busybox is looked for in /bin, /usr/bin, /sbin and /usr/sbin.";
+            text += "\nA statically linked busybox is searched for in /bin, /usr/bin, /sbin and /usr/sbin.";
         }
         return text;
     }
@@ -131,7 +131,7 @@ public final class HostPackages {
             }
             if (!result.ok()) {
                 List<String> lines = result.lines();
-                throw new IOException("apt-get cannot install " + String.join(", ", packages) + ":\n"
+                throw new IOException("apt-get failed to install " + String.join(", ", packages) + ":\n"
                         + String.join("\n", lines.subList(Math.max(0, lines.size() - 10), lines.size())));
             }
         } finally {

@@ -20,12 +20,12 @@ public final class KernelFeatures {
     record Feature(String name, String attempt) {}
 
     private static final Feature PACKET_FILTER = new Feature(
-            "nf_tables, for services",
+            "nf_tables (required for Services)",
             "nft --check 'add table ip trial; add chain ip trial nat { type nat hook prerouting priority 0; }'");
     private static final Feature LINKS =
-            new Feature("veth, for the network of pods", "ip link add trial0 type veth peer name trial1");
+            new Feature("veth (required for pod networking)", "ip link add trial0 type veth peer name trial1");
     private static final Feature LAYERS = new Feature(
-            "overlay, for the file systems of containers",
+            "overlay (required for container file systems)",
             "mount -t tmpfs trial /tmp && cd /tmp && mkdir lower upper work all"
                     + " && mount -t overlay trial -o lowerdir=lower,upperdir=upper,workdir=work all");
 
@@ -54,15 +54,15 @@ public final class KernelFeatures {
     static List<String> lacks(List<Feature> features) throws IOException, InterruptedException {
         HostCommand.Result allowed = HostCommand.attempt("unshare", "--net", "--mount", "true");
         if (!allowed.ok()) {
-            return List.of("this process may not make namespaces, which containers live in (" + firstLine(allowed)
-                    + "); run it on the machine itself, or in a privileged container");
+            return List.of("this process is not allowed to create namespaces, which containers require ("
+                    + firstLine(allowed) + "); run it directly on the host, or in a privileged container");
         }
         List<String> faults = new ArrayList<>();
         for (Feature feature : features) {
             HostCommand.Result result =
                     HostCommand.attempt("unshare", "--net", "--mount", "sh", "-c", feature.attempt());
             if (!result.ok()) {
-                faults.add("the kernel lacks " + feature.name() + ", or refuses it here (" + firstLine(result)
+                faults.add("the kernel feature " + feature.name() + " is missing or not permitted (" + firstLine(result)
                         + "); load its module, or use a kernel that has it");
             }
         }
@@ -82,10 +82,10 @@ public final class KernelFeatures {
         HostCommand.Result result = HostCommand.attempt("sh", "-c", LAYERS_IN_DIRECTORY, present.toString());
         return result.ok()
                 ? Optional.empty()
-                : Optional.of(
-                        "the file system of " + present + " cannot hold containers' overlay file systems ("
-                                + firstLine(result)
-                                + "); choose a directory on ext4, XFS or Btrfs with --data-dir, or use another runtime with --cri-socket");
+                : Optional.of("the file system of " + present
+                        + " does not support overlayfs, which containers require (" + firstLine(result)
+                        + "); choose a directory on ext4, XFS or Btrfs with --data-dir, or use another"
+                        + " runtime with --cri-socket");
     }
 
     private static String firstLine(HostCommand.Result result) {
@@ -103,17 +103,16 @@ public final class KernelFeatures {
         List<String> missing =
                 CONTROLLERS.stream().filter(name -> !there.contains(name)).toList();
         if (missing.size() == CONTROLLERS.size()) {
-            return Optional.of("no control groups are mounted at " + root
-                    + ", by which pods get their share; mount them, as systemd does");
+            return Optional.of("no cgroups are mounted at " + root + "; mount them, as systemd does");
         }
         if (!missing.isEmpty()) {
-            return Optional.of("the kernel has no control groups for " + String.join(", ", missing)
-                    + "; switch them on where it boots, such as with cgroup_enable=memory, and boot again");
+            return Optional.of("the kernel has no cgroup controller for " + String.join(", ", missing)
+                    + "; enable it on the kernel command line, for example with cgroup_enable=memory, and" + " reboot");
         }
         Path written = Files.exists(unified) ? root : root.resolve("memory");
         return Files.isWritable(written)
                 ? Optional.empty()
-                : Optional.of("the control groups at " + written + " cannot be written; run this on the machine itself,"
-                        + " or in a privileged container");
+                : Optional.of("the cgroups at " + written
+                        + " are not writable; run this directly on the host, or in a privileged container");
     }
 }

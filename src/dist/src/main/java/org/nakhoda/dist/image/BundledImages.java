@@ -48,7 +48,8 @@ public final class BundledImages {
             return;
         }
         Path busybox = staticBusybox()
-                .orElseThrow(() -> new IOException("no static busybox; install the package busybox-static"));
+                .orElseThrow(() ->
+                        new IOException("no statically linked busybox found; install the package busybox-static"));
         Map<String, ImageSpec.Entry> base = base(busybox);
         for (ImageSpec image : List.of(pause(base), demo(base, "1"), demo(base, "2"))) {
             OciArchive.write(archives.get(image.name()), image, architecture());

@@ -61,7 +61,7 @@ public final class JoinTokens {
     public void delete(String id) throws UserErrorException, IOException, InterruptedException {
         String name = id.contains(".") ? id.substring(0, id.indexOf('.')) : id;
         if (!BootstrapToken.isId(name)) {
-            throw new UserErrorException("\"" + id + "\" is not a token's id; `nakhoda token list` shows them");
+            throw new UserErrorException("\"" + id + "\" is not a token ID; see `nakhoda token list`");
         }
         ask("DELETE", SECRETS + "/" + BootstrapToken.NAME_PREFIX + name, Optional.empty());
     }
@@ -121,12 +121,13 @@ public final class JoinTokens {
             answer = api.callAgain(method, path, body, LIMIT);
         } catch (IOException e) {
             throw new UserErrorException(
-                    "the API server at " + api.server() + " does not answer; start it with `nakhoda up`");
+                    "the API server at " + api.server() + " does not respond; start it with `nakhoda up`");
         }
         if (!answer.ok()) {
             throw new UserErrorException(answer.message());
         }
-        return answer.json().orElseThrow(() -> new UserErrorException(api.server() + " did not answer in JSON"));
+        return answer.json()
+                .orElseThrow(() -> new UserErrorException("the response from " + api.server() + " is not JSON"));
     }
 
     private static String decoded(JsonNode data, String key) {
@@ -151,7 +152,7 @@ public final class JoinTokens {
                         .plusSeconds(number(matcher, 4))
                 : Duration.ZERO;
         if (sum.isZero()) {
-            throw new UserErrorException("--ttl " + text + " is not a length of time such as 30m, 1h or 2d");
+            throw new UserErrorException("--ttl " + text + " is not a duration such as 30m, 1h or 2d");
         }
         return sum;
     }

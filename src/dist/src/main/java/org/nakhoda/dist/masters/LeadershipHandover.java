@@ -34,16 +34,15 @@ public final class LeadershipHandover {
         try {
             run(self, MastersApi.of(layout));
         } catch (UserErrorException | IOException | GeneralSecurityException e) {
-            progress.say("  leadership is not handed over: " + e.getMessage());
+            progress.say("  failed to transfer leadership: " + e.getMessage());
         }
     }
 
     void run(String self, MastersApi api) throws UserErrorException, InterruptedException {
         List<MasterEntry> masters = api.list();
         if (tooFewWithout(self, masters)) {
-            progress.say(
-                    "  the other masters are too few to go on without this one: nothing is written, and no leader is"
-                            + " elected, until it is back");
+            progress.say("  the other masters have no quorum without this one: writes and leader election are"
+                    + " unavailable until it is back");
             return;
         }
         boolean leads = masters.stream().anyMatch(master -> master.name().equals(self) && master.leads());
@@ -51,9 +50,9 @@ public final class LeadershipHandover {
         if (!leads || successor.isEmpty()) {
             return;
         }
-        progress.begin("handing leadership to " + successor.get().name());
+        progress.begin("transferring leadership to " + successor.get().name());
         api.transfer(successor.get().name(), LIMIT);
-        progress.done("leadership", "handed to " + successor.get().name());
+        progress.done("leadership", "transferred to " + successor.get().name());
     }
 
     /** Whether the voters that are left are no majority; not said of the only one, which leaves nobody waiting. */

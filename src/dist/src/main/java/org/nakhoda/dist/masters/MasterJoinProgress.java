@@ -43,7 +43,7 @@ public final class MasterJoinProgress {
     private String lastTrouble = "";
 
     private enum Stage {
-        UNHEARD("waiting to be heard of"),
+        UNHEARD("waiting to be registered"),
         COPYING("copying the database"),
         CATCHING_UP("catching up"),
         WAITING("becoming a voter");
@@ -106,7 +106,7 @@ public final class MasterJoinProgress {
                 self = masters.list().stream()
                         .filter(entry -> entry.name().equals(settings.nodeName()))
                         .findFirst();
-                trouble = self.map(MasterEntry::trouble).orElse("the other masters do not know this one");
+                trouble = self.map(MasterEntry::trouble).orElse("this master is not a member of the cluster");
             } catch (UserErrorException e) {
                 trouble = e.getMessage();
             }
@@ -122,11 +122,11 @@ public final class MasterJoinProgress {
             processes.require();
             requireNoLastingFault();
             if (System.nanoTime() - moved > patience.toNanos()) {
-                throw new UserErrorException(stage.text + ": nothing has moved for " + patience.toMinutes() + " minutes"
+                throw new UserErrorException(stage.text + ": no progress for " + patience.toMinutes() + " minutes"
                         + (trouble.isEmpty() ? "" : " (" + trouble + ")")
-                        + ". This master goes on trying; look with `nakhoda masters` and `nakhoda logs master`, and"
-                        + " see that the masters reach each other at the ports "
-                        + settings.apiPort() + ", " + settings.masterPorts().peer() + ", "
+                        + ". This master keeps retrying; check `nakhoda masters` and `nakhoda logs master`,"
+                        + " and make sure that the masters can reach each other on ports " + settings.apiPort() + ", "
+                        + settings.masterPorts().peer() + ", "
                         + settings.masterPorts().raft() + " and "
                         + settings.masterPorts().database());
             }
@@ -139,7 +139,7 @@ public final class MasterJoinProgress {
         LauncherApiClient.Answer answer = own.answer("/readyz");
         if (answer.lasting()) {
             throw new UserErrorException(answer.message().orElse(answer.body())
-                    + ". Run `nakhoda down`, mend that, and run `nakhoda join` again");
+                    + ". Run `nakhoda down`, fix that, and run `nakhoda join` again");
         }
     }
 

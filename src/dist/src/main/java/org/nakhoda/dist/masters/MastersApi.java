@@ -94,7 +94,7 @@ public final class MastersApi {
         try {
             memory.get().remember(found);
         } catch (IOException e) {
-            LOG.debug("where the masters are is not remembered: {}", e.getMessage());
+            LOG.debug("Failed to save the masters' addresses: {}", e.getMessage());
         }
     }
 
@@ -143,13 +143,13 @@ public final class MastersApi {
             } catch (IOException e) {
                 troubles.add(server.server() + ": " + reason(e));
                 if (!method.equals("GET") && !neverConnected(e)) {
-                    throw new UserErrorException("no answer from " + server.server()
-                            + ": whether it was done is not known; look with `nakhoda masters`");
+                    throw new UserErrorException("no response from " + server.server()
+                            + ": the operation may or may not have succeeded; check `nakhoda masters`");
                 }
             }
         }
-        throw new UserErrorException(
-                "no master answers; is one running (`nakhoda status`)?\n  " + String.join("\n  ", troubles));
+        throw new UserErrorException("no master responds; check that one is running with `nakhoda status`\n  "
+                + String.join("\n  ", troubles));
     }
 
     private static Optional<JsonNode> body(String method) {

@@ -23,14 +23,14 @@ public final class QuorumRecovery {
     /** @throws UserErrorException if this machine has no such master, or it runs */
     public static QuorumRecovery in(DataDirectoryLayout layout) throws UserErrorException {
         if (!MasterGroupFile.of(layout).exists()) {
-            throw new UserErrorException("no master in " + layout.data() + " is one of several");
+            throw new UserErrorException(layout.data() + " does not contain a master of a high-availability cluster");
         }
         if (Files.exists(layout.joining()) || Files.exists(layout.masters().resolve("incomplete"))) {
-            throw new UserErrorException("the copy of the database in " + layout.data()
-                    + " is not complete: use another master that is left, or `nakhoda restore` a backup");
+            throw new UserErrorException("the database replica in " + layout.data()
+                    + " is incomplete: use another surviving master, or restore a backup with `nakhoda" + " restore`");
         }
         if (new PidFile(layout.run(), PidFile.SUPERVISOR).running().isPresent()) {
-            throw new UserErrorException("this master runs: stop it first with `nakhoda down`");
+            throw new UserErrorException("this master is running: stop it first with `nakhoda down`");
         }
         return new QuorumRecovery(layout);
     }

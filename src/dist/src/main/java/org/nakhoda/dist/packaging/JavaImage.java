@@ -45,8 +45,8 @@ record JavaImage(Path jdk) {
         Path jlink = jdk.resolve("bin/jlink");
         if (!Files.isExecutable(jlink)) {
             throw new UserErrorException(
-                    jdk + " has no jlink, which makes the package's Java; install a whole JDK and name it by"
-                            + " JAVA_HOME (the newest one that is found is taken)");
+                    jdk + " has no jlink, which is needed to build the package's Java runtime; install a full"
+                            + " JDK and set JAVA_HOME (the newest JDK found is used)");
         }
         HostCommand.Result result = HostCommand.attempt(
                 Duration.ofMinutes(10),

@@ -118,7 +118,7 @@ public final class PackageBuilder {
         String said = run(List.of(content.resolve("nakhoda").toString(), "prepare"));
         for (String process : DistributionSetup.ARCHIVED) {
             if (!Files.exists(new Distribution(content, content).classArchive(process))) {
-                throw new IOException("the class archive of the " + process + " was not made:\n" + said.strip());
+                throw new IOException("failed to create the class archive of the " + process + ":\n" + said.strip());
             }
         }
         for (String name : OF_THIS_MACHINE) {

@@ -54,7 +54,7 @@ public record PayaraServer(Path directory) {
                 Duration.ofMinutes(2),
                 List.of(java, "-jar", microJar.toString(), "--rootdir", directory.toString(), "--outputlauncher"));
         if (!result.ok() || !unpacked()) {
-            throw new IOException("the application server cannot be unpacked: " + result.output());
+            throw new IOException("failed to unpack the application server: " + result.output());
         }
     }
 

@@ -116,7 +116,7 @@ public record WebApplication(Path archive, Path directory) {
     private Path place(Path folder, String name) throws IOException {
         Path file = folder.resolve(name).normalize();
         if (!file.startsWith(folder)) {
-            throw new IOException(archive + " holds a file outside itself: " + name);
+            throw new IOException(archive + " contains an entry outside the target directory: " + name);
         }
         Files.createDirectories(file.getParent());
         return file;

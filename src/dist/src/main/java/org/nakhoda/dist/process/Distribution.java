@@ -42,7 +42,7 @@ public record Distribution(Path home, Path root) {
         String root = System.getProperty(ROOT_PROPERTY);
         if (home == null || root == null) {
             throw new IllegalStateException(
-                    "start the launcher by the script `nakhoda`: it says where the distribution is");
+                    "start the launcher with the `nakhoda` script, which sets the location of the distribution");
         }
         return new Distribution(Path.of(home), Path.of(root));
     }
@@ -159,7 +159,7 @@ public record Distribution(Path home, Path root) {
         try (Stream<Path> jars = Files.list(libraries)) {
             return jars.sorted().toList();
         } catch (IOException e) {
-            throw new IllegalStateException(libraries + " cannot be read; build again with `./nakhoda build`", e);
+            throw new IllegalStateException("cannot read " + libraries + "; rebuild with `./nakhoda build`", e);
         }
     }
 }

@@ -215,7 +215,7 @@ public final class Containerd {
         HostCommand.Result result = ctr("images", "list", "--quiet");
         if (!result.ok()) {
             throw new IOException(
-                    "containerd does not list its images: " + result.output().strip());
+                    "failed to list containerd's images: " + result.output().strip());
         }
         return result.lines();
     }
@@ -231,7 +231,7 @@ public final class Containerd {
         HostCommand.Result result = ctr(Duration.ofMinutes(30), arguments);
         if (!result.ok()) {
             throw new IOException(
-                    archive + " cannot be imported: " + result.output().strip());
+                    "failed to import " + archive + ": " + result.output().strip());
         }
         return IMPORTED.matcher(result.output())
                 .results()
@@ -249,7 +249,7 @@ public final class Containerd {
         HostCommand.Result result = ctr("tasks", "list", "--quiet");
         if (!result.ok()) {
             throw new IOException(
-                    "containerd does not list its tasks: " + result.output().strip());
+                    "failed to list containerd's tasks: " + result.output().strip());
         }
         return result.lines();
     }

@@ -41,7 +41,7 @@ public final class ContainerdLeakCleaner implements Runnable {
             networks.look(clock.instant());
             shims.look();
         } catch (IOException e) {
-            LOG.warn("what containerd may have left behind is looked for later: {}", e.getMessage());
+            LOG.warn("Failed to check for resources leaked by containerd, retrying later: {}", e.getMessage());
         }
     }
 }

@@ -41,8 +41,9 @@ public final class CriSocketCheck {
 
     static Optional<String> fault(Path socket, Duration patience) {
         if (!Files.exists(socket)) {
-            return Optional.of("there is no socket " + socket
-                    + "; start the container runtime, or correct --cri-socket (without it Nakhoda brings its own)");
+            return Optional.of("the socket " + socket
+                    + " does not exist; start the container runtime, or correct --cri-socket (without it"
+                    + " Nakhoda runs its embedded containerd)");
         }
         try (SocketChannel channel = SocketChannel.open(StandardProtocolFamily.UNIX)) {
             channel.connect(UnixDomainSocketAddress.of(socket));
@@ -51,11 +52,11 @@ public final class CriSocketCheck {
             if (new Reader(channel, patience).hasVersion()) {
                 return Optional.empty();
             }
-            return Optional.of(
-                    "what answers at " + socket + " has no CRI version 1; switch its CRI plugin on (containerd:"
-                            + " disabled_plugins in /etc/containerd/config.toml), or correct --cri-socket");
+            return Optional.of("the server at " + socket
+                    + " does not implement CRI v1; enable its CRI plugin (containerd: disabled_plugins in"
+                    + " /etc/containerd/config.toml), or correct --cri-socket");
         } catch (IOException e) {
-            return Optional.of("no container runtime answers at " + socket + " (" + e.getMessage()
+            return Optional.of("no container runtime responds at " + socket + " (" + e.getMessage()
                     + "); start it, or correct --cri-socket");
         }
     }
@@ -129,12 +130,12 @@ public final class CriSocketCheck {
             while (bytes.hasRemaining()) {
                 long left = Duration.ofNanos(end - System.nanoTime()).toMillis();
                 if (left <= 0) {
-                    throw new IOException("no answer within " + patience.toSeconds() + " s");
+                    throw new IOException("no response within " + patience.toSeconds() + " s");
                 }
                 selector.select(left);
                 selector.selectedKeys().clear();
                 if (channel.read(bytes) < 0) {
-                    throw new IOException("it hung up");
+                    throw new IOException("connection closed");
                 }
             }
             return bytes.flip();

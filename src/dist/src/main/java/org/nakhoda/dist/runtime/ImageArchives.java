@@ -64,14 +64,14 @@ public record ImageArchives(DataDirectoryLayout layout) {
                     .filter(name -> name.matches("[^.].*\\.(tar\\.(zst|zstd|xz|bz2|lz4)|tzst|txz|tbz2?|zip)"))
                     .sorted()
                     .map(name -> "warning: image-archives: " + name
-                            + " is not imported; decompress it, because only .tar, .tar.gz and .tgz are read")
+                            + " was skipped; decompress it, because only .tar, .tar.gz and .tgz are supported")
                     .toList();
         }
     }
 
     private static List<Path> archives(Path folder) throws IOException {
         if (!Files.isDirectory(folder)) {
-            throw new IOException("image-archives: " + folder + " is no folder");
+            throw new IOException("image-archives: " + folder + " is not a directory");
         }
         try (Stream<Path> files = Files.list(folder)) {
             return files.filter(file -> file.getFileName().toString().matches("[^.].*\\.(tar|tar\\.gz|tgz)"))
@@ -99,8 +99,8 @@ public record ImageArchives(DataDirectoryLayout layout) {
             Files.deleteIfExists(unpacked);
         }
         if (names.isEmpty()) {
-            throw new IOException(
-                    "image-archives: " + archive + " has no image with a name; save it by its name, not by its id");
+            throw new IOException("image-archives: " + archive
+                    + " contains no named image; save the image by its name, not by its ID");
         }
         return names;
     }

@@ -39,7 +39,7 @@ final class LeakedNetworkNamespaces {
         for (String name : suspects) {
             if (isEmpty(name)
                     && HostCommand.attempt("ip", "netns", "delete", name).ok()) {
-                LOG.info("removed the network namespace {}, which containerd had made as it died", name);
+                LOG.info("Removed the network namespace {}, leaked when containerd crashed", name);
             }
         }
         suspects = List.of();

@@ -35,7 +35,10 @@ final class LeakedShims {
             List<String> arguments = Processes.arguments(shim);
             int flag = arguments.indexOf("-id");
             if (flag >= 0 && !tasks.contains(arguments.get(flag + 1))) {
-                LOG.info("ending process {}, a shim without the sandbox {}", shim.pid(), arguments.get(flag + 1));
+                LOG.info(
+                        "Stopping process {}, a leaked shim whose sandbox {} no longer exists",
+                        shim.pid(),
+                        arguments.get(flag + 1));
                 // containerd notices, and clears away its mounts and files
                 shim.kill();
             }

@@ -74,8 +74,8 @@ record RegistryHostsConfig(Path folder) {
                 return found.toString();
             }
         } catch (IOException | CertificateException e) {
-            throw new IOException("registry-ca-file: " + file + " cannot be read: " + e, e);
+            throw new IOException("registry-ca-file: cannot read " + file + ": " + e, e);
         }
-        throw new IOException("registry-ca-file: " + file + " has no certificate in PEM form");
+        throw new IOException("registry-ca-file: " + file + " contains no PEM certificate");
     }
 }

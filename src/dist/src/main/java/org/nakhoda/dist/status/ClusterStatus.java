@@ -114,7 +114,7 @@ public record ClusterStatus(boolean started, List<Component> components, List<St
             if (!settings.controlPlaneOnly()) {
                 if (settings.criSocket().isEmpty()) {
                     boolean answers = new Containerd(layout).answers();
-                    components.add(component(ClusterProcesses.CONTAINERD, answers ? "ok" : "does not answer"));
+                    components.add(component(ClusterProcesses.CONTAINERD, answers ? "ok" : "not responding"));
                 }
                 boolean nodeReady = ready && api.get().nodeReady(settings.nodeName());
                 components.add(component(ClusterProcesses.NODE, nodeReady ? "ok" : "node is not ready"));
@@ -128,8 +128,7 @@ public record ClusterStatus(boolean started, List<Component> components, List<St
                 nodes(api.get()).ifPresent(remarks::add);
                 pods(api.get()).ifPresent(remarks::add);
             }
-            remarks.add(
-                    "API    " + settings.apiServer() + (ready || !settings.worker() ? "" : ", which does not answer"));
+            remarks.add("API    " + settings.apiServer() + (ready || !settings.worker() ? "" : " (not responding)"));
             remarks.add("data   " + layout.data());
             remarks.add("logs   " + layout.logs());
             remarks.addAll(expiring());
@@ -141,7 +140,7 @@ public record ClusterStatus(boolean started, List<Component> components, List<St
             try {
                 return CertificateExpiry.warnings(layout.pki(), Instant.now());
             } catch (GeneralSecurityException e) {
-                return List.of("a certificate in " + layout.pki() + " cannot be read: " + e.getMessage());
+                return List.of("cannot read a certificate in " + layout.pki() + ": " + e.getMessage());
             }
         }
 
@@ -194,14 +193,14 @@ public record ClusterStatus(boolean started, List<Component> components, List<St
         private static Optional<String> masters(LauncherApiClient api) throws InterruptedException {
             return api.get("/apis/nakhoda.org/v1/masters").map(body -> {
                 int all = 0;
-                String leader = "nobody";
+                String leader = "none";
                 for (JsonNode master : Json.parse(body).path("items")) {
                     all++;
                     if (master.at("/status/role").asString("").equalsIgnoreCase("leader")) {
                         leader = master.at("/metadata/name").asString("");
                     }
                 }
-                return "masters " + all + ", " + leader + " leads";
+                return "masters " + all + ", leader: " + leader;
             });
         }
 

@@ -31,7 +31,8 @@ public final class MasterReadiness implements ReadinessWaiter.Look {
             return Sight.broken(lacks);
         }
         boolean alone = several && !lacks.isEmpty();
-        return Sight.waiting(alone ? lacks + " (it needs a majority of the masters: are the others up?)" : lacks);
+        return Sight.waiting(
+                alone ? lacks + " (quorum requires a majority of the masters: are the others running?)" : lacks);
     }
 
     /** {@code ok}, or {@code not ready} with the reasons that the server gives. */
@@ -54,6 +55,6 @@ public final class MasterReadiness implements ReadinessWaiter.Look {
     private static String failedChecks(String report) {
         List<String> failed =
                 failures(report).map(failure -> failure.split(" ")[0]).toList();
-        return failed.isEmpty() ? "" : failed.stream().collect(Collectors.joining(", ", "not passed yet: ", ""));
+        return failed.isEmpty() ? "" : failed.stream().collect(Collectors.joining(", ", "failing checks: ", ""));
     }
 }

@@ -21,7 +21,7 @@ public final class NodeReadiness implements ReadinessWaiter.Look {
     private final LauncherApiClient asNode;
     private final Instant alive;
     private final String path;
-    private Sight agent = Sight.waiting("waiting for its agent");
+    private Sight agent = Sight.waiting("waiting for the node agent");
     private int looks;
     private boolean podNetworkFull;
 
@@ -62,10 +62,10 @@ public final class NodeReadiness implements ReadinessWaiter.Look {
             podNetworkFull = isPodNetworkFull();
         }
         return podNetworkFull
-                ? Sight.broken(
-                        "other nodes have all of cluster-cidr "
-                                + settings.clusterCidrs().get(0) + ", a /" + settings.nodeCidrMask()
-                                + " each. Remove a node, or create a cluster with a larger cluster-cidr or a longer node-cidr-mask")
+                ? Sight.broken("cluster-cidr " + settings.clusterCidrs().get(0) + " is exhausted: other nodes have a /"
+                        + settings.nodeCidrMask()
+                        + " each. Remove a node, or create a cluster with a larger cluster-cidr or a longer"
+                        + " node-cidr-mask")
                 : Sight.waiting(notReady(node));
     }
 
@@ -92,18 +92,18 @@ public final class NodeReadiness implements ReadinessWaiter.Look {
             case NO_ANSWER ->
                 asNode.distrust()
                         .map(why -> Sight.broken(why + "; " + advice()))
-                        .orElse(Sight.waiting("waiting for an answer of " + settings.apiServer()));
+                        .orElse(Sight.waiting("waiting for a response from " + settings.apiServer()));
             case UNAUTHORIZED, FORBIDDEN ->
-                Sight.broken("the cluster refuses the node's agent ("
+                Sight.broken("the API server rejects the node agent ("
                         + answer.message().orElse("HTTP status " + answer.code()) + "); " + advice());
-            default -> Sight.waiting("waiting for its agent");
+            default -> Sight.waiting("waiting for the node agent");
         };
     }
 
     private String advice() {
         return settings.worker()
-                ? "let this machine join again: `nakhoda down --purge` here, and `nakhoda token --worker` on a master"
-                        + " prints the command"
+                ? "join this machine again: run `nakhoda down --purge` here, then the command that"
+                        + " `nakhoda token --worker` prints on a master"
                 : "run `nakhoda down`, delete kubelet-client.crt in "
                         + settings.dataDir().resolve("pki") + ", and run `nakhoda up`";
     }
@@ -115,6 +115,6 @@ public final class NodeReadiness implements ReadinessWaiter.Look {
                 return condition.path("message").asString("");
             }
         }
-        return "waiting for its status";
+        return "waiting for the node status";
     }
 }

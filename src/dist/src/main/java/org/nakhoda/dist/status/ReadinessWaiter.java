@@ -100,7 +100,7 @@ public final class ReadinessWaiter {
     /** @throws UserErrorException if a process that is needed does not stay */
     public void requireHope() throws UserErrorException, IOException {
         if (new PidFile(layout.run(), PidFile.SUPERVISOR).running().isEmpty()) {
-            throw new UserErrorException("the supervisor ended; its log is " + layout.log(PidFile.SUPERVISOR) + "\n"
+            throw new UserErrorException("the supervisor exited; its log is " + layout.log(PidFile.SUPERVISOR) + "\n"
                     + LogTail.reason(layout.log(PidFile.SUPERVISOR)));
         }
         for (String component : COMPONENTS) {
@@ -108,8 +108,9 @@ public final class ReadinessWaiter {
                 String advice = component.equals(ClusterProcesses.CONTAINERD)
                         ? ". " + new Containerd(layout).resetAdvice()
                         : "";
-                throw new UserErrorException("the process " + component + " ends as soon as it is started; its log is "
-                        + layout.log(component) + advice + "\n" + LogTail.reason(layout.log(component)));
+                throw new UserErrorException(
+                        "the process " + component + " exits immediately after starting; its log is "
+                                + layout.log(component) + advice + "\n" + LogTail.reason(layout.log(component)));
             }
         }
     }

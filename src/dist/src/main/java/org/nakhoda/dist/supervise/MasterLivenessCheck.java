@@ -89,7 +89,7 @@ final class MasterLivenessCheck implements Runnable {
             }
             if (!serving && ask(api, "/readyz").ok()) {
                 serving = true;
-                LOG.info("master is ready");
+                LOG.info("Master is ready");
                 if (lowered) {
                     changePriority(master, false);
                 }
@@ -103,7 +103,7 @@ final class MasterLivenessCheck implements Runnable {
             Duration silence = signs.silence(now());
             if (silence.compareTo(serving ? SILENCE_PATIENCE : BOOT_PATIENCE) > 0) {
                 LOG.error(
-                        "master (process {}) has not answered for {} s; ending it. What its threads did stands at"
+                        "Master (process {}) has not responded for {} s, killing it; a thread dump is at"
                                 + " the end of its log",
                         master.pid(),
                         silence.toSeconds());
@@ -143,7 +143,7 @@ final class MasterLivenessCheck implements Runnable {
         try {
             return lower ? CompilerPriority.lower(master) : CompilerPriority.restore(master);
         } catch (IOException e) {
-            LOG.debug("priority of process {} not changed: {}", master.pid(), e.getMessage());
+            LOG.debug("Failed to change the priority of process {}: {}", master.pid(), e.getMessage());
             return false;
         }
     }

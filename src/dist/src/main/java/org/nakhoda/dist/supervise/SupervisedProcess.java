@@ -53,7 +53,7 @@ final class SupervisedProcess implements Runnable {
                 Duration delay = backoff.delay(attempts);
                 attempts = backoff.attemptsAfter(attempts, ran);
                 LOG.warn(
-                        "{} ended after {} s; starting it again in {} ms",
+                        "Process {} exited after {} s, restarting in {} ms",
                         spec.name(),
                         ran.toSeconds(),
                         delay.toMillis());
@@ -69,7 +69,7 @@ final class SupervisedProcess implements Runnable {
         Optional<ProcessRef> present = pidFile.running();
         if (present.isPresent() && spec.ifRunning() == ProcessSpec.IfRunning.ADOPT) {
             LOG.info(
-                    "{} runs already as process {}; taking it over",
+                    "Adopting {}, which is already running as process {}",
                     spec.name(),
                     present.get().pid());
             while (present.get().alive()) {
@@ -83,14 +83,19 @@ final class SupervisedProcess implements Runnable {
             Process process = start();
             ProcessRef reference = ProcessRef.of(process.pid()).orElse(new ProcessRef(process.pid(), 0));
             pidFile.write(reference);
-            LOG.info("{} started as process {}", spec.name(), process.pid());
+            LOG.info("Started {} as process {}", spec.name(), process.pid());
             int exitCode = process.waitFor();
-            LOG.warn("{} (process {}) exited with code {}; see {}", spec.name(), process.pid(), exitCode, spec.log());
+            LOG.warn(
+                    "Process {} (pid {}) exited with code {}; see {}",
+                    spec.name(),
+                    process.pid(),
+                    exitCode,
+                    spec.log());
             Instant end = Instant.now();
             note(new ExitHistory.End(end, Duration.between(begin, end), exitCode));
         } catch (IOException e) {
-            LOG.error("{} cannot be started: {}", spec.name(), e.getMessage(), e);
-            sayInLog(spec.name() + " cannot be started: " + e.getMessage());
+            LOG.error("Failed to start {}: {}", spec.name(), e.getMessage(), e);
+            sayInLog("failed to start " + spec.name() + ": " + e.getMessage());
             note(ExitHistory.neverStarted(Instant.now()));
         }
     }
@@ -101,7 +106,7 @@ final class SupervisedProcess implements Runnable {
             Files.writeString(
                     spec.log(), Printable.line(line) + "\n", StandardOpenOption.CREATE, StandardOpenOption.APPEND);
         } catch (IOException e) {
-            LOG.warn("{} cannot be written: {}", spec.log(), e.getMessage());
+            LOG.warn("Failed to write {}: {}", spec.log(), e.getMessage());
         }
     }
 
@@ -109,7 +114,7 @@ final class SupervisedProcess implements Runnable {
         try {
             ends.add(end);
         } catch (IOException e) {
-            LOG.warn("that {} has ended cannot be noted: {}", spec.name(), e.getMessage());
+            LOG.warn("Failed to record the exit of {}: {}", spec.name(), e.getMessage());
         }
     }
 

@@ -49,7 +49,7 @@ public final class Supervisor {
         Settings settings = SettingsFile.read(layout.settingsFile());
         try (Lock lock = Lock.take(layout.run().resolve("supervisor.lock"));
                 Lock node = settings.controlPlaneOnly() ? Lock.none() : Lock.take(nodeLock())) {
-            LOG.info("supervising {} with {} and {}", layout.data(), lock, node);
+            LOG.info("Supervising {} with {} and {}", layout.data(), lock, node);
             PidFile pidFile = new PidFile(layout.run(), PidFile.SUPERVISOR);
             ProcessRef self = ProcessRef.of(ProcessHandle.current().pid()).orElseThrow();
             pidFile.write(self);
@@ -68,7 +68,7 @@ public final class Supervisor {
             }
             rotateLogs(layout);
         } catch (GeneralSecurityException e) {
-            throw new IOException("the certificates in " + layout.pki() + " cannot be used", e);
+            throw new IOException("cannot load the certificates in " + layout.pki(), e);
         }
     }
 
@@ -91,7 +91,7 @@ public final class Supervisor {
                 }
             }
         } catch (IOException e) {
-            LOG.error("the supervisor's pid file is gone and cannot be written again: {}", e.toString());
+            LOG.error("Failed to recreate the supervisor's deleted pid file: {}", e.toString());
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
@@ -109,13 +109,13 @@ public final class Supervisor {
             try {
                 probe.set(LauncherApiClient.of(settings, layout));
             } catch (IOException | GeneralSecurityException e) {
-                throw new IllegalStateException("the administrator's new certificate cannot be read", e);
+                throw new IllegalStateException("cannot read the renewed administrator certificate", e);
             }
         };
         CertificateRenewal renewal = new CertificateRenewal(layout, settings, Clock.systemUTC(), reload);
         boolean root = "root".equals(System.getProperty("user.name"));
         begin(
-                "master watch",
+                "master liveness check",
                 new MasterLivenessCheck(
                         new PidFile(layout.run(), ClusterProcesses.MASTER),
                         probe::get,
@@ -135,7 +135,7 @@ public final class Supervisor {
                     LogRotation.DEFAULT.rotateIfLarge(log);
                 }
             } catch (IOException e) {
-                LOG.warn("logs in {} cannot be rotated: {}", layout.logs(), e.getMessage());
+                LOG.warn("Failed to rotate the logs in {}: {}", layout.logs(), e.getMessage());
             }
         } while (!ending.await(LOG_CHECK.toMillis(), java.util.concurrent.TimeUnit.MILLISECONDS));
     }
@@ -150,7 +150,7 @@ public final class Supervisor {
             FileLock held = file.getChannel().tryLock();
             if (held == null) {
                 file.close();
-                throw new IOException(path + " is held by another supervisor");
+                throw new IOException(path + " is locked by another supervisor");
             }
             return new Lock(path, file, held);
         }

@@ -60,8 +60,8 @@ public final class SchedulerQueries {
                 }
                 Thread.sleep(PAUSE_MILLIS);
             }
-            throw new UserErrorException("no scheduler has answered within " + PATIENCE.toMinutes()
-                    + " minutes; `nakhoda status` says whether one runs");
+            throw new UserErrorException("no scheduler responded within " + PATIENCE.toMinutes()
+                    + " minutes; check that one is running with `nakhoda status`");
         } finally {
             ask("DELETE", path, null);
         }
@@ -76,7 +76,7 @@ public final class SchedulerQueries {
             return answer.json().orElseGet(Json::object);
         } catch (IOException e) {
             throw new UserErrorException(
-                    "the API server at " + api.server() + " does not answer (" + e.getMessage() + ")");
+                    "the API server at " + api.server() + " does not respond (" + e.getMessage() + ")");
         }
     }
 

@@ -14,19 +14,35 @@ import tools.jackson.databind.JsonNode;
 final class WhyText {
     /** What is said of one node, and of several, by the plugin that refused them. */
     private static final Map<String, List<String>> STATES = Map.ofEntries(
-            Map.entry("NodeResourcesFit", List.of("is full", "are full")),
-            Map.entry("NodeUnschedulable", List.of("is closed", "are closed")),
-            Map.entry("TaintToleration", List.of("has a taint", "have taints")),
-            Map.entry("NodeAffinity", List.of("is not what the pod selects", "are not what the pod selects")),
-            Map.entry("NodePorts", List.of("has its port taken", "have their port taken")),
-            Map.entry("PodTopologySpread", List.of("would not spread it", "would not spread it")),
-            Map.entry("InterPodAffinity", List.of("has the wrong neighbours", "have the wrong neighbours")),
-            Map.entry("VolumeBinding", List.of("cannot have its volumes", "cannot have its volumes")),
-            Map.entry("VolumeZone", List.of("is not where its volumes are", "are not where its volumes are")),
-            Map.entry("VolumeRestrictions", List.of("cannot share its volume", "cannot share its volume")),
-            Map.entry("NodeVolumeLimits", List.of("takes no more volumes", "take no more volumes")),
-            Map.entry("DynamicResources", List.of("cannot have its devices", "cannot have its devices")),
-            Map.entry("NodeDeclaredFeatures", List.of("lacks a feature", "lack a feature")));
+            Map.entry("NodeResourcesFit", List.of("has insufficient resources", "have insufficient resources")),
+            Map.entry("NodeUnschedulable", List.of("is cordoned", "are cordoned")),
+            Map.entry("TaintToleration", List.of("has an untolerated taint", "have untolerated taints")),
+            Map.entry(
+                    "NodeAffinity",
+                    List.of(
+                            "does not match the pod's node affinity or selector",
+                            "do not match the pod's node affinity or selector")),
+            Map.entry("NodePorts", List.of("has a host port conflict", "have host port conflicts")),
+            Map.entry(
+                    "PodTopologySpread",
+                    List.of(
+                            "would violate the topology spread constraints",
+                            "would violate the topology spread constraints")),
+            Map.entry(
+                    "InterPodAffinity",
+                    List.of(
+                            "does not satisfy pod affinity or anti-affinity",
+                            "do not satisfy pod affinity or anti-affinity")),
+            Map.entry("VolumeBinding", List.of("cannot bind the pod's volumes", "cannot bind the pod's volumes")),
+            Map.entry(
+                    "VolumeZone",
+                    List.of("is not in the zone of the pod's volumes", "are not in the zone of the pod's volumes")),
+            Map.entry("VolumeRestrictions", List.of("would have a volume conflict", "would have a volume conflict")),
+            Map.entry("NodeVolumeLimits", List.of("has reached its volume limit", "have reached their volume limit")),
+            Map.entry(
+                    "DynamicResources",
+                    List.of("cannot allocate the pod's devices", "cannot allocate the pod's devices")),
+            Map.entry("NodeDeclaredFeatures", List.of("lacks a required feature", "lack a required feature")));
 
     private final StringBuilder text = new StringBuilder();
     private final boolean everyNode;
@@ -43,36 +59,37 @@ final class WhyText {
             placed(name, node, decision);
         } else {
             line(
-                    "%s is on %s. No decision about that is known: the pod has named the node itself, another scheduler",
+                    "%s is on %s. No scheduling decision is recorded: the pod set spec.nodeName, another"
+                            + " scheduler",
                     name, node);
-            line("has chosen it, or it was before the present leader's time or too many pods ago.");
+            line("placed it, or the decision predates the current leader or is no longer kept.");
         }
     }
 
     private void pending(String name, JsonNode pod, JsonNode decision) {
         JsonNode gates = pod.path("spec").path("schedulingGates");
         if (!gates.isEmpty()) {
-            line("%s is not tried before its scheduling gates are lifted: %s.", name, Columns.each(gates, "name"));
+            line("%s is not scheduled until its scheduling gates are removed: %s.", name, Columns.each(gates, "name"));
         } else if (decision.isMissingNode()) {
             line(
-                    "%s waits, and no decision about it is known. It is for the scheduler %s.",
+                    "%s is pending, and no scheduling decision is recorded. Its scheduler is %s.",
                     name, JsonTree.text(pod, "spec", "schedulerName"));
             pod.path("status")
                     .path("conditions")
                     .valueStream()
                     .filter(condition ->
                             JsonTree.text(condition, "type").equals("PodScheduled") && condition.has("message"))
-                    .forEach(condition -> line("It was last told: %s", JsonTree.text(condition, "message")));
+                    .forEach(condition -> line("Last PodScheduled message: %s", JsonTree.text(condition, "message")));
         } else if (decision.path("refusals").isEmpty()) {
-            line("%s waits: %s.", name, JsonTree.text(decision, "message"));
+            line("%s is pending: %s.", name, JsonTree.text(decision, "message"));
             queue(decision.path("queue"));
         } else {
-            line("%s waits: at %s it fitted on no node.", name, time(decision, "time"));
+            line("%s is pending: no node fit at %s.", name, time(decision, "time"));
             refusals(decision);
             if (decision.has("nominatedNode")) {
                 String victims =
-                        decision.has("victims") ? ": preempted are " + joined(decision.path("victims"), ", ") : "";
-                line("Room is being made for it on %s%s.", JsonTree.text(decision, "nominatedNode"), victims);
+                        decision.has("victims") ? ": preempting " + joined(decision.path("victims"), ", ") : "";
+                line("It is nominated for %s%s.", JsonTree.text(decision, "nominatedNode"), victims);
             }
             queue(decision.path("queue"));
         }
@@ -82,10 +99,11 @@ final class WhyText {
         for (JsonNode refusal : decision.path("refusals")) {
             long count = JsonTree.number(refusal, "count", 0);
             List<String> state = STATES.get(JsonTree.text(refusal, "plugin"));
-            String said =
-                    state == null ? "refused: " + joined(refusal.path("reasons"), ", ") : state.get(count == 1 ? 0 : 1);
+            String said = state == null
+                    ? "rejected the pod: " + joined(refusal.path("reasons"), ", ")
+                    : state.get(count == 1 ? 0 : 1);
             JsonNode nearest = refusal.path("nodes").path(0);
-            String which = count == 1 ? "" : "the nearest is ";
+            String which = count == 1 ? "" : "the closest match is ";
             if (everyNode) {
                 line("  %s %s (%s)", nodes(count), said, JsonTree.text(refusal, "plugin"));
                 refusal.path("nodes")
@@ -100,30 +118,30 @@ final class WhyText {
 
     private void queue(JsonNode queue) {
         if (queue.isMissingNode()) {
-            line("It is tried again after a pause.");
+            line("Scheduling is retried after a backoff.");
             return;
         }
         line(
-                "It is tried again when %s; at %s in any case.",
+                "Scheduling is retried when %s, and at %s at the latest.",
                 joined(queue.path("wakesOn"), ", or "), time(queue, "notAfter"));
         line(
-                "That was attempt %d. Behind it in the queue: %d%s. Refused like it: %d.",
+                "Attempts: %d. Pods ready in the queue: %d%s. Unschedulable pods: %d.",
                 JsonTree.number(queue, "attempts", 0),
                 JsonTree.number(queue, "ready", 0),
-                queue.path("next").isEmpty() ? "" : ", first " + joined(queue.path("next"), ", "),
+                queue.path("next").isEmpty() ? "" : ", next " + joined(queue.path("next"), ", "),
                 JsonTree.number(queue, "waiting", 0));
     }
 
     private void placed(String name, String node, JsonNode decision) {
         long feasible = JsonTree.number(decision, "feasible", 0);
         line(
-                "%s is on %s since %s: %s",
+                "%s was scheduled to %s at %s: %s",
                 name,
                 node,
                 time(decision, "time"),
                 feasible == 1
-                        ? "the only one of " + nodes(JsonTree.number(decision, "nodes", 0)) + " that was found to fit."
-                        : "the best of " + feasible + " that were found to fit, among "
+                        ? "the only feasible node found among " + nodes(JsonTree.number(decision, "nodes", 0)) + "."
+                        : "the best of " + feasible + " feasible nodes found among "
                                 + nodes(JsonTree.number(decision, "nodes", 0)) + ".");
         JsonNode candidates = decision.path("candidates");
         if (candidates.size() > 1) {
@@ -133,7 +151,7 @@ final class WhyText {
             }
             row("sum", candidates, one -> Long.toString(JsonTree.number(one, "total", 0)));
             if (candidates.path(0).path("total").equals(candidates.path(1).path("total"))) {
-                line("Of equals it has the fewest pods, or the first name.");
+                line("Ties go to the node with the fewest pods, then to the first by name.");
             }
         }
         refusals(decision);

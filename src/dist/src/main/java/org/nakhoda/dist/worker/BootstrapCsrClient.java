@@ -44,6 +44,6 @@ final class BootstrapCsrClient implements CertificateRequestWithKey.Requests {
         if (!answer.ok()) {
             throw new IOException(answer.message());
         }
-        return answer.json().orElseThrow(() -> new IOException("the answer is no JSON"));
+        return answer.json().orElseThrow(() -> new IOException("the response is not JSON"));
     }
 }

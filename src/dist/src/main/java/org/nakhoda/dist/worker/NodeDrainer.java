@@ -39,8 +39,8 @@ final class NodeDrainer {
     void run(String node, boolean force) throws UserErrorException, InterruptedException {
         DrainPlan plan = DrainPlan.of(nodes.pods(node));
         if (!plan.lost().isEmpty() && !force) {
-            throw new UserErrorException("nothing would make these pods anew elsewhere: " + names(plan.lost())
-                    + ". Delete them yourself, or let them go with --force");
+            throw new UserErrorException("no controller would recreate these pods: " + names(plan.lost())
+                    + ". Delete them manually, or use --force");
         }
         nodes.close(node);
         progress.begin("draining " + node);
@@ -49,8 +49,10 @@ final class NodeDrainer {
         leave(leaving);
         progress.done(
                 node,
-                "is drained: " + leaving.size() + " pods have left"
-                        + (plan.staying().isEmpty() ? "" : ", " + plan.staying().size() + " belong to it and stay"));
+                "drained: " + leaving.size() + " pods evicted"
+                        + (plan.staying().isEmpty()
+                                ? ""
+                                : ", " + plan.staying().size() + " DaemonSet or static pods remain"));
     }
 
     private void leave(List<PodName> pods) throws UserErrorException, InterruptedException {
@@ -73,13 +75,13 @@ final class NodeDrainer {
             if (refusals.isEmpty()) {
                 return;
             }
-            progress.update(refusals.size() + " pods are still there");
+            progress.update(refusals.size() + " pods remaining");
             if (System.nanoTime() - moved >= patience.toNanos()) {
-                throw new UserErrorException("no pod has left for " + patience.toMinutes() + " minutes:\n  "
+                throw new UserErrorException("no pod was evicted for " + patience.toMinutes() + " minutes:\n  "
                         + refusals.entrySet().stream()
                                 .map(entry -> entry.getKey() + ": " + entry.getValue())
                                 .collect(Collectors.joining("\n  "))
-                        + "\nThe node takes no new pods; run the same command again, or `kubectl uncordon` it");
+                        + "\nThe node stays cordoned; run the same command again, or `kubectl uncordon` it");
             }
             Thread.sleep(POLL.toMillis());
         }
@@ -92,14 +94,14 @@ final class NodeDrainer {
             return Optional.empty();
         }
         if (present.get().path("metadata").has("deletionTimestamp")) {
-            return Optional.of("is ending");
+            return Optional.of("is terminating");
         }
         ObjectNode eviction = Json.object().put("apiVersion", "policy/v1").put("kind", "Eviction");
         eviction.putObject("metadata").put("name", pod.name()).put("namespace", pod.namespace());
         eviction.putObject("deleteOptions").putObject("preconditions").put("uid", pod.uid());
         JoinApiClient.Answer answer = nodes.send("POST", pod.path() + "/eviction", Optional.of(eviction));
         if (answer.ok()) {
-            return Optional.of("is ending");
+            return Optional.of("is terminating");
         }
         if (answer.code() == NOT_FOUND) {
             return Optional.empty();
@@ -107,7 +109,7 @@ final class NodeDrainer {
         if (answer.code() == BUDGET) {
             return Optional.of(answer.message());
         }
-        throw new UserErrorException(pod + " cannot be evicted: " + answer.message());
+        throw new UserErrorException("failed to evict " + pod + ": " + answer.message());
     }
 
     private static String names(List<PodName> pods) {

@@ -79,7 +79,7 @@ public final class NodeOperations {
 
     private static String state(JsonNode node) {
         String ready = LauncherApiClient.isReadyNode(node) ? "ready" : "not ready";
-        return node.at("/spec/unschedulable").asBoolean(false) ? ready + ", closed" : ready;
+        return node.at("/spec/unschedulable").asBoolean(false) ? ready + ", cordoned" : ready;
     }
 
     /** A line for each pod of a node, with its phase. */
@@ -107,14 +107,14 @@ public final class NodeOperations {
     public void remove(String node, boolean force, ProgressReporter progress)
             throws UserErrorException, InterruptedException {
         if (masters.contains(node)) {
-            throw new UserErrorException(
-                    node + " is a master: `nakhoda masters remove " + node + "` takes it out, and then this its node");
+            throw new UserErrorException(node + " is a master: run `nakhoda masters remove " + node
+                    + "` first, then this command to remove its node");
         }
         if (LauncherApiClient.isReadyNode(require(node))) {
             drain(node, force, progress);
         } else {
-            progress.say(
-                    "  " + node + " is not ready: its pods are made anew elsewhere without having been stopped there");
+            progress.say("  " + node
+                    + " is not ready: its pods are recreated on other nodes, but may still be running there");
         }
         // first, so that its agent cannot register the node again
         if (!new RevocationApi(api).revoke(Revocation.ofUser(Subject.NODE_PREFIX + node, "the node was removed"))) {
@@ -124,14 +124,14 @@ public final class NodeOperations {
         }
         JoinApiClient.Answer answer = send("DELETE", PATH + "/" + encoded(node), Optional.empty());
         if (!answer.ok() && answer.code() != NOT_FOUND) {
-            throw new UserErrorException(node + " cannot be removed: " + answer.message());
+            throw new UserErrorException("failed to remove " + node + ": " + answer.message());
         }
-        progress.done(node, "is removed");
+        progress.done(node, "removed");
     }
 
     private JsonNode require(String node) throws UserErrorException, InterruptedException {
         return find(PATH + "/" + encoded(node))
-                .orElseThrow(() -> new UserErrorException("there is no node " + node + "; `nakhoda nodes` shows them"));
+                .orElseThrow(() -> new UserErrorException("node " + node + " not found; see `nakhoda nodes`"));
     }
 
     JsonNode pods(String node) throws UserErrorException, InterruptedException {
@@ -146,7 +146,7 @@ public final class NodeOperations {
         if (answer.code() == 409) {
             close(node); // its agent has written meanwhile
         } else if (!answer.ok()) {
-            throw new UserErrorException(node + " cannot be closed: " + answer.message());
+            throw new UserErrorException("failed to cordon " + node + ": " + answer.message());
         }
     }
 
@@ -171,7 +171,7 @@ public final class NodeOperations {
         try {
             return api.call(method, path, body, LIMIT);
         } catch (IOException e) {
-            throw new UserErrorException("the API server at " + api.server() + " does not answer (" + e.getMessage()
+            throw new UserErrorException("the API server at " + api.server() + " does not respond (" + e.getMessage()
                     + "); run the same command again, or on another master");
         }
     }

@@ -93,7 +93,7 @@ public final class WorkerJoiner {
         X509Certificate authority = new ClusterCaDiscovery(server, clock).authority(hash);
         SSLContext trusting = ClusterCaDiscovery.trusting(authority);
         VersionCheck.require(
-                new JoinApiClient(server, trusting, Optional.empty()), "all machines of a cluster have", clock);
+                new JoinApiClient(server, trusting, Optional.empty()), "all machines of a cluster must run", clock);
         host.run();
         JoinApiClient api = new JoinApiClient(server, trusting, Optional.of(token.toString()));
         Settings agreed = admitted(api);
@@ -109,7 +109,7 @@ public final class WorkerJoiner {
                 agent.get().stop(LIMIT);
             }
         }
-        progress.done("joined", "this is the worker " + agreed.nodeName());
+        progress.done("joined", "joined as worker " + agreed.nodeName());
         return agreed;
     }
 
@@ -127,8 +127,8 @@ public final class WorkerJoiner {
         }
         if (!CaCertHash.of(Pem.certificate(Files.readString(authorityFile()))).equals(hash)) {
             throw new UserErrorException(
-                    "this machine is a worker of another cluster already; take it out there with `nakhoda remove "
-                            + settings.nodeName() + "`, and forget it here with `nakhoda down --purge`");
+                    "this machine is already a worker of another cluster; remove it there with `nakhoda" + " remove "
+                            + settings.nodeName() + "`, then run `nakhoda down --purge` here");
         }
         X509Certificate identity =
                 Pem.certificate(Files.readString(new CertificateFiles(layout.pki(), IDENTITY).certificate()));
@@ -140,16 +140,16 @@ public final class WorkerJoiner {
         if (Files.exists(layout.database())
                 || Files.exists(layout.masters())
                 || Files.exists(layout.pki().resolve("ca.key"))) {
-            throw new UserErrorException("there is a cluster already in " + layout.data()
-                    + ", and its machine cannot be another's worker. Forget it with `nakhoda down --purge`, or choose"
-                    + " another folder with --data-dir");
+            throw new UserErrorException("a cluster already exists in " + layout.data()
+                    + ", so this machine cannot join another as a worker. Delete it with `nakhoda down"
+                    + " --purge`, or choose another directory with --data-dir");
         }
     }
 
     private void requireReachable(URI server) throws UserErrorException {
         if (isLoopback(settings.nodeAddress()) && !isLoopback(server.getHost())) {
             throw new UserErrorException("the other machines cannot reach this one at " + settings.nodeAddress()
-                    + "; say with --node-address where they can");
+                    + "; set a reachable address with --node-address");
         }
     }
 
@@ -173,24 +173,25 @@ public final class WorkerJoiner {
     private Settings agreed(JoinApiClient api) throws UserErrorException, InterruptedException {
         JsonNode data = ask(api, CLUSTER_SETTINGS)
                 .orElseThrow(() -> new UserErrorException("the cluster at " + api.server()
-                        + " does not say how workers join; its masters are of an earlier version"))
+                        + " does not publish the settings for joining workers; its masters run an earlier"
+                        + " version"))
                 .path("data");
         Map<Setting, String> shared = new EnumMap<>(Setting.class);
         for (Setting setting : SharedSettings.ALL) {
             // a cluster without IPv6 addresses of pods does not say how it would divide them
             if (!data.has(setting.key()) && setting != Setting.NODE_CIDR_MASK_IPV6) {
-                throw new UserErrorException("the cluster at " + api.server() + " does not say its " + setting.key()
-                        + "; its masters are of another version");
+                throw new UserErrorException("the cluster at " + api.server() + " does not publish its " + setting.key()
+                        + "; its masters run a different version");
             }
             shared.put(setting, data.path(setting.key()).asString(setting.defaultValue()));
         }
         try {
             Settings agreed = SettingsFile.with(settings, shared);
             SettingsFile.differences(settings, agreed)
-                    .forEach(line -> progress.say("  as in the whole cluster: " + line));
+                    .forEach(line -> progress.say("  using the cluster's setting: " + line));
             return agreed;
         } catch (InvalidSettingsException e) {
-            throw new UserErrorException("the cluster's settings are not understood here: " + e.getMessage());
+            throw new UserErrorException("the cluster's settings are invalid on this machine: " + e.getMessage());
         }
     }
 
@@ -199,13 +200,13 @@ public final class WorkerJoiner {
         String name = settings.nodeName();
         Optional<JsonNode> node = ask(api, "/api/v1/nodes/" + name);
         if (node.filter(LauncherApiClient::isReadyNode).isPresent()) {
-            throw new UserErrorException("the cluster has a node " + name
-                    + " already, and it is ready; give this machine another name with --node-name");
+            throw new UserErrorException("the cluster already has a ready node named " + name
+                    + "; give this machine another name with --node-name");
         }
         if (node.isPresent() && !isTokenFor(api, name)) {
-            throw new UserErrorException("the cluster has a node " + name
-                    + " already. If this machine replaces it, get a token with `nakhoda token --worker --for-node "
-                    + name + "` on a master; otherwise give this machine another name with --node-name");
+            throw new UserErrorException("the cluster already has a node named " + name
+                    + ". If this machine replaces it, get a token with `nakhoda token --worker --for-node " + name
+                    + "` on a master; otherwise give this machine another name with --node-name");
         }
     }
 
@@ -224,11 +225,12 @@ public final class WorkerJoiner {
             signed = CertificateRequestWithKey.of(NodeCertificate.CLIENT, settings.nodeName(), List.of())
                     .place(requests, LIMIT);
         } catch (IOException e) {
-            throw new UserErrorException("no certificate from " + api.server() + ": " + e.getMessage());
+            throw new UserErrorException("failed to get a certificate from " + api.server() + ": " + e.getMessage());
         } catch (CertificateDeniedException e) {
-            throw new UserErrorException("the cluster gives this machine no certificate: " + e.getMessage()
+            throw new UserErrorException("the cluster did not issue a certificate for this machine: " + e.getMessage()
                     + (e.reason() == CertificateDeniedException.Reason.UNANSWERED
-                            ? ". Its controllers do that; see `kubectl describe csr`, `nakhoda status` and `nakhoda logs master` there"
+                            ? ". The cluster's controllers sign certificates; check `kubectl"
+                                    + " describe csr`, `nakhoda status` and `nakhoda logs master` on a master"
                             : ""));
         }
         Optional<String> fault =
@@ -252,19 +254,19 @@ public final class WorkerJoiner {
             answer = api.callAgain(method, path, body, LIMIT);
         } catch (IOException e) {
             throw new UserErrorException(
-                    "no answer from " + api.server() + " (" + e.getMessage() + "); run the same command again");
+                    "no response from " + api.server() + " (" + e.getMessage() + "); run the same command again");
         }
         return switch (answer.code()) {
             case UNAUTHORIZED ->
-                throw new UserErrorException("the token is wrong or has expired (" + answer.message()
-                        + "); make a new command with `nakhoda token --worker` on a master");
+                throw new UserErrorException("the token is invalid or has expired (" + answer.message()
+                        + "); create a new join command with `nakhoda token --worker` on a master");
             case FORBIDDEN ->
-                throw new UserErrorException("this token does not allow to join as a worker (" + answer.message()
-                        + "); make one that does with `nakhoda token --worker` on a master");
+                throw new UserErrorException("this token does not allow joining as a worker (" + answer.message()
+                        + "); create one with `nakhoda token --worker` on a master");
             case NOT_FOUND -> Optional.empty();
             default -> {
                 if (!answer.ok()) {
-                    throw new UserErrorException("the master does not admit this machine: " + answer.message());
+                    throw new UserErrorException("the master rejected the join request: " + answer.message());
                 }
                 yield answer.json();
             }

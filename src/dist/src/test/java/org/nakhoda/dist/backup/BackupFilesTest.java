@@ -141,7 +141,7 @@ class BackupFilesTest {
         assertThat(layout.restore().resolve("backup.gz")).hasSameBinaryContentAs(file);
         assertThatThrownBy(() -> restore().place(file, new RestoreTarget.Newest()))
                 .isInstanceOf(UserErrorException.class)
-                .hasMessageContaining("has begun already");
+                .hasMessageContaining("is already in progress");
     }
 
     @Test
@@ -180,7 +180,7 @@ class BackupFilesTest {
         for (String asked : List.of("2026-03-01T11:00:00Z", "2026-03-01T13:00:00Z", "8", "4")) {
             assertThatThrownBy(() -> restore().place(file, RestoreTarget.parse(asked)))
                     .isInstanceOf(UserErrorException.class)
-                    .hasMessageContaining("can be restored as of revision 5 to 7, which is from 2026-03-01T11:59:56Z to"
+                    .hasMessageContaining("can be restored as of revision 5 to 7, that is, from 2026-03-01T11:59:56Z to"
                             + " 2026-03-01T12:00:00Z");
         }
         assertThat(layout.data()).doesNotExist();
@@ -198,7 +198,7 @@ class BackupFilesTest {
         Files.writeString(layout.pki().resolve("ca.key"), "another");
         assertThatThrownBy(() -> restore().place(file, new RestoreTarget.Newest()))
                 .isInstanceOf(UserErrorException.class)
-                .hasMessageContaining("move that folder away");
+                .hasMessageContaining("move that directory away");
     }
 
     @Test
@@ -207,7 +207,7 @@ class BackupFilesTest {
 
         assertThatThrownBy(() -> restore().place(file, new RestoreTarget.Newest()))
                 .isInstanceOf(BackupException.class)
-                .hasMessageContaining("impossible name");
+                .hasMessageContaining("invalid name");
         assertThat(layout.data().resolve("evil")).doesNotExist();
     }
 
@@ -218,7 +218,7 @@ class BackupFilesTest {
 
         assertThatThrownBy(() -> restore().place(file, new RestoreTarget.Newest()))
                 .isInstanceOf(UserErrorException.class)
-                .hasMessageContaining("there is a cluster in")
+                .hasMessageContaining("a cluster already exists in")
                 .hasMessageContaining("--replace");
         assertThat(layout.restore()).doesNotExist();
     }
@@ -254,7 +254,7 @@ class BackupFilesTest {
 
         assertThatThrownBy(() -> restore().place(file, new RestoreTarget.Newest()))
                 .isInstanceOf(UserErrorException.class)
-                .hasMessageContaining("cut off");
+                .hasMessageContaining("truncated");
         assertThat(layout.data()).doesNotExist();
     }
 }

@@ -53,8 +53,8 @@ class DoctorCommandTest {
             assertThat(doctor("--api-port", port)).isEqualTo(1);
 
             assertThat(out.toString(StandardCharsets.UTF_8).lines())
-                    .contains("ok     data folder", "fault  ports")
-                    .anySatisfy(line -> assertThat(line).contains("port " + port, "held by", "--api-port"));
+                    .contains("ok     data directory", "error  ports")
+                    .anySatisfy(line -> assertThat(line).contains("port " + port, "in use by", "--api-port"));
         }
         out.reset();
         assertThat(doctor("--api-port", Integer.toString(FreePorts.on("127.0.0.1"))))
@@ -82,7 +82,7 @@ class DoctorCommandTest {
             master.saysInstead("GET /version", 200, "{\"gitVersion\":\"v1.20.0\"}");
             assertThat(doctor(join)).isEqualTo(1);
         }
-        assertThat(out.toString(StandardCharsets.UTF_8)).contains("ok     joining https://", "is of version v1.20.0");
+        assertThat(out.toString(StandardCharsets.UTF_8)).contains("ok     joining https://", "runs version v1.20.0");
     }
 
     private int doctor(String... more) {

@@ -149,7 +149,7 @@ class RootCommandTest {
         assertThat(RootCommand.explain(new AccessDeniedException("/data/pki")))
                 .startsWith("nakhoda: /data/pki: permission denied");
         assertThat(RootCommand.explain(new NoSuchFileException("/data/pki/ca.crt")))
-                .isEqualTo("nakhoda: /data/pki/ca.crt: there is no such file");
+                .isEqualTo("nakhoda: /data/pki/ca.crt: no such file or directory");
         assertThat(RootCommand.explain(new IOException("the disk is full"))).isEqualTo("nakhoda: the disk is full");
         assertThat(RootCommand.explain(new IOException())).isEqualTo("nakhoda: java.io.IOException");
     }

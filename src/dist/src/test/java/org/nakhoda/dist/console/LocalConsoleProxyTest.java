@@ -274,7 +274,7 @@ class LocalConsoleProxyTest {
         second.close();
         assertThat(whoAnswers()).isEqualTo("first");
         first.close();
-        assertThat(whoAnswers()).contains("ServiceUnavailable", "no master answers");
+        assertThat(whoAnswers()).contains("ServiceUnavailable", "no master responds");
     }
 
     @Test
@@ -283,7 +283,7 @@ class LocalConsoleProxyTest {
 
         try (Socket page = browser()) {
             assertThatThrownBy(() -> ask(page, "GET /api", "X-Nakhoda-Console: 1\r\n\r\n"))
-                    .hasMessage("the connection has ended");
+                    .hasMessage("the connection was closed");
         }
     }
 
@@ -294,7 +294,7 @@ class LocalConsoleProxyTest {
         assertThatThrownBy(() ->
                         LocalConsoleProxy.open(Optional.of(console.address().getPort()), access))
                 .isInstanceOf(UserErrorException.class)
-                .hasMessageContaining("name another, or 0 for any");
+                .hasMessageContaining("choose another port, or 0 for any");
         assertThatThrownBy(() -> ClusterAccess.byKubeconfig(empty))
                 .isInstanceOf(UserErrorException.class)
                 .hasMessageContaining("--kubeconfig " + empty);

@@ -26,7 +26,7 @@ class DiskSpaceCheckTest {
     @Test
     void who_starts_a_node_below_its_threshold_is_told_what_to_do(@TempDir Path folder) throws IOException {
         assertThat(warning(folder, "imagefs.available<1Ei").orElseThrow())
-                .contains(folder.toString(), "below 1Ei", "--eviction-hard");
+                .contains(folder.toString(), "Below 1Ei", "--eviction-hard");
         assertThat(warning(folder, "nodefs.available<1Ki")).isEmpty();
         assertThat(warning(folder, "none")).isEmpty();
     }

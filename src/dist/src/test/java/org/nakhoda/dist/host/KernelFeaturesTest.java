@@ -50,7 +50,7 @@ class KernelFeaturesTest {
                         new KernelFeatures.Feature("a warp drive", "echo no dilithium; exit 3"))))
                 .singleElement()
                 .asString()
-                .contains("the kernel lacks a warp drive", "no dilithium");
+                .contains("the kernel feature a warp drive is missing", "no dilithium");
     }
 
     @Test
@@ -69,12 +69,12 @@ class KernelFeaturesTest {
         Files.writeString(groups.resolve("cgroup.controllers"), "cpuset cpu io pids\n");
 
         assertThat(KernelFeatures.controlGroups(groups)).hasValueSatisfying(fault -> assertThat(fault)
-                .contains("no control groups for memory;", "cgroup_enable"));
+                .contains("no cgroup controller for memory;", "cgroup_enable"));
     }
 
     @Test
     void aMachineWithoutControlGroupsIsToldSo() throws IOException {
         assertThat(KernelFeatures.controlGroups(groups))
-                .hasValueSatisfying(fault -> assertThat(fault).contains("no control groups are mounted"));
+                .hasValueSatisfying(fault -> assertThat(fault).contains("no cgroups are mounted"));
     }
 }

@@ -65,7 +65,7 @@ class LeadershipHandoverTest {
         assertThat(down(false)).isEmpty();
 
         assertThat(server.askedFor()).containsExactly("GET " + MASTERS, TRANSFER);
-        assertThat(said.toString(StandardCharsets.UTF_8)).contains("leadership: handed to two");
+        assertThat(said.toString(StandardCharsets.UTF_8)).contains("leadership: transferred to two");
         assertThat(master.waitFor()).isNotZero();
     }
 
@@ -98,7 +98,7 @@ class LeadershipHandoverTest {
         assertThat(down(false)).isEmpty();
 
         assertThat(said.toString(StandardCharsets.UTF_8))
-                .contains("leadership is not handed over: two is not up to date");
+                .contains("failed to transfer leadership: two is not up to date");
         assertThat(master.waitFor()).isNotZero();
     }
 
@@ -110,7 +110,7 @@ class LeadershipHandoverTest {
 
         assertThat(down(false)).isEmpty();
 
-        assertThat(said.toString(StandardCharsets.UTF_8)).contains("too few to go on without this one");
+        assertThat(said.toString(StandardCharsets.UTF_8)).contains("no quorum without this one");
         assertThat(server.askedFor()).containsExactly("GET " + MASTERS);
     }
 

@@ -75,7 +75,8 @@ class MasterJoinTest {
         Settings agreed = join(server.uri(), server.hash());
 
         assertThat(agreed.clusterCidr().toString()).isEqualTo("10.1.0.0/16");
-        assertThat(said.toString(StandardCharsets.UTF_8)).contains("as in the whole cluster: cluster-cidr=10.1.0.0/16");
+        assertThat(said.toString(StandardCharsets.UTF_8))
+                .contains("using the cluster's setting: cluster-cidr=10.1.0.0/16");
         for (var file : admission.at("/status/files").properties()) {
             Path written = data.resolve(file.getKey());
             assertThat(written).hasContent(file.getValue().asString());
@@ -144,7 +145,7 @@ class MasterJoinTest {
 
         assertThatThrownBy(() -> join(URI.create("https://127.0.0.1:" + closed), server.hash()))
                 .isInstanceOf(UserErrorException.class)
-                .hasMessageContaining("nothing answers at https://127.0.0.1:" + closed);
+                .hasMessageContaining("cannot connect to https://127.0.0.1:" + closed);
         assertThat(data).doesNotExist();
     }
 
@@ -174,7 +175,7 @@ class MasterJoinTest {
 
         assertThatThrownBy(() -> join(server.uri(), another))
                 .isInstanceOf(UserErrorException.class)
-                .hasMessageContaining("is not of the cluster that was meant")
+                .hasMessageContaining("belongs to a different cluster")
                 .hasMessageContaining(server.hash().toString());
         assertThat(server.asked()).isEmpty();
         assertThat(data).doesNotExist();
@@ -185,7 +186,7 @@ class MasterJoinTest {
         try (StubHttpsServer elsewhere = new StubHttpsServer(directory.resolve("elsewhere"), "127.0.0.2")) {
             assertThatThrownBy(() -> join(elsewhere.uri(), elsewhere.hash()))
                     .isInstanceOf(UserErrorException.class)
-                    .hasMessageContaining("not for the name 127.0.0.2")
+                    .hasMessageContaining("not valid for the name 127.0.0.2")
                     .hasMessageContaining("127.0.0.1");
             assertThat(elsewhere.asked()).isEmpty();
         }
@@ -209,7 +210,7 @@ class MasterJoinTest {
 
         assertThatThrownBy(() -> join(server.uri(), server.hash()))
                 .isInstanceOf(UserErrorException.class)
-                .hasMessageContaining("does not allow to join as a master")
+                .hasMessageContaining("does not allow joining as a master")
                 .hasMessageContaining("masters.nakhoda.org is forbidden");
     }
 
@@ -240,7 +241,7 @@ class MasterJoinTest {
 
         assertThatThrownBy(() -> join(server.uri(), server.hash()))
                 .isInstanceOf(UserErrorException.class)
-                .hasMessageContaining("there is a cluster already in " + data);
+                .hasMessageContaining("a cluster already exists in " + data);
         assertThat(server.asked()).isEmpty();
     }
 
@@ -326,7 +327,7 @@ class MasterJoinTest {
         assertThat(server.asked()).hasSize(asked);
         assertThatThrownBy(() -> join(server.uri(), CaCertHash.parse("0a".repeat(32))))
                 .isInstanceOf(UserErrorException.class)
-                .hasMessageContaining("there is a cluster already");
+                .hasMessageContaining("a cluster already exists");
     }
 
     @Test

@@ -120,7 +120,7 @@ class MastersApiTest {
 
         assertThatThrownBy(() -> MastersApi.of(layout).list())
                 .isInstanceOf(UserErrorException.class)
-                .hasMessageContaining("no master answers")
+                .hasMessageContaining("no master responds")
                 .hasMessageContaining("https://127.0.0.1:" + closed + ": cannot be reached");
     }
 

@@ -65,13 +65,13 @@ class QuorumRecoveryTest {
     void a_copy_that_is_not_complete_is_nothing_to_go_on_with() throws Exception {
         Files.createFile(layout.masters().resolve("incomplete"));
 
-        isRefused("not complete");
+        isRefused("is incomplete");
     }
 
     @Test
     void a_master_that_has_always_been_alone_has_lost_nobody() {
         assertThatThrownBy(() -> QuorumRecovery.in(new DataDirectoryLayout(directory.resolve("other"))))
                 .isInstanceOf(UserErrorException.class)
-                .hasMessageContaining("one of several");
+                .hasMessageContaining("a master of a high-availability cluster");
     }
 }

@@ -133,7 +133,7 @@ class ContainerdTest {
 
         assertThatIOException()
                 .isThrownBy(() -> new Containerd(new DataDirectoryLayout(data)).configure(settings))
-                .withMessageContainingAll("registry-ca-file", "no certificate");
+                .withMessageContainingAll("registry-ca-file", "no PEM certificate");
     }
 
     @Test

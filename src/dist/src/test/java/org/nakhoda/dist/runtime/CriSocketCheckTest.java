@@ -53,7 +53,8 @@ class CriSocketCheckTest {
             assertThat(CriSocketCheck.fault(directory.resolve("runtime.sock"), LONG))
                     .isEmpty();
             assertThat(CriSocketCheck.fault(directory.resolve("bare.sock"), LONG))
-                    .hasValueSatisfying(fault -> assertThat(fault).contains("has no CRI", "disabled_plugins"));
+                    .hasValueSatisfying(
+                            fault -> assertThat(fault).contains("does not implement CRI", "disabled_plugins"));
         } finally {
             runtime.shutdownNow();
             withoutCri.shutdownNow();
@@ -78,7 +79,7 @@ class CriSocketCheckTest {
             speaking.start();
 
             assertThat(CriSocketCheck.fault(path, LONG))
-                    .hasValueSatisfying(fault -> assertThat(fault).contains("has no CRI"));
+                    .hasValueSatisfying(fault -> assertThat(fault).contains("does not implement CRI"));
             speaking.join();
         }
     }
@@ -100,8 +101,9 @@ class CriSocketCheckTest {
         }
 
         assertThat(CriSocketCheck.fault(path, LONG))
-                .hasValueSatisfying(fault -> assertThat(fault).contains("no container runtime answers at " + path));
+                .hasValueSatisfying(fault -> assertThat(fault).contains("no container runtime responds at " + path));
         assertThat(CriSocketCheck.fault(directory.resolve("none.sock"), LONG))
-                .hasValueSatisfying(fault -> assertThat(fault).contains("there is no socket", "--cri-socket"));
+                .hasValueSatisfying(fault ->
+                        assertThat(fault).contains("does not exist; start the container runtime", "--cri-socket"));
     }
 }

@@ -39,7 +39,7 @@ class MasterReadinessTest {
         MasterReadiness master = new MasterReadiness(new LauncherApiClient(server.uri(), server.pki()), false);
 
         assertThat(master.now()).isEqualTo(Sight.waiting("the API server is starting"));
-        assertThat(master.now()).isEqualTo(Sight.waiting("not passed yet: store"));
+        assertThat(master.now()).isEqualTo(Sight.waiting("failing checks: store"));
         assertThat(master.now()).isEqualTo(Sight.READY);
     }
 

@@ -59,7 +59,7 @@ class NodeReadinessTest {
 
         assertThat(settled(node(directory.resolve("one")))).satisfies(sight -> {
             assertThat(sight.lasting()).isTrue();
-            assertThat(sight.lacks()).contains("all of cluster-cidr 10.244.0.0/16");
+            assertThat(sight.lacks()).contains("cluster-cidr 10.244.0.0/16 is exhausted");
         });
     }
 
@@ -69,7 +69,7 @@ class NodeReadinessTest {
 
         assertThat(settled(node(directory.resolve("one")))).satisfies(sight -> {
             assertThat(sight.lasting()).isTrue();
-            assertThat(sight.lacks()).contains("the certificate is not known", "join again");
+            assertThat(sight.lacks()).contains("the certificate is not known", "join this machine again");
         });
     }
 
@@ -81,7 +81,7 @@ class NodeReadinessTest {
 
         assertThat(settled(node(directory.resolve("before")))).satisfies(sight -> {
             assertThat(sight.lasting()).isTrue();
-            assertThat(sight.lacks()).contains("is not of the cluster whose keys are here");
+            assertThat(sight.lacks()).contains("does not belong to the cluster whose certificates are on this machine");
         });
     }
 
@@ -92,7 +92,7 @@ class NodeReadinessTest {
 
         assertThat(settled(node)).satisfies(sight -> {
             assertThat(sight.lasting()).isFalse();
-            assertThat(sight.lacks()).contains("waiting for an answer of https://127.0.0.1");
+            assertThat(sight.lacks()).contains("waiting for a response from https://127.0.0.1");
         });
     }
 

@@ -103,7 +103,7 @@ class ReadinessWaiterTest {
 
         assertThatThrownBy(() -> new ReadinessWaiter(layout, progress, Duration.ofMinutes(1)).requireHope())
                 .isInstanceOf(UserErrorException.class)
-                .hasMessageContaining("the supervisor ended")
+                .hasMessageContaining("the supervisor exited")
                 .hasMessageEndingWith("\nthe disk is full");
     }
 }

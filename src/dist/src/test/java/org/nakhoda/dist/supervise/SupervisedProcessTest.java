@@ -79,7 +79,7 @@ class SupervisedProcessTest {
         supervise("quitter", directory.resolve("no-such-program").toString());
 
         awaitFile(directory.resolve("quitter.ends"));
-        assertThat(directory.resolve("quitter.log")).content().contains("quitter cannot be started", "no-such-program");
+        assertThat(directory.resolve("quitter.log")).content().contains("failed to start quitter", "no-such-program");
     }
 
     @Test

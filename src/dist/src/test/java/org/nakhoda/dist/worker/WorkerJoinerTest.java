@@ -189,7 +189,7 @@ class WorkerJoinerTest {
 
         assertThatThrownBy(() -> join(server.hash()))
                 .isInstanceOf(UserErrorException.class)
-                .hasMessageContaining("this machine's clock says 2001-01-01T00:00:00Z");
+                .hasMessageContaining("this machine's time is 2001-01-01T00:00:00Z");
         assertThat(server.asked()).isEmpty();
     }
 
@@ -199,8 +199,8 @@ class WorkerJoinerTest {
 
         assertThatThrownBy(() -> join(server.hash()))
                 .isInstanceOf(UserErrorException.class)
-                .hasMessageContaining("this machine's clock says")
-                .hasMessageContaining("and the cluster's");
+                .hasMessageContaining("this machine's time is")
+                .hasMessageContaining("the cluster's is");
         assertThat(server.asked()).allSatisfy(asked -> assertThat(asked.token()).isEmpty());
     }
 
@@ -214,8 +214,8 @@ class WorkerJoinerTest {
 
         assertThatThrownBy(() -> join(server.hash()))
                 .isInstanceOf(UserErrorException.class)
-                .hasMessageContaining("this machine's clock says")
-                .hasMessageContaining("and the cluster's");
+                .hasMessageContaining("this machine's time is")
+                .hasMessageContaining("the cluster's is");
         assertThat(data).doesNotExist();
     }
 
@@ -230,7 +230,7 @@ class WorkerJoinerTest {
         server.saysInstead(CLUSTER, 403, StubHttpsServer.status("configmaps is forbidden"));
         assertThatThrownBy(() -> join(server.hash()))
                 .isInstanceOf(UserErrorException.class)
-                .hasMessageContaining("does not allow to join as a worker");
+                .hasMessageContaining("does not allow joining as a worker");
         assertThat(data).doesNotExist();
     }
 
@@ -270,7 +270,7 @@ class WorkerJoinerTest {
 
         assertThatThrownBy(() -> join(server.hash()))
                 .isInstanceOf(UserErrorException.class)
-                .hasMessageContaining("csr-1 is denied: not this one");
+                .hasMessageContaining("csr-1 was denied: not this one");
         assertThat(data).doesNotExist();
     }
 
@@ -281,7 +281,7 @@ class WorkerJoinerTest {
 
         assertThatThrownBy(() -> new WorkerJoiner(nowhere, progress, () -> now).run(TOKEN, server.hash(), () -> {}))
                 .isInstanceOf(UserErrorException.class)
-                .hasMessageContaining("nothing answers at https://127.0.0.1:" + closed);
+                .hasMessageContaining("cannot connect to https://127.0.0.1:" + closed);
     }
 
     @Test
@@ -291,7 +291,7 @@ class WorkerJoinerTest {
 
         assertThatThrownBy(() -> join(server.hash()))
                 .isInstanceOf(UserErrorException.class)
-                .hasMessageContaining("there is a cluster already in " + data);
+                .hasMessageContaining("a cluster already exists in " + data);
         assertThat(server.asked()).isEmpty();
     }
 }

@@ -117,12 +117,14 @@ public final class CertificateRequestWithKey {
             if (System.nanoTime() - begin > patience.toNanos()) {
                 throw new CertificateDeniedException(
                         Reason.UNANSWERED,
-                        "nobody has decided about the request " + name + " within " + patience.toSeconds() + " s");
+                        "the certificate signing request " + name + " was neither approved nor denied within "
+                                + patience.toSeconds() + " s");
             }
             Thread.sleep(POLLS.delay(polls).toMillis());
             present = requests.get(name)
                     .orElseThrow(() -> new CertificateDeniedException(
-                            Reason.DENIED, "the request " + name + " was deleted before it was signed"));
+                            Reason.DENIED,
+                            "the certificate signing request " + name + " was deleted before it was signed"));
         }
     }
 
@@ -133,10 +135,11 @@ public final class CertificateRequestWithKey {
             String what = condition.path("message").asString("");
             switch (condition.path("type").asString("")) {
                 case "Denied" ->
-                    throw new CertificateDeniedException(Reason.DENIED, "the request " + name + " is denied: " + what);
+                    throw new CertificateDeniedException(
+                            Reason.DENIED, "the certificate signing request " + name + " was denied: " + what);
                 case "Failed" ->
                     throw new CertificateDeniedException(
-                            Reason.NOT_SIGNED, "the request " + name + " is not signed: " + what);
+                            Reason.NOT_SIGNED, "the certificate signing request " + name + " was not signed: " + what);
                 default -> {
                     // an approval, which the signer waits for
                 }

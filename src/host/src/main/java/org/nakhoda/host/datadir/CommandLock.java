@@ -27,13 +27,13 @@ public final class CommandLock implements AutoCloseable {
         if (lock == null) {
             file.close();
             throw new UserErrorException(
-                    "another nakhoda command is changing the cluster in " + layout.data() + "; wait for it");
+                    "another nakhoda command is changing the cluster in " + layout.data() + "; wait for it to finish");
         }
         Optional<ProcessRef> server = new PidFile(layout.run(), PidFile.SERVER).running();
         if (server.isPresent()) {
             file.close();
             throw new UserErrorException("the master of " + layout.data() + " runs in an application server, process "
-                    + server.get().pid() + "; undeploy it there first, or choose another folder with --data-dir");
+                    + server.get().pid() + "; undeploy it there first, or choose another directory with --data-dir");
         }
         return new CommandLock(file);
     }

@@ -43,17 +43,18 @@ public final class DataDirectoryCheck {
             present = present.getParent();
         }
         if (!Files.isDirectory(present)) {
-            return List.of(present + " is no folder; choose another one with --data-dir");
+            return List.of(present + " is not a directory; choose another path with --data-dir");
         }
         List<String> faults = new ArrayList<>();
         Optional<Mount> mount = Mount.of(present.toRealPath());
         if (mount.isPresent() && mount.get().options().contains("ro")) {
-            return List.of(present + " can only be read, as " + mount.get().point()
-                    + " is mounted; choose another folder with --data-dir, or mount it anew with rw");
+            return List.of(
+                    present + " is read-only because of how " + mount.get().point()
+                            + " is mounted; choose another directory with --data-dir, or remount it with rw");
         }
         if (!Files.isWritable(present)) {
-            return List.of("the user " + System.getProperty("user.name") + " may not write to " + present
-                    + "; choose another folder with --data-dir");
+            return List.of("the user " + System.getProperty("user.name") + " cannot write to " + present
+                    + "; choose another directory with --data-dir");
         }
         mount.flatMap(this::mountFault).ifPresent(faults::add);
         spaceFault(present).ifPresent(faults::add);
@@ -61,9 +62,8 @@ public final class DataDirectoryCheck {
         if (database && "root".equals(System.getProperty("user.name"))) {
             databaseUser()
                     .map(user -> closedTo(user, layout.postgres()))
-                    .orElse(Optional.of(
-                            "PostgreSQL does not run as root, and this machine has neither a user \"postgres\" nor"
-                                    + " \"nobody\"; make one with `useradd --system postgres`"))
+                    .orElse(Optional.of("PostgreSQL does not run as root, and this machine has neither a user"
+                            + " \"postgres\" nor \"nobody\"; create one with `useradd --system postgres`"))
                     .ifPresent(faults::add);
         }
         return faults;
@@ -71,14 +71,14 @@ public final class DataDirectoryCheck {
 
     private Optional<String> mountFault(Mount mount) {
         if (database && mount.options().contains("noexec")) {
-            return Optional.of("no program may run from " + layout.data() + ", as " + mount.point()
-                    + " is mounted with noexec, and PostgreSQL's are kept there; choose another folder with --data-dir,"
-                    + " or mount it anew with exec");
+            return Optional.of("programs cannot run from " + layout.data() + " because " + mount.point()
+                    + " is mounted with noexec, and the PostgreSQL binaries are stored there; choose another"
+                    + " directory with --data-dir, or remount it with exec");
         }
         if (containers && mount.type().equals("overlay")) {
             return Optional.of(
-                    layout.data() + " lies on an overlay itself, as in a container, and containers cannot have"
-                            + " theirs on top of it; choose a folder on a disk or a volume with --data-dir");
+                    layout.data() + " is on overlayfs, as in a container, and containers cannot use overlayfs on top of"
+                            + " it; choose a directory on a disk or a volume with --data-dir");
         }
         return Optional.empty();
     }
@@ -89,8 +89,9 @@ public final class DataDirectoryCheck {
         long free = Files.getFileStore(present).getUsableSpace();
         return free >= needed
                 ? Optional.empty()
-                : Optional.of("the disk of " + settings.dataDir() + " has " + free / MIB + " MiB left, and "
-                        + needed / MIB + " are needed to start; make room, or choose another folder with --data-dir");
+                : Optional.of("the disk of " + settings.dataDir() + " has " + free / MIB + " MiB free, but "
+                        + needed / MIB + " are needed to start; free up disk space, or choose another directory with"
+                        + " --data-dir");
     }
 
     private static Optional<String> databaseUser() throws IOException {
@@ -114,13 +115,13 @@ public final class DataDirectoryCheck {
                     PosixFileAttributes attributes = Files.readAttributes(each, PosixFileAttributes.class);
                     if (!attributes.permissions().contains(PosixFilePermission.OTHERS_EXECUTE)
                             && !attributes.owner().getName().equals(user)) {
-                        return Optional.of("PostgreSQL runs as the user " + user + ", who may not enter " + each
-                                + "; open it with `chmod o+x " + each
-                                + "`, or choose another folder with --data-dir, such as /var/lib/nakhoda");
+                        return Optional.of("PostgreSQL runs as the user " + user + ", who cannot access " + each
+                                + "; allow it with `chmod o+x " + each
+                                + "`, or choose another directory with --data-dir, such as /var/lib/nakhoda");
                     }
                 }
             } catch (IOException e) {
-                return Optional.of("the permissions of " + each + " cannot be read: " + e.getMessage());
+                return Optional.of("cannot read the permissions of " + each + ": " + e.getMessage());
             }
         }
         return Optional.empty();

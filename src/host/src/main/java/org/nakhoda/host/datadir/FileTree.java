@@ -53,7 +53,7 @@ public final class FileTree {
             for (Path point : Mount.pointsUnder(real)) {
                 if (!point.equals(real)) {
                     throw new IOException(
-                            tree + " is not deleted, because " + point + " is still mounted; unmount it first");
+                            "cannot delete " + tree + " because " + point + " is still mounted; unmount it first");
                 }
             }
         }

@@ -45,8 +45,8 @@ public record BootstrapToken(String id, String secret) {
         String token = text.strip();
         if (!FORM.matcher(token).matches()) {
             throw new UserErrorException(
-                    "--token has the wrong form: it is six characters, a dot and sixteen more, of a-z and 0-9;"
-                            + " copy the whole command that `nakhoda token` prints");
+                    "--token has an invalid format: expected [a-z0-9]{6}.[a-z0-9]{16}; copy the whole"
+                            + " command that `nakhoda token` prints");
         }
         return new BootstrapToken(token.substring(0, ID_LENGTH), token.substring(ID_LENGTH + 1));
     }

@@ -23,9 +23,9 @@ public record CaCertHash(String hex) {
         String lower = text.strip().toLowerCase(Locale.ROOT);
         String hex = lower.startsWith(PREFIX) ? lower.substring(PREFIX.length()) : lower;
         if (!FORM.matcher(hex).matches()) {
-            throw new UserErrorException(
-                    "--ca-hash " + text + " is not sha256: and 64 hexadecimal digits; copy the whole command"
-                            + " that `nakhoda token` prints");
+            throw new UserErrorException("--ca-hash " + text
+                    + " is not sha256: followed by 64 hexadecimal digits; copy the whole command that"
+                    + " `nakhoda token` prints");
         }
         return new CaCertHash(hex);
     }

@@ -57,9 +57,8 @@ public final class ClockSkewCheck {
     public static Optional<String> fault(URI server, Instant here, Instant there) {
         return Duration.between(there, here).abs().compareTo(SKEW) <= 0
                 ? Optional.empty()
-                : Optional.of(
-                        "this machine's clock says " + here.truncatedTo(ChronoUnit.SECONDS) + ", and the cluster's "
-                                + there.truncatedTo(ChronoUnit.SECONDS) + " (" + server.getHost()
-                                + "); set the one that is wrong, and run the same command again");
+                : Optional.of("clock skew: this machine's time is " + here.truncatedTo(ChronoUnit.SECONDS)
+                        + ", the cluster's is " + there.truncatedTo(ChronoUnit.SECONDS) + " (" + server.getHost()
+                        + "); correct the wrong clock, and run the same command again");
     }
 }

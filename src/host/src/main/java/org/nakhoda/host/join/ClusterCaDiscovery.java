@@ -59,17 +59,16 @@ public final class ClusterCaDiscovery {
                     .filter(certificate -> certificate.getBasicConstraints() >= 0)
                     .map(certificate -> CaCertHash.of(certificate).toString())
                     .findFirst()
-                    .orElse("none at all");
-            throw new UserErrorException(
-                    "the server at " + server + " is not of the cluster that was meant: --ca-hash is " + expected
-                            + ", and the server shows the authority " + found
-                            + ". Nothing was sent to it. Check the address; if it is right, make a new command with"
-                            + " `nakhoda token` on a master");
+                    .orElse("none");
+            throw new UserErrorException("the server at " + server + " belongs to a different cluster: --ca-hash is "
+                    + expected + ", but the server's CA is " + found
+                    + ". Nothing was sent to it. Check the address; if it is correct, create a new join"
+                    + " command with `nakhoda token` on a master");
         }
         if (authority.get().getBasicConstraints() < 0) {
             throw new UserErrorException(
-                    "--ca-hash is that of a server's certificate and not of an authority's; copy the whole"
-                            + " command that `nakhoda token` prints");
+                    "--ca-hash matches a server certificate, not a CA certificate; copy the whole command"
+                            + " that `nakhoda token` prints");
         }
         requireName(shown.get(0));
         requireTime(shown.get(0));
@@ -82,9 +81,9 @@ public final class ClusterCaDiscovery {
         Instant begin = certificate.getNotBefore().toInstant();
         Instant end = certificate.getNotAfter().toInstant();
         if (now.isBefore(begin) || now.isAfter(end)) {
-            throw new UserErrorException("this machine's clock says " + now.truncatedTo(ChronoUnit.SECONDS)
-                    + ", and the certificate of the server at " + server + " is valid from " + begin + " to " + end
-                    + "; set the clock here, or restart the master if its certificate has really ended");
+            throw new UserErrorException("this machine's time is " + now.truncatedTo(ChronoUnit.SECONDS)
+                    + ", but the certificate of the server at " + server + " is valid from " + begin + " to " + end
+                    + "; correct this machine's clock, or restart the master if its certificate has expired");
         }
     }
 
@@ -95,7 +94,7 @@ public final class ClusterCaDiscovery {
             names.add(entry.get(1).toString());
         }
         if (!names.contains(server.getHost())) {
-            throw new UserErrorException("the certificate of the server at " + server + " is not for the name "
+            throw new UserErrorException("the certificate of the server at " + server + " is not valid for the name "
                     + server.getHost() + "; use one of these: " + String.join(", ", names));
         }
     }
@@ -109,13 +108,13 @@ public final class ClusterCaDiscovery {
                         context.getSocketFactory().createSocket(plain, server.getHost(), server.getPort(), true)) {
             socket.startHandshake();
         } catch (IOException e) {
-            throw new UserErrorException("what answers at " + server + " is not an API server (" + e.getMessage()
+            throw new UserErrorException("the server at " + server + " is not an API server (" + e.getMessage()
                     + "); use the address and port that `nakhoda token` prints");
         }
         List<X509Certificate> chain = recorder.chain.get();
         if (chain.isEmpty()) {
             throw new UserErrorException(
-                    "what answers at " + server + " shows no certificate and is not an API server");
+                    "the server at " + server + " presents no certificate and is not an API server");
         }
         return chain;
     }
@@ -127,13 +126,12 @@ public final class ClusterCaDiscovery {
             socket.setSoTimeout((int) LIMIT.toMillis());
             return socket;
         } catch (UnknownHostException e) {
-            throw new UserErrorException("the name " + server.getHost()
-                    + " is not known here; use an address, or add the name to" + " DNS or /etc/hosts");
+            throw new UserErrorException("cannot resolve the host name " + server.getHost()
+                    + "; use an IP address, or add the name to DNS or /etc/hosts");
         } catch (IOException e) {
-            throw new UserErrorException("nothing answers at " + server + " (" + e.getMessage()
-                    + "); is the master running there (`nakhoda status`), and does a firewall let port "
-                    + server.getPort()
-                    + " through?");
+            throw new UserErrorException("cannot connect to " + server + " (" + e.getMessage()
+                    + "); check that the master is running (`nakhoda status`) and that the firewall allows" + " port "
+                    + server.getPort());
         }
     }
 
@@ -170,19 +168,19 @@ public final class ClusterCaDiscovery {
 
         @Override
         public void checkClientTrusted(X509Certificate[] shown, String type) throws CertificateException {
-            throw new CertificateException("this is no server");
+            throw new CertificateException("client certificates are not verified here");
         }
 
         @Override
         public void checkClientTrusted(X509Certificate[] shown, String type, Socket socket)
                 throws CertificateException {
-            throw new CertificateException("this is no server");
+            throw new CertificateException("client certificates are not verified here");
         }
 
         @Override
         public void checkClientTrusted(X509Certificate[] shown, String type, SSLEngine engine)
                 throws CertificateException {
-            throw new CertificateException("this is no server");
+            throw new CertificateException("client certificates are not verified here");
         }
 
         @Override

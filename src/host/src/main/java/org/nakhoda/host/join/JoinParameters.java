@@ -21,7 +21,7 @@ public record JoinParameters(URI server, BootstrapToken token, CaCertHash hash) 
         Matcher found = Pattern.compile(pattern).matcher(line);
         if (!found.find()) {
             throw new UserErrorException(
-                    "join: has no " + name + "; set it to the whole line that `nakhoda token` prints");
+                    "join: " + name + " is missing; set it to the whole line that `nakhoda token` prints");
         }
         return found.group(1);
     }

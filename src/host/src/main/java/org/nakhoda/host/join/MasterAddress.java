@@ -28,7 +28,8 @@ public record MasterAddress(String name, String address, int apiPort, int peerPo
                 node.path("raftPort").asInt(0),
                 node.path("databasePort").asInt(0));
         if (read.name.isEmpty() || read.address.isEmpty() || read.apiPort == 0 || read.peerPort == 0) {
-            throw new UserErrorException("the API server names a master without name, address or ports: " + node);
+            throw new UserErrorException(
+                    "the API server returned a master without a name, an address or ports: " + node);
         }
         return read;
     }

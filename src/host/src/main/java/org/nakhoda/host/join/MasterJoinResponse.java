@@ -75,7 +75,8 @@ record MasterJoinResponse(
         try {
             return UUID.fromString(text).toString();
         } catch (IllegalArgumentException e) {
-            throw new UserErrorException("the API server's answer names no group of masters; it is of another version");
+            throw new UserErrorException(
+                    "the join response contains no Raft group; the API server runs a different version");
         }
     }
 
@@ -88,8 +89,8 @@ record MasterJoinResponse(
         for (Map.Entry<String, JsonNode> entry : given.properties()) {
             Setting setting = known.get(entry.getKey());
             if (setting == null) {
-                throw new UserErrorException("the cluster has a setting \"" + entry.getKey()
-                        + "\" that is unknown here; install the same version of Nakhoda as on the other masters");
+                throw new UserErrorException("the cluster has the unknown setting \"" + entry.getKey()
+                        + "\"; install the same version of Nakhoda as on the other masters");
             }
             if (isShared(setting)) {
                 settings.put(setting, entry.getValue().asString(""));
@@ -125,8 +126,8 @@ record MasterJoinResponse(
         unknown.removeAll(PKI_FILES);
         unknown.remove(DATABASE_PASSWORD_FILE);
         if (!unknown.isEmpty()) {
-            throw new UserErrorException("the API server's answer has files that are unknown here and are not written: "
-                    + String.join(", ", unknown));
+            throw new UserErrorException(
+                    "the join response contains unknown files, which were not written: " + String.join(", ", unknown));
         }
         Set<String> missing = new TreeSet<>(PKI_FILES);
         if (embeddedDatabase) {
@@ -134,8 +135,8 @@ record MasterJoinResponse(
         }
         missing.removeIf(file -> !files.getOrDefault(file, "").isBlank());
         if (!missing.isEmpty()) {
-            throw new UserErrorException(
-                    "the API server's answer lacks " + String.join(", ", missing) + "; it is of another version");
+            throw new UserErrorException("the join response lacks " + String.join(", ", missing)
+                    + "; the API server runs a different version");
         }
     }
 }

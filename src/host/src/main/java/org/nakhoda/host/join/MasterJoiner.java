@@ -88,7 +88,7 @@ public final class MasterJoiner {
         SSLContext trusting = new ClusterCaDiscovery(server, InstantSource.system()).trust(hash);
         // a wrong token would be refused for a question that needs none
         VersionCheck.require(
-                new JoinApiClient(server, trusting, Optional.empty()), "all masters have", InstantSource.system());
+                new JoinApiClient(server, trusting, Optional.empty()), "all masters must run", InstantSource.system());
         JoinApiClient api = new JoinApiClient(server, trusting, Optional.of(token.toString()));
         host.run();
         try (CommandLock lock = CommandLock.take(layout)) {
@@ -127,21 +127,20 @@ public final class MasterJoiner {
     }
 
     private UserErrorException alreadyThere() {
-        return new UserErrorException("there is a cluster already in " + layout.data()
-                + ", and it cannot become part of another. Forget it with `nakhoda down --purge`, or choose another"
-                + " folder with --data-dir");
+        return new UserErrorException("a cluster already exists in " + layout.data()
+                + ", so this machine cannot join another. Delete it with `nakhoda down --purge`, or choose"
+                + " another directory with --data-dir");
     }
 
     private void requireReachable(URI server) throws UserErrorException {
         boolean here = isLoopback(settings.nodeAddress());
         if (here && !isLoopback(server.getHost())) {
             throw new UserErrorException("the other masters cannot reach this one at " + settings.nodeAddress()
-                    + "; say with --node-address where they can");
+                    + "; set a reachable address with --node-address");
         }
         if (isLoopback(settings.apiAddress()) && !here) {
-            throw new UserErrorException("the other masters are to reach this one at " + settings.nodeAddress()
-                    + ", and its API server would listen at " + settings.apiAddress()
-                    + " only; leave --api-address away");
+            throw new UserErrorException("the other masters must reach this one at " + settings.nodeAddress()
+                    + ", but its API server would listen only on " + settings.apiAddress() + "; omit --api-address");
         }
     }
 
@@ -160,8 +159,8 @@ public final class MasterJoiner {
                     Optional.of(MasterJoinResponse.request(self)),
                     LIMIT);
         } catch (IOException e) {
-            throw new UserErrorException("no answer from " + api.server() + " (" + e.getMessage()
-                    + "): whether this machine is admitted is not known; run the same command again");
+            throw new UserErrorException("no response from " + api.server() + " (" + e.getMessage()
+                    + "): this machine may or may not have been admitted; run the same command again");
         }
         if (!answer.ok()) {
             if (!again) {
@@ -170,12 +169,11 @@ public final class MasterJoiner {
             throw new UserErrorException(refusal(answer));
         }
         JsonNode json = answer.json()
-                .orElseThrow(() ->
-                        new UserErrorException("the answer of " + api.server() + " is no JSON; nothing was written"));
+                .orElseThrow(() -> new UserErrorException(
+                        "the response from " + api.server() + " is not JSON; nothing was written"));
         MasterJoinResponse admission = MasterJoinResponse.read(json);
         if (!CaCertHash.of(Pem.certificate(admission.files().get("pki/ca.crt"))).equals(hash)) {
-            throw new UserErrorException(
-                    "the authority in the answer is not the one that was meant; nothing was written");
+            throw new UserErrorException("the CA in the join response does not match --ca-hash; nothing was written");
         }
         return admission;
     }
@@ -183,15 +181,15 @@ public final class MasterJoiner {
     private static String refusal(JoinApiClient.Answer answer) {
         return switch (answer.code()) {
             case UNAUTHORIZED ->
-                "the token is wrong or has expired (" + answer.message()
-                        + "); make a new command with `nakhoda token` on a master";
+                "the token is invalid or has expired (" + answer.message()
+                        + "); create a new join command with `nakhoda token` on a master";
             case FORBIDDEN ->
-                "this token does not allow to join as a master (" + answer.message()
-                        + "); make one that does with `nakhoda token` on a master";
+                "this token does not allow joining as a master (" + answer.message()
+                        + "); create one with `nakhoda token` on a master";
             case NOT_FOUND ->
-                "the API server does not know masters (" + answer.message()
-                        + "); is it Nakhoda, and of the same version?";
-            default -> "the master does not admit this one: " + answer.message();
+                "the API server does not serve the masters API (" + answer.message()
+                        + "); check that it is Nakhoda, and the same version";
+            default -> "the master rejected the join request: " + answer.message();
         };
     }
 
@@ -208,10 +206,10 @@ public final class MasterJoiner {
         try {
             Settings agreed = SettingsFile.with(settings, taken);
             List<String> changed = new ArrayList<>(SettingsFile.differences(settings, agreed));
-            changed.forEach(line -> progress.say("  as in the whole cluster: " + line));
+            changed.forEach(line -> progress.say("  using the cluster's setting: " + line));
             return agreed;
         } catch (InvalidSettingsException e) {
-            throw new UserErrorException("the cluster's settings are not understood here: " + e.getMessage());
+            throw new UserErrorException("the cluster's settings are invalid on this machine: " + e.getMessage());
         }
     }
 

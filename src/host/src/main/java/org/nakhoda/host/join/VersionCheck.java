@@ -30,12 +30,12 @@ public final class VersionCheck {
         String version =
                 answer.json().map(json -> json.path("gitVersion").asString("")).orElse("");
         if (!answer.ok() || version.isEmpty()) {
-            throw new UserErrorException("what answers at " + api.server() + " is not an API server ("
-                    + answer.message() + " to /version); use the address and port that `nakhoda token` prints");
+            throw new UserErrorException("the server at " + api.server() + " is not an API server (" + answer.message()
+                    + " to /version); use the address and port that `nakhoda token` prints");
         }
         if (!version.endsWith("+nakhoda-" + OURS)) {
-            throw new UserErrorException("the master at " + api.server() + " is of version " + version
-                    + ", this machine's Nakhoda is " + OURS + "; " + who + " the same one: install it here, or there");
+            throw new UserErrorException("the master at " + api.server() + " runs version " + version
+                    + ", but this machine runs " + OURS + "; " + who + " the same version: upgrade one of them");
         }
         Optional<String> fault =
                 answer.date().flatMap(there -> ClockSkewCheck.fault(api.server(), clock.instant(), there));

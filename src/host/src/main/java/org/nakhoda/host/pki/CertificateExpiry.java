@@ -56,12 +56,12 @@ public final class CertificateExpiry {
     }
 
     private static String warning(Path file, boolean authority, Instant end, Instant now) {
-        return (authority ? "the authority " : "the certificate ")
+        return (authority ? "the CA certificate " : "the certificate ")
                 + file
-                + (end.isBefore(now) ? " ended on " : " ends on ")
+                + (end.isBefore(now) ? " expired on " : " expires on ")
                 + LocalDate.ofInstant(end, ZoneOffset.UTC)
                 + (authority
-                        ? ", and with it all that it has signed; nothing renews it"
-                        : " and has not been renewed; the logs say why");
+                        ? ", which invalidates every certificate that it signed; it is not renewed" + " automatically"
+                        : " and has not been renewed; check the logs");
     }
 }

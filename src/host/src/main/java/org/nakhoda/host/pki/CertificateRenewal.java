@@ -51,7 +51,7 @@ public final class CertificateRenewal implements Runnable {
         try {
             List<String> made = new ClusterPki(layout.pki(), clock).renew(settings);
             if (!made.isEmpty()) {
-                LOG.info("renewed certificates: {}", String.join(", ", made));
+                LOG.info("Renewed certificates: {}", String.join(", ", made));
                 Kubeconfig.writeAdmin(
                         layout.adminKubeconfig(),
                         layout.pki(),
@@ -62,7 +62,7 @@ public final class CertificateRenewal implements Runnable {
             return made;
         } catch (IOException | GeneralSecurityException | RuntimeException | LinkageError e) {
             // the last: this may run for the first time long after the program's files were replaced
-            LOG.error("the certificates in {} cannot be looked after, trying again: {}", layout.pki(), e, e);
+            LOG.error("Failed to renew the certificates in {}, retrying: {}", layout.pki(), e, e);
             return List.of();
         }
     }

@@ -242,7 +242,7 @@ public final class ClusterPki {
             throw new GeneralSecurityException(e.getCause());
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            throw new IOException("interrupted while the service accounts' key was made", e);
+            throw new IOException("interrupted while generating the service account key", e);
         }
         PrivateFiles.writeDurably(
                 directory.resolve("sa.pub"),
@@ -294,11 +294,11 @@ public final class ClusterPki {
     /** Loads a CA. */
     private CertificateAuthority.Issued load(String file) throws IOException, GeneralSecurityException {
         X509Certificate certificate = readable(certificateFile(file))
-                .orElseThrow(() -> lostAuthority(certificateFile(file) + " has no certificate in PEM form"));
+                .orElseThrow(() -> lostAuthority(certificateFile(file) + " contains no PEM certificate"));
         try {
             return new CertificateAuthority.Issued(certificate, Pem.privateKey(text(keyFile(file))));
         } catch (GeneralSecurityException e) {
-            throw lostAuthority(keyFile(file) + " has no unencrypted PKCS #8 key (BEGIN PRIVATE KEY)");
+            throw lostAuthority(keyFile(file) + " contains no unencrypted PKCS #8 key (BEGIN PRIVATE KEY)");
         }
     }
 
@@ -318,10 +318,9 @@ public final class ClusterPki {
         Instant from = authority.getNotBefore().toInstant();
         Instant until = authority.getNotAfter().toInstant();
         if (now.isBefore(from) || now.isAfter(until)) {
-            throw new GeneralSecurityException("this machine's clock says " + now.truncatedTo(ChronoUnit.SECONDS)
+            throw new GeneralSecurityException("this machine's time is " + now.truncatedTo(ChronoUnit.SECONDS)
                     + ", but the cluster's CA is valid from " + from + " to " + until
-                    + ". If the clock is wrong, set it. "
-                    + startOver());
+                    + ". If the clock is wrong, correct it. " + startOver());
         }
     }
 

@@ -96,7 +96,7 @@ public final class HostCommand {
         try {
             return result.get(limit.toMillis(), TimeUnit.MILLISECONDS);
         } catch (TimeoutException e) {
-            throw new IOException(name + ": no end after " + limit.toSeconds() + " s", e);
+            throw new IOException(name + ": timed out after " + limit.toSeconds() + " s", e);
         } catch (ExecutionException e) {
             throw new IOException(name + ": " + e.getCause(), e);
         } finally {

@@ -42,12 +42,12 @@ public final class PortCheck {
             if (!wanted.isAnyLocalAddress()
                     && !wanted.isLoopbackAddress()
                     && NetworkInterface.getByInetAddress(wanted) == null) {
-                return Optional.of(address + " is no address of this machine, so that nothing can listen on its port "
-                        + port + "; leave --api-address away to listen on all that it has");
+                return Optional.of(address + " is not an address of this machine, so port " + port
+                        + " cannot be bound; omit --api-address to listen on all addresses");
             }
             String reason = PortOwner.on(port).map(Object::toString).orElse(e.getMessage());
-            return Optional.of("port " + port + " on " + address + " cannot be used (" + reason
-                    + "); stop what holds it or choose another with --" + setting);
+            return Optional.of("port " + port + " on " + address + " is not available (" + reason
+                    + "); stop the process that uses it or choose another port with --" + setting);
         }
     }
 }

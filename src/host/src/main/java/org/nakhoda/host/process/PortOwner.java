@@ -69,7 +69,7 @@ record PortOwner(Optional<String> program, long pid) {
 
     @Override
     public String toString() {
-        return program.map(name -> "held by " + name + ", process " + pid)
-                .orElse("held by a process that this user may not see");
+        return program.map(name -> "in use by " + name + ", process " + pid)
+                .orElse("in use by a process that is not visible to this user");
     }
 }

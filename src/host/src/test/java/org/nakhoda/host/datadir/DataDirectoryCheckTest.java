@@ -32,7 +32,7 @@ class DataDirectoryCheckTest {
 
         // then the home is what the database's user is kept from
         assertThat(DataDirectoryCheck.closedTo(SOMEBODY_ELSE, data)).hasValueSatisfying(fault -> assertThat(fault)
-                .contains("may not enter " + home + ";", "chmod o+x " + home + "`"));
+                .contains("cannot access " + home + ";", "chmod o+x " + home + "`"));
 
         allow(home, "rwx--x--x");
         assertThat(DataDirectoryCheck.closedTo(SOMEBODY_ELSE, data)).isEmpty();
@@ -45,7 +45,7 @@ class DataDirectoryCheckTest {
         assertThat(new DataDirectoryCheck(settings(file.resolve("data"))).faults())
                 .singleElement()
                 .asString()
-                .contains(file + " is no folder", "--data-dir");
+                .contains(file + " is not a directory", "--data-dir");
     }
 
     @Test

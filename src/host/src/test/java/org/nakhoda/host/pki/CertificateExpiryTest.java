@@ -39,8 +39,8 @@ class CertificateExpiryTest {
         assertThat(warnings(340)).isEmpty();
         assertThat(warnings(355))
                 .hasSize(9)
-                .anyMatch(line -> line.contains("apiserver.p12 ends on 2027-11-01 and has not been renewed"));
-        assertThat(warnings(366)).first().asString().contains("ended on 2027-11-01");
+                .anyMatch(line -> line.contains("apiserver.p12 expires on 2027-11-01 and has not been renewed"));
+        assertThat(warnings(366)).first().asString().contains("expired on 2027-11-01");
     }
 
     @Test
@@ -54,6 +54,6 @@ class CertificateExpiryTest {
                 .hasSize(4)
                 .first()
                 .asString()
-                .contains("the authority " + directory.resolve("ca.crt") + " ends on 2036-10-29");
+                .contains("the CA certificate " + directory.resolve("ca.crt") + " expires on 2036-10-29");
     }
 }

@@ -356,7 +356,7 @@ class ClusterPkiTest {
 
         Files.writeString(directory.resolve("ca.key"), "");
         assertThatThrownBy(() -> prepare(NOW, "10.0.0.5"))
-                .hasMessageContaining("ca.key has no")
+                .hasMessageContaining("ca.key contains no")
                 .hasMessageContaining("Restore it");
         Files.delete(directory.resolve("ca.key"));
         assertThatThrownBy(() -> prepare(NOW, "10.0.0.5")).hasMessageContaining("ca.key is missing");
@@ -370,7 +370,7 @@ class ClusterPkiTest {
 
         certificate("ca").checkValidity(Date.from(NOW));
         assertThatThrownBy(() -> prepare(Instant.parse("2018-06-22T11:12:01Z"), "10.0.0.5"))
-                .hasMessageContaining("clock says 2018-06-22T11:12:01Z");
+                .hasMessageContaining("time is 2018-06-22T11:12:01Z");
     }
 
     @Test

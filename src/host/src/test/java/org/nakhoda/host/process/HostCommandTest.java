@@ -17,7 +17,7 @@ class HostCommandTest {
     void a_program_that_keeps_its_output_open_is_ended_at_the_limit() {
         assertThatThrownBy(() ->
                         HostCommand.run(Duration.ofSeconds(1), "", "sh", "-c", "echo begun; sleep 3600; echo never"))
-                .hasMessageContaining("no end after 1 s");
+                .hasMessageContaining("timed out after 1 s");
     }
 
     @Test

@@ -22,7 +22,7 @@ class PortCheckTest {
         try (ServerSocket taken = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
             assertThat(PortCheck.fault("127.0.0.1", taken.getLocalPort(), "api-port"))
                     .hasValueSatisfying(fault -> assertThat(fault)
-                            .contains("held by ")
+                            .contains("in use by ")
                             .contains("process " + ProcessHandle.current().pid()));
         }
     }
@@ -30,6 +30,6 @@ class PortCheckTest {
     @Test
     void anAddressOfAnotherMachineIsNoMatterOfPorts() throws Exception {
         assertThat(PortCheck.fault("192.0.2.1", 6443, "api-port")).hasValueSatisfying(fault -> assertThat(fault)
-                .contains("192.0.2.1 is no address of this machine", "--api-address"));
+                .contains("192.0.2.1 is not an address of this machine", "--api-address"));
     }
 }

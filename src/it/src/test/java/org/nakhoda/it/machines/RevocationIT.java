@@ -41,7 +41,7 @@ class RevocationIT {
 
         assertThat(status(copy, "kubelet-client", api)).isEqualTo("401");
         worker.nakhoda(List.of("down")).orFail();
-        assertThat(worker.start(List.of("up")).all()).contains("the cluster refuses the node's agent");
+        assertThat(worker.start(List.of("up")).all()).contains("the API server rejects the node agent");
         assertThat(machines.kubectl().ok("get nodes -o name")).doesNotContain(worker.name());
 
         machines.join(worker);

@@ -41,7 +41,7 @@ class TokenAndEndpointsControllersTest {
                 ReconcileObserver.NONE,
                 new ControllerManagerConfig(
                         Optional.empty(), Optional.of("-----BEGIN CERTIFICATE-----"), Optional.empty()));
-        controllers.beat();
+        controllers.followLeadership();
     }
 
     @AfterAll

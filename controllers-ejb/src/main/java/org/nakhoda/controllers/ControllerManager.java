@@ -7,9 +7,12 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.Executor;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.Consumer;
 import org.nakhoda.client.ControlPlane;
+import org.nakhoda.client.component.LeaderElectedComponent;
 import org.nakhoda.client.informer.Informers;
 import org.nakhoda.client.reconcile.ControllerRunner;
 import org.nakhoda.client.reconcile.ReconcileObserver;
@@ -64,7 +67,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * All controllers of a process over one set of informers.
+ * All controllers of a process over one set of informers. Changes wake the controllers at once. The manager has no timer of its own:
+ * {@code ControllerManagerBean} calls its public methods on a schedule.
  *
  * <pre>
  *         leading, or others lead and can be followed          leading
@@ -73,68 +77,88 @@ import org.slf4j.LoggerFactory;
  *                                                         any --close--> closed
  * </pre>
  */
-public final class ControllerManager implements AutoCloseable {
+public final class ControllerManager implements LeaderElectedComponent {
     private static final Logger LOG = LoggerFactory.getLogger(ControllerManager.class);
     private static final String USER = "system:kube-controller-manager";
     private static final String ACCOUNTS = "system:serviceaccount:kube-system:";
 
-    private final ReentrantLock lifeLock = new ReentrantLock();
+    private final ReentrantLock lifecycleLock = new ReentrantLock();
     private final ControlPlane controlPlane;
     private final Executor executor;
     private final InstantSource clock;
     private final ReconcileObserver observer;
-    private final ControllerManagerConfig facts;
-    private final boolean signingAlone;
+    private final ControllerManagerConfig config;
+    private final boolean signingOnly;
 
-    @GuardedBy("lifeLock")
+    @GuardedBy("lifecycleLock")
     private final Map<String, KubernetesClient> clients = new LinkedHashMap<>();
 
-    @GuardedBy("lifeLock")
+    @GuardedBy("lifecycleLock")
     private Informers informers;
 
-    @GuardedBy("lifeLock")
+    @GuardedBy("lifecycleLock")
     private List<ControllerRunner<?>> runners = List.of();
 
-    /** Ends what controllers have beside their runners. */
-    @GuardedBy("lifeLock")
-    private final List<Runnable> endings = new ArrayList<>();
+    /** Null until the informers exist. */
+    private volatile RollingResync resync;
 
-    @GuardedBy("lifeLock")
+    /** Null until the informers exist, and if only the signer runs. */
+    private volatile PeriodicControllers periodic;
+
+    @GuardedBy("lifecycleLock")
     private boolean closed;
+
+    /** The controllers that a timer drives in addition to their informers. */
+    private record PeriodicControllers(
+            NodeLifecycleController nodes,
+            ControllerRunner<?> autoscalers,
+            TerminatedPodCollector terminatedPods,
+            GarbageCollector garbageCollector,
+            ResourceQuotaController quotas,
+            ControllerRunner<?> legacyTokens) {
+        List<ControllerRunner<?>> runners() {
+            return List.of(
+                    nodes.runner(),
+                    autoscalers,
+                    terminatedPods.runner(),
+                    garbageCollector.runner(),
+                    quotas.runner(),
+                    legacyTokens);
+        }
+    }
 
     public ControllerManager(
             ControlPlane controlPlane,
             Executor executor,
             InstantSource clock,
             ReconcileObserver observer,
-            ControllerManagerConfig facts) {
-        this(controlPlane, executor, clock, observer, facts, false);
+            ControllerManagerConfig config) {
+        this(controlPlane, executor, clock, observer, config, false);
     }
 
     /**
-     * @param signingAlone run only what no other process can do, because the cluster's authority is here; the other controllers
-     *     run elsewhere
+     * @param signingOnly run only the certificate signer, which needs the CA's key; the other controllers run in another process
      */
     public ControllerManager(
             ControlPlane controlPlane,
             Executor executor,
             InstantSource clock,
             ReconcileObserver observer,
-            ControllerManagerConfig facts,
-            boolean signingAlone) {
+            ControllerManagerConfig config,
+            boolean signingOnly) {
         this.controlPlane = controlPlane;
         this.executor = executor;
         this.clock = clock;
         this.observer = observer;
-        this.facts = facts;
-        this.signingAlone = signingAlone;
+        this.config = config;
+        this.signingOnly = signingOnly;
     }
 
-    /** Makes the controllers work exactly while this process leads. To be called now and then; does not wait. */
-    public void beat() {
+    @Override
+    public void followLeadership() {
         boolean leading = controlPlane.leading();
         boolean serving = leading || controlPlane.serving();
-        lifeLock.lock();
+        lifecycleLock.lock();
         try {
             if (closed) {
                 return;
@@ -148,45 +172,82 @@ public final class ControllerManager implements AutoCloseable {
                 runners.forEach(ControllerRunner::stop);
             }
             if (serving) {
-                // after those who listen, so that nothing has to be shown to them again
+                // after the handlers are registered, so that the cache need not be replayed to them
                 informers.start();
             }
         } finally {
-            lifeLock.unlock();
+            lifecycleLock.unlock();
         }
     }
 
-    @GuardedBy("lifeLock")
+    /** Checks the nodes whose heartbeat is overdue. */
+    public void monitorNodes() {
+        withPeriodic(controllers -> controllers.nodes().monitorNodes());
+    }
+
+    /** Evaluates every HorizontalPodAutoscaler. */
+    public void autoscale() {
+        withPeriodic(controllers -> controllers.autoscalers().enqueueAll());
+    }
+
+    /** Deletes terminated pods above the threshold. */
+    public void collectTerminatedPods() {
+        withPeriodic(controllers -> controllers.terminatedPods().sweep());
+    }
+
+    /** Lets the garbage collector watch the resources that were added to the API. Blocks for the discovery requests. */
+    public void discoverResources() {
+        withPeriodic(controllers -> controllers.garbageCollector().discoverResources());
+    }
+
+    /** Recalculates the usage of every ResourceQuota. */
+    public void recalculateQuotas() {
+        withPeriodic(controllers -> controllers.quotas().runner().enqueueAll());
+    }
+
+    /** Invalidates and deletes unused legacy service account tokens. */
+    public void cleanUpLegacyTokens() {
+        withPeriodic(controllers -> controllers.legacyTokens().enqueueAll());
+    }
+
+    /** Takes one step of the {@link RollingResync}. */
+    public void resync() {
+        Optional.ofNullable(resync).ifPresent(RollingResync::step);
+    }
+
+    private void withPeriodic(Consumer<PeriodicControllers> task) {
+        Optional.ofNullable(periodic).ifPresent(task);
+    }
+
+    @GuardedBy("lifecycleLock")
     private void prepareLocked() {
         Informers shared = new Informers(clientFor(USER), executor);
         ControllerContext context = new ControllerContext(
-                shared, account -> clientFor(ACCOUNTS + account), executor, clock, observer, facts);
+                shared, account -> clientFor(ACCOUNTS + account), executor, clock, observer, config);
         List<ControllerRunner<?>> all = new ArrayList<>();
-        facts.signer().ifPresent(authority -> all.addAll(CsrSigningController.runners(context, authority)));
-        if (!signingAlone) {
-            addOthersLocked(all, context);
+        config.signer().ifPresent(authority -> all.addAll(CsrSigningController.runners(context, authority)));
+        if (!signingOnly) {
+            addControllersLocked(all, context);
         }
         runners = List.copyOf(all);
+        resync = new RollingResync(runners);
         informers = shared;
     }
 
-    @GuardedBy("lifeLock")
-    private void addOthersLocked(List<ControllerRunner<?>> all, ControllerContext context) {
+    @GuardedBy("lifecycleLock")
+    private void addControllersLocked(List<ControllerRunner<?>> all, ControllerContext context) {
         all.add(NamespaceController.runner(context));
         all.add(CrdFinalizerController.runner(context));
         all.add(DefaultServiceAccountController.runner(context));
         all.add(ServiceAccountTokenController.runner(context, clientFor(USER)));
-        all.add(LegacyTokenCleaner.runner(context));
-        facts.certificateAuthority().ifPresent(authority -> all.add(RootCaPublisher.runner(context, authority)));
-        facts.nodeCidrs().ifPresent(network -> all.add(NodeCidrController.runner(context, network)));
+        config.certificateAuthority().ifPresent(authority -> all.add(RootCaPublisher.runner(context, authority)));
+        config.nodeCidrs().ifPresent(network -> all.add(NodeCidrController.runner(context, network)));
         all.add(NodeClientCsrApprover.runner(context));
         all.add(NodeServingCsrApprover.runner(context));
         all.add(CsrCleanerController.runner(context));
-        all.add(NodeLifecycleController.runner(context));
         all.add(NodeTtlController.runner(context));
         all.add(TaintEvictionController.runner(context));
         all.add(PodGcController.runner(context));
-        all.add(TerminatedPodCollector.runner(context));
         all.addAll(ReplicaSetController.runners(context));
         all.add(DeploymentController.runner(context));
         all.add(StatefulSetController.runner(context));
@@ -198,10 +259,9 @@ public final class ControllerManager implements AutoCloseable {
         all.add(EndpointSliceController.runner(context));
         all.add(EndpointsController.runner(context));
         all.add(EndpointSliceMirroringController.runner(context));
-        facts.balancers().ifPresent(balancers -> all.add(LoadBalancerController.runner(context, balancers)));
+        config.balancers().ifPresent(balancers -> all.add(LoadBalancerController.runner(context, balancers)));
         all.add(DisruptionController.runner(context));
         all.add(StaleDisruptionConditionController.runner(context));
-        all.add(HorizontalPodAutoscalerController.runner(context));
         all.add(ClusterRoleAggregationController.runner(context));
         all.add(PersistentVolumeClaimController.runner(context));
         all.add(PersistentVolumeController.runner(context));
@@ -214,32 +274,37 @@ public final class ControllerManager implements AutoCloseable {
         all.add(ResourceClaimController.runner(context));
         all.add(ClaimReleaseController.runner(context));
         all.add(DeviceTaintController.runner(context));
-        ResourceQuotaController quotas = new ResourceQuotaController(context);
-        all.add(quotas.runner());
-        endings.add(quotas::close);
-        GarbageCollector garbage = new GarbageCollector(context);
-        all.add(garbage.runner());
-        endings.add(garbage::close);
+        periodic = new PeriodicControllers(
+                new NodeLifecycleController(context),
+                HorizontalPodAutoscalerController.runner(context),
+                new TerminatedPodCollector(context),
+                new GarbageCollector(context),
+                new ResourceQuotaController(context),
+                LegacyTokenCleaner.runner(context));
+        all.addAll(periodic.runners());
     }
 
     private KubernetesClient clientFor(String user) {
-        lifeLock.lock();
+        lifecycleLock.lock();
         try {
             return clients.computeIfAbsent(user, controlPlane::clientFor);
         } finally {
-            lifeLock.unlock();
+            lifecycleLock.unlock();
         }
     }
 
     /** Stops everything. Idempotent. */
     @Override
     public void close() {
-        lifeLock.lock();
+        lifecycleLock.lock();
         try {
             closed = true;
             runners.forEach(ControllerRunner::stop);
+            if (periodic != null) {
+                periodic.quotas().close();
+                periodic.garbageCollector().close();
+            }
             if (informers != null) {
-                endings.forEach(Runnable::run);
                 informers.close();
             }
             for (KubernetesClient client : clients.values()) {
@@ -251,7 +316,7 @@ public final class ControllerManager implements AutoCloseable {
             }
             clients.clear();
         } finally {
-            lifeLock.unlock();
+            lifecycleLock.unlock();
         }
     }
 }

@@ -192,18 +192,18 @@ class FollowerReadsTest {
     @Test
     void its_controllers_look_while_it_follows_and_work_once_it_leads() {
         try (ControllerManager controllers = follower.controllers()) {
-            controllers.beat();
+            controllers.followLeadership();
             leader.admin()
                     .post("/api/v1/namespaces", "{metadata: {name: team}}")
                     .expect(201);
-            controllers.beat();
+            controllers.followLeadership();
             String account = "/api/v1/namespaces/team/serviceaccounts/default";
             assertThat(leader.admin().get(account).status()).isEqualTo(404);
 
             cluster.lead("b", 2);
 
             TestControllerManager.eventually("the account is made", () -> {
-                controllers.beat();
+                controllers.followLeadership();
                 return follower.admin().get(account).status() == 200;
             });
         }

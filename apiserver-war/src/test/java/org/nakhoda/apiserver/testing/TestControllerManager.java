@@ -27,7 +27,7 @@ public final class TestControllerManager implements AutoCloseable {
                 InstantSource.system(),
                 ReconcileObserver.NONE,
                 facts);
-        manager.beat();
+        manager.followLeadership();
     }
 
     /** Waits for what controllers are to bring about. */

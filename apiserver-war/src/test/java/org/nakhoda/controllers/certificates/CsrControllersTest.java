@@ -89,7 +89,7 @@ class CsrControllersTest {
                         Optional.empty(),
                         Optional.empty(),
                         Optional.of(ClusterCa.load(folder.resolve("ca.crt"), folder.resolve("ca.key")))));
-        controllers.beat();
+        controllers.followLeadership();
     }
 
     @AfterAll

@@ -55,11 +55,11 @@ final class AttachmentLookup {
 
     List<KeySource<CsiVolumeId>> feeds() {
         return List.of(
+                KeySource.of(volumes, volume -> CsiVolumeId.of(volume).stream()),
                 KeySource.of(pods, pod -> PodVolumeClaims.of(pod).stream()
                         .flatMap(use -> claims.get(use.claim()).stream())
                         .flatMap(this::boundTo)),
                 KeySource.of(claims, this::boundTo),
-                KeySource.of(volumes, volume -> CsiVolumeId.of(volume).stream()),
                 KeySource.of(attachments, AttachmentLookup::marked),
                 KeySource.of(
                         nodes,

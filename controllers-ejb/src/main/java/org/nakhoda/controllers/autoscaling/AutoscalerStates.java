@@ -13,29 +13,29 @@ import org.nakhoda.api.selector.LabelSelector;
 import org.nakhoda.client.queue.ObjectName;
 
 /**
- * What is known of each autoscaler from the last look at it. It can be lost: workloads then become smaller later, not
- * wrongly. Each autoscaler is looked at by one thread at a time, different ones by several.
+ * What is known of each autoscaler from the last evaluation. It can be lost: workloads then become smaller later, not
+ * wrongly. Each autoscaler is evaluated by one thread at a time, different ones by several.
  */
 final class AutoscalerStates {
-    /** So often an autoscaler is looked at unless it is changed. */
+    /** The minimum time between two evaluations of an unchanged autoscaler, whatever queues it. */
     static final Duration PERIOD = Duration.ofSeconds(15);
 
-    /** After so long without a look another process may have worked meanwhile, and what is remembered is not all. */
+    /** After so long without an evaluation another process may have worked meanwhile, and what is remembered is not all. */
     private static final Duration TRUSTED = ScalingRateLimit.CAUTION;
 
-    private record Look(HorizontalPodAutoscalerSpec spec, Instant at) {}
+    private record Evaluation(HorizontalPodAutoscalerSpec spec, Instant at) {}
 
-    private final Map<ObjectName, Look> looks = new ConcurrentHashMap<>();
+    private final Map<ObjectName, Evaluation> evaluations = new ConcurrentHashMap<>();
     private final Map<ObjectName, ScalingHistory> histories = new ConcurrentHashMap<>();
     private final Map<ObjectName, LabelSelector> selectors = new ConcurrentHashMap<>();
 
     /**
-     * Begins a look if one is due. The writing of the status, which wakes the controller, makes none due.
+     * Begins an evaluation if one is due. The writing of the status, which wakes the controller, makes none due.
      *
-     * @return how long to wait first; zero if the look has begun
+     * @return how long to wait first; zero if the evaluation has begun
      */
     Duration begin(ObjectName autoscaler, HorizontalPodAutoscalerSpec spec, Instant now) {
-        Look last = looks.get(autoscaler);
+        Evaluation last = evaluations.get(autoscaler);
         if (last != null) {
             Duration since = Duration.between(last.at, now);
             if (spec.equals(last.spec) && !since.isNegative() && since.compareTo(PERIOD) < 0) {
@@ -45,12 +45,12 @@ final class AutoscalerStates {
                 histories.remove(autoscaler);
             }
         }
-        looks.put(autoscaler, new Look(spec, now));
+        evaluations.put(autoscaler, new Evaluation(spec, now));
         return Duration.ZERO;
     }
 
     void forget(ObjectName autoscaler) {
-        looks.remove(autoscaler);
+        evaluations.remove(autoscaler);
         histories.remove(autoscaler);
         selectors.remove(autoscaler);
     }
@@ -68,7 +68,7 @@ final class AutoscalerStates {
         selectors.put(autoscaler, selector);
     }
 
-    /** The autoscalers of a namespace that select any of its pods, as far as they have been looked at; in order. */
+    /** The autoscalers of a namespace that select any of its pods, as far as they have been evaluated; in order. */
     List<ObjectName> selecting(String namespace, Collection<Pod> pods) {
         return selectors.entrySet().stream()
                 .filter(entry -> entry.getKey().namespace().equals(namespace))

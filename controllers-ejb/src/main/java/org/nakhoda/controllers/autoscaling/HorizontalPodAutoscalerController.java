@@ -29,11 +29,11 @@ import org.nakhoda.controllers.context.ControllerContext;
 import org.nakhoda.controllers.pod.PodControl;
 import org.nakhoda.controllers.scale.ScaleClient;
 
-/** Gives workloads as many replicas as their HorizontalPodAutoscalers find necessary. */
+/** Scales workloads as their HorizontalPodAutoscalers specify. A timer queues all autoscalers once per period. */
 public final class HorizontalPodAutoscalerController implements Reconciler<ObjectName> {
     private static final String ACCOUNT = "horizontal-pod-autoscaler";
 
-    private final AutoscalerStates memory = new AutoscalerStates();
+    private final AutoscalerStates states = new AutoscalerStates();
     private final Lister<HorizontalPodAutoscaler> autoscalers;
     private final Lister<Pod> pods;
     private final KubernetesClient client;
@@ -77,26 +77,26 @@ public final class HorizontalPodAutoscalerController implements Reconciler<Objec
     public Result reconcile(ObjectName key) {
         Optional<HorizontalPodAutoscaler> found = autoscalers.get(key);
         if (found.isEmpty()) {
-            memory.forget(key);
+            states.forget(key);
             return Result.done();
         }
         HorizontalPodAutoscaler autoscaler = found.get();
         Instant now = clock.instant();
-        Duration wait = memory.begin(key, autoscaler.getSpec(), now);
+        Duration wait = states.begin(key, autoscaler.getSpec(), now);
         if (!wait.isZero()) {
             return Result.after(wait);
         }
-        HorizontalPodAutoscalerStatus status = look(key, autoscaler, now);
+        HorizontalPodAutoscalerStatus status = evaluate(key, autoscaler, now);
         if (!StatusEquality.areEqual(client, status, autoscaler.getStatus())) {
             client.resource(new HorizontalPodAutoscalerBuilder(autoscaler)
                             .withStatus(status)
                             .build())
                     .updateStatus();
         }
-        return Result.after(AutoscalerStates.PERIOD);
+        return Result.done();
     }
 
-    private HorizontalPodAutoscalerStatus look(ObjectName key, HorizontalPodAutoscaler autoscaler, Instant now) {
+    private HorizontalPodAutoscalerStatus evaluate(ObjectName key, HorizontalPodAutoscaler autoscaler, Instant now) {
         AutoscalerStatusBuilder report = new AutoscalerStatusBuilder(autoscaler.getStatus(), now);
         Optional<TargetScale> found = scale(autoscaler, report);
         if (found.isEmpty()) {
@@ -104,19 +104,19 @@ public final class HorizontalPodAutoscalerController implements Reconciler<Objec
         }
         TargetScale scale = found.get();
         int present = scale.wanted();
-        ScalingHistory history = memory.history(key, present, now);
+        ScalingHistory history = states.history(key, present, now);
         report.found(present, List.of());
         Optional<ScalingPlan> plan = ScalingPlan.withoutMetrics(autoscaler.getSpec(), present);
         if (plan.isEmpty()) {
             plan = planByMetrics(key, autoscaler, scale, history, report, now);
         }
-        plan.ifPresent(size -> carryOut(key, autoscaler, scale, size, report, now));
+        plan.ifPresent(size -> apply(key, autoscaler, scale, size, report, now));
         return report.status();
     }
 
     private Optional<TargetScale> scale(HorizontalPodAutoscaler autoscaler, AutoscalerStatusBuilder report) {
         CrossVersionObjectReference target = autoscaler.getSpec().getScaleTargetRef();
-        String fault;
+        String error;
         try {
             String namespace = autoscaler.getMetadata().getNamespace();
             Optional<TargetScale> scale = scales.of(version(target), target.getKind(), namespace, target.getName())
@@ -126,13 +126,13 @@ public final class HorizontalPodAutoscalerController implements Reconciler<Objec
                         true, "SucceededGetScale", "the HPA controller was able to get the target's current scale"));
                 return scale;
             }
-            fault = missing(target);
+            error = missing(target);
         } catch (KubernetesClientException e) {
-            fault = PodControl.reason(e);
+            error = PodControl.reason(e);
         }
-        events.warning(autoscaler, "FailedGetScale", fault);
+        events.warning(autoscaler, "FailedGetScale", error);
         report.add(AutoscalerCondition.ableToScale(
-                false, "FailedGetScale", "the HPA controller was unable to get the target's current scale: " + fault));
+                false, "FailedGetScale", "the HPA controller was unable to get the target's current scale: " + error));
         return Optional.empty();
     }
 
@@ -184,7 +184,7 @@ public final class HorizontalPodAutoscalerController implements Reconciler<Objec
         int recommended = recommendation.replicas().get();
         ScalingPlan plan = ScalingPlan.byMetrics(
                 autoscaler.getSpec(), scale.wanted(), recommended, recommendation.metric(), history, now);
-        memory.keep(key, history.recommending(recommended, now));
+        states.keep(key, history.recommending(recommended, now));
         return Optional.of(plan);
     }
 
@@ -200,51 +200,51 @@ public final class HorizontalPodAutoscalerController implements Reconciler<Objec
     private Optional<List<Pod>> pods(
             ObjectName key, HorizontalPodAutoscaler autoscaler, String text, AutoscalerStatusBuilder report) {
         if (text.isEmpty()) {
-            AutoscalerCondition remark = AutoscalerCondition.active(
+            AutoscalerCondition condition = AutoscalerCondition.active(
                     false, "InvalidSelector", "the HPA target's scale is missing a selector");
-            return refuse(autoscaler, "SelectorRequired", "selector is required", remark, report);
+            return reject(autoscaler, "SelectorRequired", "selector is required", condition, report);
         }
         LabelSelector selector;
         try {
             selector = LabelSelector.parse(text);
         } catch (InvalidSelectorException e) {
-            String fault = "couldn't convert selector into a corresponding internal selector object: " + e.getMessage();
-            return refuse(
+            String error = "couldn't convert selector into a corresponding internal selector object: " + e.getMessage();
+            return reject(
                     autoscaler,
                     "InvalidSelector",
-                    fault,
-                    AutoscalerCondition.active(false, "InvalidSelector", fault),
+                    error,
+                    AutoscalerCondition.active(false, "InvalidSelector", error),
                     report);
         }
-        memory.keep(key, selector);
+        states.keep(key, selector);
         List<Pod> selected = pods.inNamespace(key.namespace()).stream()
                 .filter(pod -> AutoscalerStates.selects(selector, pod))
                 .toList();
-        List<ObjectName> selecting = memory.selecting(key.namespace(), selected);
+        List<ObjectName> selecting = states.selecting(key.namespace(), selected);
         if (selecting.size() > 1) {
             String names = selecting.stream()
                     .map(name -> "{" + name.name() + " " + name.namespace() + "}")
                     .collect(Collectors.joining(" "));
-            String fault = "pods by selector " + text + " are controlled by multiple HPAs: [" + names + "]";
-            AutoscalerCondition remark = AutoscalerCondition.active(false, "AmbiguousSelector", fault);
-            return refuse(autoscaler, "AmbiguousSelector", fault, remark, report);
+            String error = "pods by selector " + text + " are controlled by multiple HPAs: [" + names + "]";
+            AutoscalerCondition condition = AutoscalerCondition.active(false, "AmbiguousSelector", error);
+            return reject(autoscaler, "AmbiguousSelector", error, condition, report);
         }
         return Optional.of(selected);
     }
 
-    private Optional<List<Pod>> refuse(
+    private Optional<List<Pod>> reject(
             HorizontalPodAutoscaler autoscaler,
             String event,
-            String fault,
-            AutoscalerCondition remark,
+            String error,
+            AutoscalerCondition condition,
             AutoscalerStatusBuilder report) {
-        events.warning(autoscaler, event, fault);
-        events.warning(autoscaler, "FailedComputeMetricsReplicas", fault);
-        report.add(remark);
+        events.warning(autoscaler, event, error);
+        events.warning(autoscaler, "FailedComputeMetricsReplicas", error);
+        report.add(condition);
         return Optional.empty();
     }
 
-    private void carryOut(
+    private void apply(
             ObjectName key,
             HorizontalPodAutoscaler autoscaler,
             TargetScale scale,
@@ -258,13 +258,13 @@ public final class HorizontalPodAutoscalerController implements Reconciler<Objec
             return;
         }
         String change = "New size: " + plan.replicas() + "; reason: " + plan.reason();
-        Optional<String> fault = resize(autoscaler, scale, plan.replicas());
-        if (fault.isPresent()) {
-            events.warning(autoscaler, "FailedRescale", change + "; error: " + fault.get());
+        Optional<String> error = resize(autoscaler, scale, plan.replicas());
+        if (error.isPresent()) {
+            events.warning(autoscaler, "FailedRescale", change + "; error: " + error.get());
             report.add(AutoscalerCondition.ableToScale(
                     false,
                     "FailedUpdateScale",
-                    "the HPA controller was unable to update the target scale: " + fault.get()));
+                    "the HPA controller was unable to update the target scale: " + error.get()));
             return;
         }
         events.normal(autoscaler, "SuccessfulRescale", change);
@@ -274,7 +274,7 @@ public final class HorizontalPodAutoscalerController implements Reconciler<Objec
                 "the HPA controller was able to update the target scale to " + plan.replicas()));
         report.wants(plan.replicas());
         report.resized();
-        memory.keep(key, memory.history(key, present, now).resized(present, plan.replicas(), now));
+        states.keep(key, states.history(key, present, now).resized(present, plan.replicas(), now));
     }
 
     /** @return what went wrong */

@@ -11,7 +11,7 @@ import org.nakhoda.client.reconcile.ReconcileObserver;
 import org.nakhoda.client.reconcile.Reconciler;
 
 /**
- * What every controller is made from.
+ * What every controller is created from.
  *
  * @param clients a client that acts as the named controller's own service account
  */
@@ -21,7 +21,7 @@ public record ControllerContext(
         Executor executor,
         InstantSource clock,
         ReconcileObserver observer,
-        ControllerManagerConfig facts) {
+        ControllerManagerConfig config) {
 
     /** @param account the controller's service account in kube-system, such as {@code deployment-controller} */
     public KubernetesClient clientFor(String account) {

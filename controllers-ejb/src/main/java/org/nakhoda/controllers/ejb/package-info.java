@@ -1,2 +1,2 @@
-/** The controller manager as an EJB: a thin adapter that starts and stops it with leadership. */
+/** The controller manager as an EJB, whose timers drive the controllers' periodic work. */
 package org.nakhoda.controllers.ejb;

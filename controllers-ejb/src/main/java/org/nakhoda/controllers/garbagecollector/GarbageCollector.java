@@ -53,7 +53,7 @@ public final class GarbageCollector implements Reconciler<String>, AutoCloseable
             }
         });
         this.runner = context.runner("garbage-collector", this)
-                .fedBy(new GraphFeed())
+                .fedBy(new GraphKeySource())
                 .workers(4)
                 .build();
     }
@@ -62,7 +62,12 @@ public final class GarbageCollector implements Reconciler<String>, AutoCloseable
         return runner;
     }
 
-    private final class GraphFeed implements KeySource<String> {
+    /** Starts to watch resources that were added to the API, and stops watching removed ones. */
+    public void discoverResources() {
+        informers.refreshIfSynced();
+    }
+
+    private final class GraphKeySource implements KeySource<String> {
         @Override
         public CompletionStage<Void> synced() {
             informers.start();

@@ -13,6 +13,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.BiConsumer;
 import org.nakhoda.api.retry.Backoff;
@@ -28,8 +29,7 @@ import org.slf4j.LoggerFactory;
 /** One metadata informer for each resource that can be deleted, as resources come and go. */
 final class ResourceInformers implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(ResourceInformers.class);
-    private static final Duration REFRESH = Duration.ofSeconds(30);
-    private static final Backoff UNTIL_SYNCED = new Backoff(Duration.ofSeconds(1), REFRESH);
+    private static final Backoff UNTIL_SYNCED = new Backoff(Duration.ofSeconds(1), Duration.ofSeconds(30));
 
     /** They own nothing, nobody owns them, and there are many. */
     private static final Set<String> IGNORED = Set.of("events", "events.events.k8s.io");
@@ -39,6 +39,7 @@ final class ResourceInformers implements AutoCloseable {
     private final Executor executor;
     private final BiConsumer<ServedResource, InformerEvent<ObjectMetadata>> changes;
     private final CompletableFuture<Void> synced = new CompletableFuture<>();
+    private final AtomicBoolean refreshing = new AtomicBoolean();
 
     @GuardedBy("informersLock")
     private final Map<ServedResource, MetadataInformer> informers = new HashMap<>();
@@ -61,7 +62,7 @@ final class ResourceInformers implements AutoCloseable {
         this.changes = changes;
     }
 
-    /** Begins to follow everything. Does not wait; may be repeated. */
+    /** Starts the first discovery. Idempotent; does not block. */
     void start() {
         informersLock.lock();
         try {
@@ -72,7 +73,7 @@ final class ResourceInformers implements AutoCloseable {
         } finally {
             informersLock.unlock();
         }
-        executor.execute(() -> refreshForever(0));
+        executor.execute(() -> refreshUntilSynced(0));
     }
 
     /** Completes when all resources of the first discovery have been listed, but for those that cannot be. */
@@ -89,28 +90,36 @@ final class ResourceInformers implements AutoCloseable {
         }
     }
 
-    /** @param attempts how many refreshes have not led to {@link #synced} */
-    private void refreshForever(int attempts) {
-        // the pause may have outlasted the client
-        if (isClosed()) {
+    private void refreshUntilSynced(int attempts) {
+        if (synced.isDone() || isClosed()) {
             return;
         }
-        try {
-            refresh();
-        } catch (KubernetesClientException e) {
-            LOG.warn("Failed to discover resources for garbage collection, retrying: {}", e.getMessage());
-        }
-        if (isClosed()) {
-            return;
-        }
-        if (synced.isDone()) {
-            DelayScheduler.after(REFRESH, executor, () -> refreshForever(0));
-        } else {
-            DelayScheduler.after(UNTIL_SYNCED.delay(attempts), executor, () -> refreshForever(attempts + 1));
+        tryRefresh();
+        if (!synced.isDone() && !isClosed()) {
+            DelayScheduler.after(UNTIL_SYNCED.delay(attempts), executor, () -> refreshUntilSynced(attempts + 1));
         }
     }
 
-    /** Asks which resources there are and follows the new ones. */
+    /** For a timer: does nothing before the first sync, or while the previous call is still waiting for the API server. */
+    void refreshIfSynced() {
+        if (synced.isDone() && !isClosed() && refreshing.compareAndSet(false, true)) {
+            try {
+                tryRefresh();
+            } finally {
+                refreshing.set(false);
+            }
+        }
+    }
+
+    private void tryRefresh() {
+        try {
+            refresh();
+        } catch (KubernetesClientException e) {
+            LOG.warn("Garbage collector failed to discover API resources, will retry: {}", e.getMessage());
+        }
+    }
+
+    /** Discovers the API resources and starts informers for the new ones. */
     void refresh() {
         ResourceDiscovery discovery = ResourceDiscovery.of(client);
         List<ServedResource> wanted = discovery.resources().stream()

@@ -25,7 +25,6 @@ import java.util.stream.Stream;
 import org.nakhoda.client.event.EventRecorder;
 import org.nakhoda.client.informer.Informer;
 import org.nakhoda.client.informer.Informers;
-import org.nakhoda.client.informer.Lister;
 import org.nakhoda.client.meta.ConditionAccessor;
 import org.nakhoda.client.meta.Timestamps;
 import org.nakhoda.client.queue.ObjectName;
@@ -36,62 +35,57 @@ import org.nakhoda.client.reconcile.Result;
 import org.nakhoda.controllers.context.ControllerContext;
 
 /**
- * Notices nodes that have fallen silent, says so in their conditions, and taints nodes as their conditions call for.
- * Silence is measured with this process's own clock from the last renewal that it has seen: nodes' clocks may differ.
+ * Detects nodes whose heartbeats have stopped, sets their conditions to Unknown, and taints nodes by their conditions. The grace
+ * period is measured with this process's clock from the last heartbeat that it has seen, because the nodes' clocks may differ.
  */
 public final class NodeLifecycleController implements Reconciler<ObjectName> {
-    /** How long a node may be silent. */
+    /** Kubernetes' node monitor grace period. */
     static final Duration GRACE = Duration.ofSeconds(40);
 
     private static final String LEASES = "kube-node-lease";
 
-    /** A sign of life: what it was, and when it was first seen here. */
-    private record Heartbeat(String sign, Instant seen) {}
+    /** The node's latest heartbeat, and when this process first saw it. */
+    private record Heartbeat(String timestamps, Instant seen) {}
 
     private final Map<ObjectName, Heartbeat> heartbeats = new ConcurrentHashMap<>();
-    private final AtomicReference<Instant> lastGivenUp = new AtomicReference<>(Instant.EPOCH);
-    private final Lister<Node> nodes;
-    private final Lister<Lease> leases;
-    private final Lister<Pod> pods;
+    private final Map<ObjectName, Instant> nextChecks = new ConcurrentHashMap<>();
+    private final AtomicReference<Instant> lastEviction = new AtomicReference<>(Instant.EPOCH);
+    private final Informer<Node> nodes;
+    private final Informer<Lease> leases;
+    private final Informer<Pod> pods;
     private final KubernetesClient client;
     private final EventRecorder events;
     private final InstantSource clock;
+    private final ControllerRunner<ObjectName> runner;
 
-    private NodeLifecycleController(
-            Lister<Node> nodes,
-            Lister<Lease> leases,
-            Lister<Pod> pods,
-            KubernetesClient client,
-            EventRecorder events,
-            InstantSource clock) {
-        this.nodes = nodes;
-        this.leases = leases;
-        this.pods = pods;
-        this.client = client;
-        this.events = events;
-        this.clock = clock;
-    }
-
-    public static ControllerRunner<ObjectName> runner(ControllerContext context) {
-        Informer<Node> nodes = context.informers().of(Node.class);
-        Informer<Lease> leases = context.informers().of(Lease.class);
-        Informer<Pod> pods = context.informers().of(Pod.class);
-        KubernetesClient client = context.clientFor("node-controller");
-        return context.runner(
-                        "node-lifecycle",
-                        new NodeLifecycleController(
-                                nodes,
-                                leases,
-                                pods,
-                                client,
-                                context.events(client, "node-controller"),
-                                context.clock()))
+    public NodeLifecycleController(ControllerContext context) {
+        this.nodes = context.informers().of(Node.class);
+        this.leases = context.informers().of(Lease.class);
+        this.pods = context.informers().of(Pod.class);
+        this.client = context.clientFor("node-controller");
+        this.events = context.events(client, "node-controller");
+        this.clock = context.clock();
+        this.runner = context.runner("node-lifecycle", this)
                 .fedBy(KeySource.of(nodes))
-                .fedBy(KeySource.lookedUp(context.informers().of(Pod.class)))
+                .fedBy(KeySource.lookedUp(pods))
                 .fedBy(KeySource.of(leases, lease -> Stream.of(lease)
                         .filter(it -> LEASES.equals(it.getMetadata().getNamespace()))
                         .map(it -> ObjectName.clusterScoped(it.getMetadata().getName()))))
                 .build();
+    }
+
+    public ControllerRunner<ObjectName> runner() {
+        return runner;
+    }
+
+    /** Queues the nodes whose next check is due. Compares one timestamp per node, and decodes none. */
+    public void monitorNodes() {
+        Instant now = clock.instant();
+        nextChecks.forEach((node, due) -> {
+            if (!now.isBefore(due) && nextChecks.remove(node, due)) {
+                runner.add(node);
+            }
+        });
     }
 
     @Override
@@ -99,14 +93,15 @@ public final class NodeLifecycleController implements Reconciler<ObjectName> {
         Optional<Node> found = nodes.get(key);
         if (found.isEmpty()) {
             heartbeats.remove(key);
+            nextChecks.remove(key);
             return Result.done();
         }
         Node node = found.get();
         Instant now = clock.instant();
-        Instant silentAt = heartbeat(key, node, now).seen.plus(GRACE);
-        boolean silent = !now.isBefore(silentAt);
+        Instant deadline = heartbeat(key, node, now).seen.plus(GRACE);
+        boolean overdue = !now.isBefore(deadline);
         List<NodeCondition> before = NodeHealthPlan.conditions(node);
-        List<NodeCondition> conditions = silent ? NodeHealthPlan.silent(before, now) : before;
+        List<NodeCondition> conditions = overdue ? NodeHealthPlan.silent(before, now) : before;
         if (!conditions.equals(before)) {
             node = client.resource(new NodeBuilder(node)
                             .editOrNewStatus()
@@ -120,7 +115,8 @@ public final class NodeLifecycleController implements Reconciler<ObjectName> {
         if (!NodeHealthPlan.ready(conditions).equals(ConditionAccessor.TRUE)) {
             markPodsNotReady(key.name(), now);
         }
-        return silent ? Result.after(recheck) : Result.after(Duration.between(now, silentAt));
+        nextChecks.put(key, overdue ? now.plus(recheck) : deadline);
+        return Result.done();
     }
 
     private Heartbeat heartbeat(ObjectName key, Node node, Instant now) {
@@ -133,12 +129,14 @@ public final class NodeLifecycleController implements Reconciler<ObjectName> {
                 .find(NodeHealthPlan.conditions(node), NodeHealthPlan.READY)
                 .map(NodeCondition::getLastHeartbeatTime)
                 .orElse("");
-        String sign = renewed + " " + reported;
+        String timestamps = renewed + " " + reported;
         return heartbeats.compute(
-                key, (name, known) -> known != null && known.sign.equals(sign) ? known : new Heartbeat(sign, now));
+                key,
+                (name, known) ->
+                        known != null && known.timestamps.equals(timestamps) ? known : new Heartbeat(timestamps, now));
     }
 
-    /** @return when to look again */
+    /** @return when to check the node again if it sends no heartbeat */
     private Duration taint(Node node, List<NodeCondition> conditions, Instant now) {
         List<Taint> before = node.getSpec() == null ? List.of() : node.getSpec().getTaints();
         boolean ready = NodeHealthPlan.ready(conditions).equals(ConditionAccessor.TRUE);
@@ -156,10 +154,10 @@ public final class NodeLifecycleController implements Reconciler<ObjectName> {
     }
 
     private boolean claimEviction(List<Taint> taints, List<NodeCondition> conditions, Instant now) {
-        String trouble = NodeHealthPlan.ready(conditions).equals(ConditionAccessor.FALSE)
+        String taintKey = NodeHealthPlan.ready(conditions).equals(ConditionAccessor.FALSE)
                 ? NodeHealthPlan.NOT_READY
                 : NodeHealthPlan.UNREACHABLE;
-        if (NodeHealthPlan.has(taints, trouble, NodeHealthPlan.NO_EXECUTE)) {
+        if (NodeHealthPlan.has(taints, taintKey, NodeHealthPlan.NO_EXECUTE)) {
             return true;
         }
         List<Node> all = nodes.all();
@@ -167,11 +165,11 @@ public final class NodeLifecycleController implements Reconciler<ObjectName> {
                 .filter(other ->
                         !NodeHealthPlan.ready(NodeHealthPlan.conditions(other)).equals(ConditionAccessor.TRUE))
                 .count();
-        Instant last = lastGivenUp.get();
-        return EvictionRateLimiter.allows(all.size(), notReady, last, now) && lastGivenUp.compareAndSet(last, now);
+        Instant last = lastEviction.get();
+        return EvictionRateLimiter.allows(all.size(), notReady, last, now) && lastEviction.compareAndSet(last, now);
     }
 
-    /** Pods of a node that nobody hears from serve nobody, so far as anybody knows. */
+    /** Takes the pods of a node that is not ready out of their Services. */
     private void markPodsNotReady(String node, Instant now) {
         for (Pod pod : pods.indexed(Informers.BY_NODE, node)) {
             List<PodCondition> conditions =

@@ -22,8 +22,8 @@ import org.nakhoda.controllers.discovery.ServedResource;
 import tools.jackson.databind.JsonNode;
 
 /**
- * Takes over a quota's bounds into its status, and puts right what is used: admission books what comes, this finds what has
- * gone.
+ * Copies a quota's hard limits into its status and corrects its usage: admission adds what is created, and this subtracts what has
+ * been deleted. A timer also queues all quotas periodically.
  *
  * <p>Between booking and the object's creation lies a moment in which the booked object cannot be counted. A count is
  * therefore written only after the API server has agreed to a dry run for the same state of the quota, which it does not as
@@ -31,9 +31,8 @@ import tools.jackson.databind.JsonNode;
  * the write fail.
  */
 public final class ResourceQuotaController implements Reconciler<ObjectName>, AutoCloseable {
-    private static final Duration RECOUNT = Duration.ofMinutes(5);
-    /** A kind that a quota counts may be declared later. */
-    private static final Duration LOOK_FOR_KINDS = Duration.ofSeconds(30);
+    /** A quota may count a custom resource whose CRD is created later. */
+    private static final Duration UNKNOWN_RESOURCE_RETRY = Duration.ofSeconds(30);
 
     private final KubernetesClient client;
     private final InstantSource clock;
@@ -80,7 +79,7 @@ public final class ResourceQuotaController implements Reconciler<ObjectName>, Au
         }
         boolean all = resources.size()
                 == QuotaEvaluators.concerned(quota.hard().names()).size();
-        return Result.after(all ? RECOUNT : LOOK_FOR_KINDS);
+        return all ? Result.done() : Result.after(UNKNOWN_RESOURCE_RETRY);
     }
 
     private ResourceList used(Quota quota, ObjectName key, List<ServedResource> resources) {

@@ -5,7 +5,6 @@ import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.Secret;
 import io.fabric8.kubernetes.api.model.ServiceAccount;
 import io.fabric8.kubernetes.client.KubernetesClient;
-import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.time.ZoneOffset;
@@ -24,11 +23,10 @@ import org.nakhoda.client.write.UidPreconditionDelete;
 import org.nakhoda.controllers.context.ControllerContext;
 
 /**
- * Puts tokens out of use that were made for an account by the cluster, as former releases did, and that nobody needs: neither a
- * caller in the last year nor a pod. A token for which somebody asked by a Secret of their own stays. Keys are Secrets.
+ * Invalidates and later deletes auto-generated service account tokens that no client has used for a year and no pod mounts. A token
+ * that a user requested by creating a Secret is kept. Keys are Secrets; a timer queues them daily.
  */
 public final class LegacyTokenCleaner implements Reconciler<ObjectName> {
-    private static final Duration PAUSE = Duration.ofDays(1);
     private static final String SYSTEM = "kube-system";
     private static final String TRACKING = "kube-apiserver-legacy-service-account-token-tracking";
 
@@ -93,7 +91,7 @@ public final class LegacyTokenCleaner implements Reconciler<ObjectName> {
                                     now.atOffset(ZoneOffset.UTC).toLocalDate().toString()))
                     .send(client);
         }
-        return Result.after(PAUSE);
+        return Result.done();
     }
 
     private boolean isGenerated(Secret secret) {

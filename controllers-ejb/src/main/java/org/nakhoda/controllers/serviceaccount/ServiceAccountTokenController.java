@@ -59,7 +59,7 @@ public final class ServiceAccountTokenController implements Reconciler<ObjectNam
         Informer<Secret> secrets = context.informers().selected(Secret.class, Map.of("type", TYPE));
         Informer<ServiceAccount> accounts = context.informers().of(ServiceAccount.class);
         ServiceAccountTokenController controller = new ServiceAccountTokenController(
-                secrets, accounts, client, context.facts().certificateAuthority());
+                secrets, accounts, client, context.config().certificateAuthority());
         return context.runner("serviceaccount-token", controller)
                 .fedBy(KeySource.of(secrets))
                 .fedBy(KeySource.of(accounts, controller::secretsOf))

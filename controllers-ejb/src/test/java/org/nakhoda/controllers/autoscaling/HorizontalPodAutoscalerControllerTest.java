@@ -110,7 +110,7 @@ class HorizontalPodAutoscalerControllerTest {
         deployment(2);
         usage("1");
 
-        assertThat(controller.reconcile(WEB)).isEqualTo(Result.after(Duration.ofSeconds(15)));
+        assertThat(controller.reconcile(WEB)).isEqualTo(Result.done());
 
         JsonNode scale = api.writesTo("/scale").get(0);
         assertThat(scale.path("spec").path("replicas").asInt()).isEqualTo(4);

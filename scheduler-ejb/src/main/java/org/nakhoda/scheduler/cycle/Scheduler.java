@@ -70,6 +70,11 @@ public final class Scheduler {
         return queue.pending();
     }
 
+    /** Requeues the pods that have been unschedulable for too long. */
+    public void retryUnschedulablePods() {
+        queue.flushUnschedulable();
+    }
+
     /**
      * Tries the next pod, if one is ready within {@code longest}.
      *

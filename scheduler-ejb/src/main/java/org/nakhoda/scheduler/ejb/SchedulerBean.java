@@ -12,6 +12,8 @@ import jakarta.enterprise.concurrent.ManagedThreadFactory;
 import jakarta.enterprise.inject.Instance;
 import jakarta.inject.Inject;
 import java.time.Clock;
+import java.util.Optional;
+import org.nakhoda.client.component.ComponentContext;
 import org.nakhoda.client.component.ComponentHost;
 import org.nakhoda.client.component.ComponentLifecycle;
 import org.nakhoda.client.component.ControlPlaneComponent;
@@ -19,59 +21,64 @@ import org.nakhoda.config.scheduler.SchedulerConfiguration;
 import org.nakhoda.scheduler.run.SchedulerLoop;
 
 /**
- * The scheduler's heartbeat: once a second it makes sure that the loop runs exactly while this process leads. No pod waits
- * for a beat. In the master the control plane is injected; on any other server it is reached over HTTPS. A master may be told to
- * leave the work to others.
+ * The schedule of the scheduler's periodic work. New pods and cluster changes never wait for these timers: informers wake the
+ * scheduler at once. Each method hands its task to a managed thread and returns.
  */
 @Singleton
 @Startup
 @TransactionAttribute(TransactionAttributeType.NOT_SUPPORTED)
 public class SchedulerBean {
+    /** Unsatisfied outside the WAR, where the API server is reached over HTTPS. */
     @Inject
-    private Instance<ComponentHost> deployment;
+    private Instance<ComponentHost> host;
 
     @Resource
     private ManagedThreadFactory threads;
 
-    private ComponentLifecycle component;
+    private ComponentLifecycle<SchedulerLoop> lifecycle;
+
+    /** Every second: starts the scheduler if this process has become the leader, and stops it if it no longer is. */
+    @Schedule(hour = "*", minute = "*", second = "*", persistent = false)
+    void followLeadership() {
+        lifecycle.followLeadership();
+    }
+
+    /** Every second: retries the pods that have been unschedulable for five minutes without a change that might help them. */
+    @Schedule(hour = "*", minute = "*", second = "*", persistent = false)
+    void retryUnschedulablePods() {
+        lifecycle.submit(SchedulerLoop::retryUnschedulablePods);
+    }
+
+    /** Every second: deletes expired WhatIf objects, and retries those whose result could not be written. */
+    @Schedule(hour = "*", minute = "*", second = "*", persistent = false)
+    void sweepWhatIfs() {
+        lifecycle.submit(SchedulerLoop::sweepWhatIfs);
+    }
 
     @PostConstruct
-    void prepare() {
-        component = new ComponentLifecycle(
-                ControlPlaneComponent.SCHEDULER, deployment.stream().findFirst(), threads, SchedulerBean::work);
+    void init() {
+        start(host, threads);
     }
 
-    @Schedule(hour = "*", minute = "*", second = "*", persistent = false)
-    void beat() {
-        component.beat();
-    }
-
-    ComponentLifecycle component() {
-        return component;
+    ComponentLifecycle<SchedulerLoop> start(Instance<ComponentHost> hosts, ManagedThreadFactory threadFactory) {
+        lifecycle = new ComponentLifecycle<>(
+                ControlPlaneComponent.SCHEDULER, hosts.stream().findFirst(), threadFactory, SchedulerBean::create);
+        return lifecycle;
     }
 
     @PreDestroy
     void stop() {
-        component.close();
+        lifecycle.close();
     }
 
-    private static ComponentLifecycle.Work work(ComponentLifecycle.Place place) {
-        if (place.leftToOthers()) {
-            return ComponentLifecycle.Work.NONE;
+    private static Optional<SchedulerLoop> create(ComponentContext context) {
+        if (context.embeddedComponentsDisabled()) {
+            return Optional.empty();
         }
-        SchedulerLoop loop = new SchedulerLoop(
-                place.settings().map(SchedulerConfiguration::of).orElse(SchedulerConfiguration.DEFAULT),
-                place.controlPlane(),
-                place.executor(),
-                Clock.systemUTC());
-        return new ComponentLifecycle.Work(
-                () -> {
-                    if (place.controlPlane().leading()) {
-                        loop.start();
-                    } else {
-                        loop.stop();
-                    }
-                },
-                loop::stop);
+        return Optional.of(new SchedulerLoop(
+                context.settings().map(SchedulerConfiguration::of).orElse(SchedulerConfiguration.DEFAULT),
+                context.controlPlane(),
+                context.executor(),
+                Clock.systemUTC()));
     }
 }

@@ -1,2 +1,2 @@
-/** The scheduler as an EJB: a thin adapter that starts and stops it with leadership. */
+/** The scheduler as an EJB, whose timers drive its periodic work. */
 package org.nakhoda.scheduler.ejb;

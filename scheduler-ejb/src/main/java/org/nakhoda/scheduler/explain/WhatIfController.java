@@ -28,10 +28,10 @@ import org.slf4j.LoggerFactory;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
-/** Answers the objects of the kind WhatIf in their status, one at a time, and deletes those that nobody has cleared away. */
+/** Answers the objects of the kind WhatIf in their status, one at a time, and deletes them after ten minutes. */
 public final class WhatIfController implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(WhatIfController.class);
-    private static final Duration KEPT = Duration.ofMinutes(10);
+    private static final Duration RETENTION = Duration.ofMinutes(10);
     private static final int MOST_LISTED = 1000;
 
     private final KubernetesClient client;
@@ -40,9 +40,10 @@ public final class WhatIfController implements AutoCloseable {
     private final Supplier<SchedulingSimulation> simulations;
     private final Executor executor;
     private final InstantSource clock;
-    private final ExtractInformer<JsonNode> questions;
+    private final ExtractInformer<JsonNode> whatIfs;
     private final Set<String> answered = ConcurrentHashMap.newKeySet();
-    private final AtomicBoolean looking = new AtomicBoolean();
+    private final AtomicBoolean syncing = new AtomicBoolean();
+    private final AtomicBoolean dirty = new AtomicBoolean();
 
     public WhatIfController(
             KubernetesClient client,
@@ -56,42 +57,47 @@ public final class WhatIfController implements AutoCloseable {
         this.simulations = simulations;
         this.executor = executor;
         this.clock = clock;
-        this.questions = new ExtractInformer<>(
-                client, WhatIfKind.PATH, executor, json -> Optional.of(Json.parse(json)), this::look);
+        this.whatIfs = new ExtractInformer<>(
+                client, WhatIfKind.PATH, executor, json -> Optional.of(Json.parse(json)), this::sync);
     }
 
     public void start() {
-        questions.start();
+        whatIfs.start();
     }
 
-    /** Sees to what there is, on another thread. To be called now and then, too: time passes, and writes fail. */
-    public void look() {
-        if (!questions.all().isEmpty() && looking.compareAndSet(false, true)) {
+    /** Processes all objects on another thread. Called on every change, and by a timer for expiry and failed writes. */
+    public void sync() {
+        dirty.set(true);
+        if (!whatIfs.all().isEmpty() && syncing.compareAndSet(false, true)) {
             executor.execute(() -> {
                 try {
-                    questions.all().forEach(this::seeTo);
-                    answered.retainAll(questions.all().stream()
+                    dirty.set(false);
+                    whatIfs.all().forEach(this::process);
+                    answered.retainAll(whatIfs.all().stream()
                             .map(one -> JsonTree.text(one, "metadata", "uid"))
                             .toList());
                 } finally {
-                    looking.set(false);
+                    syncing.set(false);
+                }
+                if (dirty.get()) {
+                    sync();
                 }
             });
         }
     }
 
-    private void seeTo(JsonNode question) {
-        String uid = JsonTree.text(question, "metadata", "uid");
-        String path = WhatIfKind.PATH + "/" + JsonTree.text(question, "metadata", "name");
+    private void process(JsonNode whatIf) {
+        String uid = JsonTree.text(whatIf, "metadata", "uid");
+        String path = WhatIfKind.PATH + "/" + JsonTree.text(whatIf, "metadata", "name");
         try {
-            if (JsonTree.text(question, "status", "phase").isEmpty() && !answered.contains(uid)) {
+            if (JsonTree.text(whatIf, "status", "phase").isEmpty() && !answered.contains(uid)) {
                 ObjectNode patch = Json.object();
                 patch.putObject("metadata").put("uid", uid);
-                objects.mergePatch(path + "/status", patch.set("status", answer(question.path("spec"))));
+                objects.mergePatch(path + "/status", patch.set("status", answer(whatIf.path("spec"))));
                 answered.add(uid);
-            } else if (!question.path("metadata").has("deletionTimestamp")
-                    && Instant.parse(JsonTree.text(question, "metadata", "creationTimestamp"))
-                            .plus(KEPT)
+            } else if (!whatIf.path("metadata").has("deletionTimestamp")
+                    && Instant.parse(JsonTree.text(whatIf, "metadata", "creationTimestamp"))
+                            .plus(RETENTION)
                             .isBefore(clock.instant())) {
                 UidPreconditionDelete.plain().at(path, uid, client);
             }
@@ -149,6 +155,6 @@ public final class WhatIfController implements AutoCloseable {
 
     @Override
     public void close() {
-        questions.stop();
+        whatIfs.stop();
     }
 }

@@ -27,14 +27,14 @@ import org.nakhoda.scheduler.snapshot.PodInfo;
  *    │       │  └─ back-off over, or nobody else is ready ── BACKING OFF <── retry
  *    │       │               │  └── rejected while something changed ──┘ ^
  *    v       │               v                                           │
- *   HELD ─ add, or long ─ WAITING (rejected) ── event that may help ─────┘
+ *   HELD ─ add, or flush  WAITING (rejected) ── event that may help ─────┘
  * </pre>
  *
  * <p>An event that comes while a pod is being tried is remembered until that attempt ends, so that none is missed
  * between the snapshot and the rejection. Safe for use by several threads; the {@link Rules} are asked under the lock.
  */
 public final class SchedulingQueue {
-    private static final Duration LONGEST_WAIT = Duration.ofMinutes(5);
+    private static final Duration MAX_UNSCHEDULABLE = Duration.ofMinutes(5);
     private static final int NAMED = 3;
 
     /** What the plugins say. Pure. */
@@ -56,7 +56,7 @@ public final class SchedulingQueue {
         BINDING
     }
 
-    private record Place(State state, QueuedPod queued) {}
+    private record Entry(State state, QueuedPod queued) {}
 
     private final ReentrantLock lock = new ReentrantLock();
     private final Condition changed = lock.newCondition();
@@ -67,7 +67,7 @@ public final class SchedulingQueue {
 
     /** Where each known pod is, by uid. */
     @GuardedBy("lock")
-    private final Map<String, Place> places = new HashMap<>();
+    private final Map<String, Entry> entries = new HashMap<>();
 
     @GuardedBy("lock")
     private final NavigableSet<QueuedPod> ready = new TreeSet<>(QueuedPod.ORDER);
@@ -98,14 +98,14 @@ public final class SchedulingQueue {
     public void add(PodInfo pod) {
         lock.lock();
         try {
-            Place place = places.get(pod.uid());
-            if (place == null) {
+            Entry entry = entries.get(pod.uid());
+            if (entry == null) {
                 enqueueLocked(new QueuedPod(pod, clock.instant(), 0, 0, Set.of()));
-            } else if (!place.queued().pod().equals(pod)) {
-                QueuedPod newer = place.queued().withPod(pod);
-                switch (place.state()) {
-                    case TRIED -> places.put(pod.uid(), new Place(State.TRIED, newer));
-                    case BINDING, BACKING_OFF -> moveLocked(place.state(), newer);
+            } else if (!entry.queued().pod().equals(pod)) {
+                QueuedPod newer = entry.queued().withPod(pod);
+                switch (entry.state()) {
+                    case TRIED -> entries.put(pod.uid(), new Entry(State.TRIED, newer));
+                    case BINDING, BACKING_OFF -> moveLocked(entry.state(), newer);
                     case READY, WAITING, HELD -> enqueueLocked(newer);
                 }
             }
@@ -131,7 +131,7 @@ public final class SchedulingQueue {
         try {
             while (true) {
                 Instant now = clock.instant();
-                promoteLocked(now);
+                flushBackoffLocked(now);
                 NavigableSet<QueuedPod> from = ready.isEmpty() ? woken : ready;
                 if (!from.isEmpty()) {
                     QueuedPod next = from.first();
@@ -162,11 +162,11 @@ public final class SchedulingQueue {
     public boolean placed(PodInfo tried) {
         lock.lock();
         try {
-            Place place = places.get(tried.uid());
-            if (place != null) {
-                moveLocked(State.BINDING, place.queued());
+            Entry entry = entries.get(tried.uid());
+            if (entry != null) {
+                moveLocked(State.BINDING, entry.queued());
             }
-            return place != null;
+            return entry != null;
         } finally {
             lock.unlock();
         }
@@ -180,11 +180,11 @@ public final class SchedulingQueue {
     public Optional<QueuePlacement> rejected(PodInfo tried, Set<String> plugins) {
         lock.lock();
         try {
-            Place place = places.get(tried.uid());
-            if (place == null || place.state() != State.TRIED) {
+            Entry entry = entries.get(tried.uid());
+            if (entry == null || entry.state() != State.TRIED) {
                 return Optional.empty();
             }
-            QueuedPod rejected = place.queued().rejected(plugins, clock.instant());
+            QueuedPod rejected = entry.queued().rejected(plugins, clock.instant());
             QueuePlacement standing = new QueuePlacement(
                     rejected.refusals(),
                     ready.size(),
@@ -194,7 +194,7 @@ public final class SchedulingQueue {
                             .toList(),
                     waiting.size() + woken.size(),
                     endOfBackoff(rejected),
-                    rejected.queuedAt().plus(LONGEST_WAIT));
+                    rejected.queuedAt().plus(MAX_UNSCHEDULABLE));
             Set<ClusterEvent.Kind> heeded = rules.wakesOn(rejected);
             boolean outdated = !rejected.pod().equals(tried)
                     || missed.get(tried.uid()).stream()
@@ -219,9 +219,9 @@ public final class SchedulingQueue {
     private void backOff(PodInfo pod, State during) {
         lock.lock();
         try {
-            Place place = places.get(pod.uid());
-            if (place != null && (place.state() == during || during == State.TRIED && place.state() == State.BINDING)) {
-                moveLocked(State.BACKING_OFF, place.queued().failed(clock.instant()));
+            Entry entry = entries.get(pod.uid());
+            if (entry != null && (entry.state() == during || during == State.TRIED && entry.state() == State.BINDING)) {
+                moveLocked(State.BACKING_OFF, entry.queued().failed(clock.instant()));
             }
         } finally {
             lock.unlock();
@@ -243,13 +243,27 @@ public final class SchedulingQueue {
         }
     }
 
+    /** Requeues the pods that have waited five minutes for an event, in case one that would have helped was not recognised. */
+    public void flushUnschedulable() {
+        lock.lock();
+        try {
+            Instant now = clock.instant();
+            while (waiting.longest() != null
+                    && !waiting.longest().queuedAt().plus(MAX_UNSCHEDULABLE).isAfter(now)) {
+                enqueueLocked(waiting.longest());
+            }
+        } finally {
+            lock.unlock();
+        }
+    }
+
     /** Those that have no node, are not about to get one and are not held back; in the order of their turns. */
     public List<PodInfo> pending() {
         lock.lock();
         try {
-            return places.values().stream()
-                    .filter(place -> place.state() != State.BINDING && place.state() != State.HELD)
-                    .map(Place::queued)
+            return entries.values().stream()
+                    .filter(entry -> entry.state() != State.BINDING && entry.state() != State.HELD)
+                    .map(Entry::queued)
                     .sorted(QueuedPod.ORDER)
                     .map(QueuedPod::pod)
                     .toList();
@@ -262,7 +276,7 @@ public final class SchedulingQueue {
     public boolean has(String uid) {
         lock.lock();
         try {
-            return places.containsKey(uid);
+            return entries.containsKey(uid);
         } finally {
             lock.unlock();
         }
@@ -282,7 +296,7 @@ public final class SchedulingQueue {
     @GuardedBy("lock")
     private void moveLocked(State state, QueuedPod queued) {
         takeOutLocked(queued.uid());
-        places.put(queued.uid(), new Place(state, queued));
+        entries.put(queued.uid(), new Entry(state, queued));
         switch (state) {
             case READY -> ready.add(queued);
             case BACKING_OFF -> {
@@ -302,30 +316,26 @@ public final class SchedulingQueue {
 
     @GuardedBy("lock")
     private void takeOutLocked(String uid) {
-        Place place = places.remove(uid);
-        if (place == null) {
+        Entry entry = entries.remove(uid);
+        if (entry == null) {
             return;
         }
-        switch (place.state()) {
-            case READY -> ready.remove(place.queued());
+        switch (entry.state()) {
+            case READY -> ready.remove(entry.queued());
             case BACKING_OFF -> {
-                backingOff.remove(place.queued());
-                woken.remove(place.queued());
+                backingOff.remove(entry.queued());
+                woken.remove(entry.queued());
             }
-            case WAITING -> waiting.remove(place.queued());
+            case WAITING -> waiting.remove(entry.queued());
             case TRIED -> missed.remove(uid);
             case HELD, BINDING -> {}
         }
     }
 
     @GuardedBy("lock")
-    private void promoteLocked(Instant now) {
+    private void flushBackoffLocked(Instant now) {
         while (!backingOff.isEmpty() && !endOfBackoff(backingOff.first()).isAfter(now)) {
             enqueueLocked(backingOff.first());
-        }
-        while (waiting.longest() != null
-                && !waiting.longest().queuedAt().plus(LONGEST_WAIT).isAfter(now)) {
-            enqueueLocked(waiting.longest());
         }
     }
 }

@@ -47,8 +47,8 @@ import tools.jackson.databind.JsonNode;
 /** One scheduler from its start to its end, with its own client, caches and queue. */
 final class SchedulerInstance {
     private static final Logger LOG = LoggerFactory.getLogger(SchedulerInstance.class);
-    private static final Duration LONGEST_TAKE = Duration.ofSeconds(1);
-    private static final Duration LAST_WRITES = Duration.ofSeconds(2);
+    private static final Duration POLL_TIMEOUT = Duration.ofSeconds(1);
+    private static final Duration DRAIN_TIMEOUT = Duration.ofSeconds(2);
 
     /** The store commits together what comes together. */
     private static final int WRITES = 32;
@@ -84,7 +84,7 @@ final class SchedulerInstance {
         InformerStorageLister storage = new InformerStorageLister(informers);
         VolumeClaimBinder claims = new VolumeClaimBinder(client, storage);
         DeviceCache devices = new DeviceCache();
-        PluginContext around = new PluginContext(
+        PluginContext plugins = new PluginContext(
                 storage,
                 devices,
                 new DefaultSpreadSelector(informers),
@@ -94,21 +94,21 @@ final class SchedulerInstance {
                 new DeviceBinder(client, devices, clock),
                 new DefaultBinder(client));
         this.scheduler =
-                new Scheduler(configuration, around, reporter, new ApiPreemptor(client, events, clock), writes, clock);
+                new Scheduler(configuration, plugins, reporter, new ApiPreemptor(client, events, clock), writes, clock);
         this.whatIfs = new WhatIfController(
                 client,
                 pods,
                 () -> {
                     List<PodInfo> pending = scheduler.pending();
                     return new SchedulingSimulation(
-                            scheduler.copyOfCluster(), pending, new Profiles(configuration, around), this::whole);
+                            scheduler.copyOfCluster(), pending, new Profiles(configuration, plugins), this::fullPod);
                 },
                 executor,
                 clock);
         SchedulerInformers.connect(informers, scheduler.sightings(), claims, devices);
     }
 
-    private Optional<Pod> whole(PodInfo pod) {
+    private Optional<Pod> fullPod(PodInfo pod) {
         return pods.get(new ObjectName(pod.namespace(), pod.name()));
     }
 
@@ -119,7 +119,7 @@ final class SchedulerInstance {
         // of one that is gone, or only imagined, there is no more than the name
         return new HttpExtender(
                 configuration,
-                pod -> whole(pod).map(json).orElseGet(() -> named(pod.name())),
+                pod -> fullPod(pod).map(json).orElseGet(() -> named(pod.name())),
                 name -> nodes.get(ObjectName.clusterScoped(name)).map(json).orElseGet(() -> named(name)));
     }
 
@@ -127,26 +127,29 @@ final class SchedulerInstance {
         return Json.object().set("metadata", Json.object().put("name", name));
     }
 
-    void until(BooleanSupplier stopping) throws InterruptedException, ExecutionException {
+    void retryUnschedulablePods() {
+        scheduler.retryUnschedulablePods();
+    }
+
+    void sweepWhatIfs() {
+        whatIfs.sync();
+    }
+
+    void runUntil(BooleanSupplier stopping) throws InterruptedException, ExecutionException {
         informers.start();
         informers.synced().toCompletableFuture().get();
         LOG.info("Started the scheduler");
         try (whatIfs) {
             whatIfs.start();
-            long looked = System.nanoTime();
             while (!stopping.getAsBoolean()) {
                 writes.awaitRoom();
                 reporter.awaitRoom();
-                scheduler.scheduleOne(LONGEST_TAKE);
-                if (System.nanoTime() - looked > LONGEST_TAKE.toNanos()) {
-                    looked = System.nanoTime();
-                    whatIfs.look();
-                }
+                scheduler.scheduleOne(POLL_TIMEOUT);
             }
         } finally {
-            // the client is closed next, and whoever leads then decides anew
-            writes.close(LAST_WRITES);
-            reports.close(LAST_WRITES);
+            // the client is closed next, and the next leader schedules these pods again
+            writes.close(DRAIN_TIMEOUT);
+            reports.close(DRAIN_TIMEOUT);
         }
     }
 }

@@ -3,10 +3,12 @@ package org.nakhoda.scheduler.run;
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.time.Clock;
+import java.util.Optional;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
 import org.nakhoda.client.ControlPlane;
+import org.nakhoda.client.component.LeaderElectedComponent;
 import org.nakhoda.client.informer.Informers;
 import org.nakhoda.config.scheduler.SchedulerConfiguration;
 import org.slf4j.Logger;
@@ -21,7 +23,7 @@ import org.slf4j.LoggerFactory;
  *
  * {@link #start} and {@link #stop} may be repeated and come from any thread; every run has its own client, caches and queue.
  */
-public final class SchedulerLoop {
+public final class SchedulerLoop implements LeaderElectedComponent {
     private static final Logger LOG = LoggerFactory.getLogger(SchedulerLoop.class);
     private static final String USER = "system:kube-scheduler";
 
@@ -41,6 +43,36 @@ public final class SchedulerLoop {
         this.controlPlane = controlPlane;
         this.executor = executor;
         this.clock = clock;
+    }
+
+    @Override
+    public void followLeadership() {
+        if (controlPlane.leading()) {
+            start();
+        } else {
+            stop();
+        }
+    }
+
+    /** Requeues the pods that have been unschedulable for too long. Without effect unless running. */
+    public void retryUnschedulablePods() {
+        instance().ifPresent(SchedulerInstance::retryUnschedulablePods);
+    }
+
+    /** Deletes expired WhatIf objects and retries unanswered ones. Without effect unless running. */
+    public void sweepWhatIfs() {
+        instance().ifPresent(SchedulerInstance::sweepWhatIfs);
+    }
+
+    private Optional<SchedulerInstance> instance() {
+        synchronized (lock) {
+            return Optional.ofNullable(run).map(loop -> loop.instance);
+        }
+    }
+
+    @Override
+    public void close() {
+        stop();
     }
 
     public void start() {
@@ -63,16 +95,16 @@ public final class SchedulerLoop {
         }
     }
 
-    /** Whether the loop has not been stopped. It may have failed; then it is started anew by the next {@link #start}. */
+    /** Whether the loop has not been stopped. It may have failed; then it is restarted by the next {@link #start}. */
     public boolean running() {
         synchronized (lock) {
             return run != null;
         }
     }
 
-    private void ended(Loop ended) {
+    private void exited(Loop loop) {
         synchronized (lock) {
-            if (run == ended) {
+            if (run == loop) {
                 run = null;
             }
         }
@@ -80,22 +112,24 @@ public final class SchedulerLoop {
 
     private final class Loop implements Runnable {
         private volatile boolean stopping;
+        private volatile SchedulerInstance instance;
 
         @Override
         public void run() {
             try (KubernetesClient client = controlPlane.clientFor(USER);
                     Informers informers = new Informers(client, executor)) {
-                new SchedulerInstance(configuration, client, informers, executor, clock).until(() -> stopping);
+                instance = new SchedulerInstance(configuration, client, informers, executor, clock);
+                instance.runUntil(() -> stopping);
             } catch (InterruptedException e) {
                 Thread.currentThread().interrupt();
             } catch (RejectedExecutionException e) {
                 LOG.debug("Scheduler executor is shutting down", e);
             } catch (ExecutionException | RuntimeException e) {
                 if (!stopping) {
-                    LOG.error("Scheduler loop failed; the next heartbeat restarts it", e);
+                    LOG.error("The scheduler failed and will be restarted", e);
                 }
             } finally {
-                ended(this);
+                exited(this);
             }
         }
 

@@ -74,7 +74,12 @@ class SchedulingQueueTest implements SchedulingQueue.Rules {
         QueuePlacement standing = queue.rejected(pod("stuck", 0), PLUGINS).orElseThrow();
         assertThat(standing)
                 .isEqualTo(new QueuePlacement(2, 0, List.of(), 0, now.plusSeconds(2), now.plusSeconds(300)));
+        now = standing.notAfter().minusSeconds(1);
+        queue.flushUnschedulable();
+        assertThat(next()).isNull();
+
         now = standing.notAfter();
+        queue.flushUnschedulable();
         assertThat(next()).isEqualTo("stuck");
     }
 

@@ -15,8 +15,8 @@ public interface ControlPlane {
     KubernetesClient clientFor(String user);
 
     /**
-     * Whether the components of this process are to work now: the API answers and this master leads. Cheap; asked by
-     * every heartbeat. Once it is false, nothing that a component still has in flight may succeed: writes are fenced.
+     * Whether the components of this process are to work now: the API answers and this master leads. Cheap; called
+     * every second. Once it is false, nothing that a component still has in flight may succeed: writes are fenced.
      */
     boolean leading();
 

@@ -93,13 +93,13 @@ class ComponentsOverHttpsIT {
             heart.scheduleWithFixedDelay(
                     () -> {
                         try {
-                            controllers.beat();
+                            controllers.followLeadership();
                             if (forScheduler.leading()) {
                                 scheduler.start();
                             }
                             keepReady(admin);
                         } catch (RuntimeException e) {
-                            // as a timer would: one beat that fails, such as by a conflict, does not end the heart
+                            // as a timer would: one failed run, such as a conflict, does not cancel the next
                             lastTrouble.set(e);
                         }
                     },

@@ -82,7 +82,7 @@ class NodeCertificatesTest {
                 ReconcileObserver.NONE,
                 new ControllerManagerConfig(
                         Optional.empty(), Optional.empty(), Optional.of(ClusterCa.load(certificate, key))));
-        controllers.beat();
+        controllers.followLeadership();
     }
 
     @AfterAll

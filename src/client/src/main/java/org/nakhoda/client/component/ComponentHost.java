@@ -6,12 +6,12 @@ import org.nakhoda.config.settings.Settings;
 
 /** The WAR around a component; an EJB module that is deployed in another application has none. */
 public interface ComponentHost {
-    /** Empty until they are resolved and the data folder is prepared: servers start EJBs before that. */
+    /** Empty until the settings are resolved and the data directory is prepared: servers start EJBs before that. */
     Optional<Settings> settings();
 
     /** The master in this process. */
     ControlPlane controlPlane();
 
-    /** Servers differ in what they stop first; this is run while the master still answers. */
-    void beforeStop(Runnable ending);
+    /** Servers differ in what they stop first; the hook runs while the API server still responds. */
+    void beforeStop(Runnable hook);
 }

@@ -2,15 +2,15 @@ package org.nakhoda.client.component;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.Consumer;
 import java.util.function.Function;
-import org.nakhoda.client.ControlPlane;
 import org.nakhoda.client.connect.ClientConfiguration;
 import org.nakhoda.client.connect.ComponentConnection;
 import org.nakhoda.client.connect.HttpsControlPlane;
@@ -20,83 +20,87 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The lifecycle of one control plane component, driven by the ticks of an EJB timer, or by its own where the server's timers would outlive
- * it.
+ * Connects an EJB to the scheduler or controller manager behind it: creates the component, runs the tasks of the bean's timers on it,
+ * and closes it.
  *
  * <pre>
- * WAITING --a beat finds settings--> WORKING, or IDLE if they have no work for it --close--> CLOSED
+ * WAITING --the settings are resolved--> CREATED (without a component if the settings disable it) --close--> CLOSED
  * </pre>
  *
- * <p>All is done on threads of its own from the server's factory. The server's executor is shared with other applications and may
- * have four threads, and what libraries leave in a thread that outlives the application keeps all its classes in memory.
+ * <p>Everything runs on a private pool of threads from the server's factory. The server's executor is shared with other applications
+ * and may have only four threads, and what libraries leave in a thread that outlives the application keeps all its classes in memory.
  */
-public final class ComponentLifecycle implements AutoCloseable {
+public final class ComponentLifecycle<C extends LeaderElectedComponent> implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(ComponentLifecycle.class);
-    private static final Duration BETWEEN_BEATS = Duration.ofSeconds(1);
 
-    private final ReentrantLock lifeLock = new ReentrantLock();
-    private final ControlPlaneComponent part;
-    private final Optional<ComponentHost> deployment;
-    private final Function<Place, Work> maker;
+    private final ReentrantLock lifecycleLock = new ReentrantLock();
+    private final ControlPlaneComponent kind;
+    private final Optional<ComponentHost> host;
+    private final Function<ComponentContext, Optional<C>> factory;
     private final ManagedThreadPool executor;
 
-    @GuardedBy("lifeLock")
-    private Work work;
+    /** Written under the lock, and read without it so that timers do not wait for each other. */
+    private volatile Optional<C> component = Optional.empty();
 
-    @GuardedBy("lifeLock")
+    @GuardedBy("lifecycleLock")
+    private boolean waiting = true;
+
+    @GuardedBy("lifecycleLock")
     private HttpsControlPlane remote;
 
-    /** What the part does. Neither waits. */
-    public record Work(Runnable beat, Runnable end) {
-        public static final Work NONE = new Work(() -> {}, () -> {});
-    }
-
-    /** @param connection empty inside a master */
-    public record Place(
-            ControlPlane controlPlane,
-            Executor executor,
-            Optional<Settings> settings,
-            Optional<ClientConfiguration> connection) {
-        /** Whether this is a master that is told to leave the work to others. */
-        public boolean leftToOthers() {
-            return connection.isEmpty() && !settings.orElseThrow().embeddedComponents();
-        }
-    }
-
-    /** @throws IllegalStateException if it is outside the WAR and finds no way to an API server */
+    /**
+     * @param host empty if the EJB module is deployed outside the WAR
+     * @param factory returns empty if the component is disabled
+     * @throws IllegalStateException if there is no host and no connection to an API server is configured
+     */
     public ComponentLifecycle(
-            ControlPlaneComponent part,
-            Optional<ComponentHost> deployment,
+            ControlPlaneComponent kind,
+            Optional<ComponentHost> host,
             ThreadFactory threads,
-            Function<Place, Work> maker) {
-        this.part = part;
-        this.deployment = deployment;
-        this.maker = maker;
-        this.executor = new ManagedThreadPool(part.component(), threads);
-        if (deployment.isPresent()) {
-            deployment.get().beforeStop(this::close);
+            Function<ComponentContext, Optional<C>> factory) {
+        this.kind = kind;
+        this.host = host;
+        this.factory = factory;
+        this.executor = new ManagedThreadPool(kind.component(), threads);
+        if (host.isPresent()) {
+            host.get().beforeStop(this::close);
         } else {
-            work = remoteLocked(
-                    ComponentConnection.find(part.certificate(), System.getProperties(), System.getenv()),
+            component = createRemoteLocked(
+                    ComponentConnection.find(kind.certificate(), System.getProperties(), System.getenv()),
                     ProcessSettings.load(System.getProperties()));
+            waiting = false;
         }
     }
 
-    /** Returns at once. */
-    public void beat() {
-        try {
-            executor.execute(this::beatHere);
-        } catch (RejectedExecutionException e) {
-            LOG.debug("Skipping a tick of {}: it is closed or busy", part.component());
-        }
+    /** Creates the component once the settings are resolved, and lets it follow this process's leadership. Returns at once. */
+    public void followLeadership() {
+        execute(() -> {
+            // the previous call may still be creating the component
+            if (lifecycleLock.tryLock()) {
+                try {
+                    Optional<Settings> settings = waiting ? host.orElseThrow().settings() : Optional.empty();
+                    if (settings.isPresent()) {
+                        createLocked(settings.get());
+                    }
+                    component.ifPresent(LeaderElectedComponent::followLeadership);
+                } finally {
+                    lifecycleLock.unlock();
+                }
+            }
+        });
     }
 
-    /** Beats until it is closed, without a timer. Returns at once. */
-    public void keepBeating() {
+    /** Runs a timer's task on the component, if there is one. Returns at once. */
+    public void submit(Consumer<C> task) {
+        component.ifPresent(current -> execute(() -> task.accept(current)));
+    }
+
+    /** Ticks the emulator at the start of every second until this is closed. Returns at once. */
+    public void emulateTimers(TimerEmulator timers) {
         executor.execute(() -> {
             try {
-                while (!executor.awaitEnd(BETWEEN_BEATS)) {
-                    beatHere();
+                while (!executor.awaitTermination(untilNextSecond())) {
+                    timers.tick(Instant.now());
                 }
             } catch (InterruptedException closed) {
                 Thread.currentThread().interrupt();
@@ -104,65 +108,67 @@ public final class ComponentLifecycle implements AutoCloseable {
         });
     }
 
-    private void beatHere() {
-        if (!lifeLock.tryLock()) {
-            return;
-        }
+    private static Duration untilNextSecond() {
+        return Duration.ofSeconds(1).minusNanos(Instant.now().getNano());
+    }
+
+    private void execute(Runnable task) {
         try {
-            if (work == null) {
-                Optional<Settings> settings = deployment.orElseThrow().settings();
-                if (settings.isEmpty()) {
-                    return;
+            executor.execute(() -> {
+                try {
+                    task.run();
+                } catch (RuntimeException e) {
+                    LOG.error("A periodic task of {} failed", kind.component(), e);
                 }
-                work = beginLocked(settings.get());
+            });
+        } catch (RejectedExecutionException e) {
+            LOG.debug("Skipping a periodic task of {}: its thread pool is closed or full", kind.component());
+        }
+    }
+
+    @GuardedBy("lifecycleLock")
+    private void createLocked(Settings settings) {
+        if (settings.hosted().partsOnly()) {
+            Optional<ClientConfiguration> connection = kind.connection(settings);
+            if (connection.isPresent()) {
+                component = createRemoteLocked(connection.get(), Optional.of(settings));
             }
-            work.beat().run();
-        } catch (RuntimeException e) {
-            LOG.error("A tick of {} failed", part.component(), e);
-        } finally {
-            lifeLock.unlock();
+        } else {
+            component = factory.apply(new ComponentContext(
+                    host.orElseThrow().controlPlane(), executor, Optional.of(settings), Optional.empty()));
         }
+        waiting = false;
     }
 
-    @GuardedBy("lifeLock")
-    private Work beginLocked(Settings settings) {
-        if (!settings.hosted().partsOnly()) {
-            return maker.apply(new Place(
-                    deployment.orElseThrow().controlPlane(), executor, Optional.of(settings), Optional.empty()));
-        }
-        Optional<ClientConfiguration> connection = part.connection(settings);
-        return connection.isEmpty() ? Work.NONE : remoteLocked(connection.get(), Optional.of(settings));
+    @GuardedBy("lifecycleLock")
+    private Optional<C> createRemoteLocked(ClientConfiguration connection, Optional<Settings> settings) {
+        // not the process id, which is the same in all containers
+        String identity = settings.map(Settings::nodeName).orElse(kind.certificate()) + "_" + UUID.randomUUID();
+        remote = new HttpsControlPlane(connection, kind.component(), identity);
+        return factory.apply(new ComponentContext(remote, executor, settings, Optional.of(connection)));
     }
 
-    @GuardedBy("lifeLock")
-    private Work remoteLocked(ClientConfiguration connection, Optional<Settings> settings) {
-        // not by the process's number, which is the same in all containers
-        String identity = settings.map(Settings::nodeName).orElse(part.certificate()) + "_" + UUID.randomUUID();
-        remote = new HttpsControlPlane(connection, part.component(), identity);
-        return maker.apply(new Place(remote, executor, settings, Optional.of(connection)));
-    }
-
-    /** Idempotent. */
+    /** Idempotent. Uses a new thread, so that libraries leave nothing in the server's. */
     @Override
     public void close() {
-        CompletableFuture.runAsync(this::closeHere, ending -> new Thread(ending, part.component() + "-end").start())
+        CompletableFuture.runAsync(this::shutDown, task -> new Thread(task, kind.component() + "-end").start())
                 .join();
     }
 
-    private void closeHere() {
-        lifeLock.lock();
+    private void shutDown() {
+        lifecycleLock.lock();
         try {
-            if (work != null) {
-                work.end().run();
-            }
+            waiting = false;
+            Optional<C> closing = component;
+            component = Optional.empty();
+            closing.ifPresent(LeaderElectedComponent::close);
             if (remote != null) {
                 remote.close();
             }
-            work = Work.NONE;
             remote = null;
         } finally {
             executor.close();
-            lifeLock.unlock();
+            lifecycleLock.unlock();
         }
     }
 }

@@ -11,7 +11,7 @@ import org.nakhoda.config.settings.InvalidSettingsException;
 import org.nakhoda.config.settings.Setting;
 import org.nakhoda.config.settings.Settings;
 
-/** A part of the control plane that can run apart from the API server. */
+/** A control plane component that can run separately from the API server. */
 public enum ControlPlaneComponent {
     SCHEDULER("scheduler", Setting.SCHEDULER_KUBECONFIG),
     CONTROLLERS("controller-manager", Setting.CONTROLLERS_KUBECONFIG);
@@ -35,8 +35,8 @@ public enum ControlPlaneComponent {
     }
 
     /**
-     * @return empty unless the settings have a kubeconfig for this part
-     * @throws InvalidSettingsException if that is of no use
+     * @return empty unless the settings have a kubeconfig for this component
+     * @throws InvalidSettingsException if the kubeconfig is unreadable or invalid
      */
     public Optional<ClientConfiguration> connection(Settings settings) {
         String file = SettingsFile.value(kubeconfig, settings);

@@ -15,19 +15,19 @@ import org.slf4j.LoggerFactory;
 /**
  * A pool of threads from an application server's factory. Such a factory lists each thread, and with it the application's classes, until
  * the thread has run to its end. A pool that is shut down while it grows drops its newest thread without starting it, which would be
- * listed for good: closing this one lets those run, too.
+ * listed permanently: closing this one lets those run, too.
  */
 final class ManagedThreadPool implements Executor, AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(ManagedThreadPool.class);
-    private static final int MOST = 200;
-    private static final Duration LINGER = Duration.ofSeconds(30);
-    private static final Duration ENDING = Duration.ofSeconds(15);
+    private static final int MAX_THREADS = 200;
+    private static final Duration KEEP_ALIVE = Duration.ofSeconds(30);
+    private static final Duration STOP_TIMEOUT = Duration.ofSeconds(15);
 
     private final String name;
     private final ThreadFactory server;
-    private final Set<Thread> made = ConcurrentHashMap.newKeySet();
+    private final Set<Thread> created = ConcurrentHashMap.newKeySet();
     private final ThreadPoolExecutor pool = new ThreadPoolExecutor(
-            0, MOST, LINGER.toSeconds(), TimeUnit.SECONDS, new SynchronousQueue<>(), this::newThread);
+            0, MAX_THREADS, KEEP_ALIVE.toSeconds(), TimeUnit.SECONDS, new SynchronousQueue<>(), this::newThread);
 
     /** From then on a thread that starts does nothing: the pool has given it up, and refused its task. */
     private volatile boolean over;
@@ -38,14 +38,14 @@ final class ManagedThreadPool implements Executor, AutoCloseable {
     }
 
     private Thread newThread(Runnable worker) {
-        made.removeIf(thread -> thread.getState() == Thread.State.TERMINATED);
+        created.removeIf(thread -> thread.getState() == Thread.State.TERMINATED);
         Thread thread = server.newThread(() -> {
             if (!over) {
                 worker.run();
             }
         });
         thread.setName(name + "-" + thread.getId());
-        made.add(thread);
+        created.add(thread);
         return thread;
     }
 
@@ -55,8 +55,8 @@ final class ManagedThreadPool implements Executor, AutoCloseable {
     }
 
     /** @return whether it has been closed, and its tasks have ended */
-    boolean awaitEnd(Duration longest) throws InterruptedException {
-        return pool.awaitTermination(longest.toNanos(), TimeUnit.NANOSECONDS);
+    boolean awaitTermination(Duration timeout) throws InterruptedException {
+        return pool.awaitTermination(timeout.toNanos(), TimeUnit.NANOSECONDS);
     }
 
     /** Interrupts the tasks and waits for them, for a server gives no more classes to an application that has stopped. Idempotent, for one caller at a time. */
@@ -67,9 +67,9 @@ final class ManagedThreadPool implements Executor, AutoCloseable {
         }
         pool.shutdownNow();
         try {
-            boolean ended = awaitEnd(ENDING);
+            boolean ended = awaitTermination(STOP_TIMEOUT);
             over = true;
-            for (Thread thread : made) {
+            for (Thread thread : created) {
                 if (thread.getState() == Thread.State.NEW) {
                     LOG.debug("Starting the unused thread {} so that it can exit", thread.getName());
                     thread.start();
@@ -80,7 +80,7 @@ final class ManagedThreadPool implements Executor, AutoCloseable {
                             Arrays.toString(thread.getStackTrace()));
                     continue;
                 }
-                thread.join(ENDING.toMillis());
+                thread.join(STOP_TIMEOUT.toMillis());
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();

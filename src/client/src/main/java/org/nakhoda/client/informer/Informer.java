@@ -164,6 +164,11 @@ public final class Informer<T extends HasMetadata> implements Lister<T> {
         return found;
     }
 
+    /** How many objects an index has under a value, without decoding any. */
+    public int count(String index, String value) {
+        return indexes.get(index).names(value).size();
+    }
+
     /** What the reflector tells, brought into the store. */
     private final class Cache implements Reflector.Sink {
         /** What a list that has begun has not shown yet. */

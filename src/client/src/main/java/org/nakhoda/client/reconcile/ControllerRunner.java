@@ -5,6 +5,7 @@ import io.fabric8.kubernetes.client.KubernetesClientException;
 import java.net.HttpURLConnection;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -21,20 +22,20 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Runs one reconciler over the keys of its feeds while it is to run. It borrows a thread of the executor only while
+ * Runs one reconciler over the keys of its sources while it is to run. It borrows a thread of the executor only while
  * there is something to do, and no more than {@code workers} at a time.
  *
  * <pre>
- *            start                 feeds synced, nothing left in flight
+ *            start                 sources synced, nothing in flight
  *   STOPPED --------> STARTING ------------------------------------------> RUNNING
  *      ^                 |                                                   |
  *      +------ stop -----+------------------------ stop --------------------+
  * </pre>
  *
  * {@code start} and {@code stop} never wait and may be repeated at will, as leadership comes and goes. Each start begins
- * with every key that the feeds know. Work that is in flight at a stop may finish (its writes are fenced where it
+ * with every key that the sources know. Work that is in flight at a stop may finish (its writes are fenced where it
  * matters); a start waits for it, so that no key is ever worked on twice at a time. The first start learns the keys as the
- * feeds do, which costs no walk over what they hold; they wait until everything is known.
+ * sources do, which costs no walk over what they hold; they wait until everything is known.
  */
 public final class ControllerRunner<K> {
     /** Where a runner is in its life. */
@@ -44,15 +45,25 @@ public final class ControllerRunner<K> {
         RUNNING
     }
 
+    /** One pass over a controller's primary objects, in steps. It ends early if the runner is not running. Not thread-safe. */
+    public interface Resync {
+        /**
+         * Queues the keys of the next {@code limit} objects, behind the keys of changes.
+         *
+         * @return false if the pass is complete
+         */
+        boolean advance(int limit);
+    }
+
     private static final Logger LOG = LoggerFactory.getLogger(ControllerRunner.class);
 
     /** After so many keys a worker gives its thread back once, so that controllers can share few threads. */
-    private static final int KEYS_PER_TURN = 64;
+    private static final int KEYS_PER_BATCH = 64;
 
     private final ReentrantLock stateLock = new ReentrantLock();
     private final String name;
     private final Reconciler<K> reconciler;
-    private final List<KeySource<K>> feeds;
+    private final List<KeySource<K>> sources;
     private final int workers;
     private final Executor executor;
     private final BiConsumer<Duration, Runnable> timer;
@@ -67,17 +78,17 @@ public final class ControllerRunner<K> {
     private WorkQueue<K> queue;
 
     @GuardedBy("stateLock")
-    private boolean feedsSynced;
+    private boolean sourcesSynced;
 
     @GuardedBy("stateLock")
     private boolean subscribed;
 
-    /** Whether the keys that the feeds know are to be asked for, for nobody listened to them lately. */
+    /** Whether all keys must be listed again, because changes were dropped while the runner was stopped. */
     @GuardedBy("stateLock")
-    private boolean walkDue;
+    private boolean relistDue;
 
     @GuardedBy("stateLock")
-    private int turns;
+    private int activeWorkers;
 
     @GuardedBy("stateLock")
     private long wakeAtNanos = Long.MAX_VALUE;
@@ -85,7 +96,7 @@ public final class ControllerRunner<K> {
     private ControllerRunner(Builder<K> builder) {
         name = builder.name;
         reconciler = builder.reconciler;
-        feeds = List.copyOf(builder.feeds);
+        sources = List.copyOf(builder.sources);
         workers = builder.workers;
         executor = builder.executor;
         timer = builder.timer != null ? builder.timer : jdkTimer(executor);
@@ -115,7 +126,7 @@ public final class ControllerRunner<K> {
         }
     }
 
-    /** Begins to work once the feeds are synced. Without effect unless stopped. */
+    /** Begins to work once the sources are synced. Without effect unless stopped. */
     public void start() {
         boolean first;
         stateLock.lock();
@@ -127,20 +138,20 @@ public final class ControllerRunner<K> {
             queue = queues.get();
             first = !subscribed;
             subscribed = true;
-            walkDue = !first;
+            relistDue = !first;
         } finally {
             stateLock.unlock();
         }
         if (first) {
-            feeds.forEach(feed -> feed.subscribe(this::add));
+            sources.forEach(source -> source.subscribe(this::add));
         }
-        CompletableFuture.allOf(feeds.stream()
-                        .map(feed -> feed.synced().toCompletableFuture())
+        CompletableFuture.allOf(sources.stream()
+                        .map(source -> source.synced().toCompletableFuture())
                         .toArray(CompletableFuture[]::new))
                 .thenRun(() -> {
                     stateLock.lock();
                     try {
-                        feedsSynced = true;
+                        sourcesSynced = true;
                     } finally {
                         stateLock.unlock();
                     }
@@ -169,25 +180,44 @@ public final class ControllerRunner<K> {
         enqueue(key, WorkQueue.Priority.NORMAL);
     }
 
+    /** Queues the keys of all primary objects at once, behind the keys of changes. Without effect unless running. */
+    public void enqueueAll() {
+        resync().advance(Integer.MAX_VALUE);
+    }
+
+    /** Starts a pass over the primary objects, which are those of the first key source. */
+    public Resync resync() {
+        Iterator<List<K>> objects = sources.get(0).byObject().iterator();
+        return limit -> {
+            for (int i = 0; i < limit; i++) {
+                if (state() != State.RUNNING || !objects.hasNext()) {
+                    return false;
+                }
+                objects.next().forEach(key -> enqueue(key, WorkQueue.Priority.LOW));
+            }
+            return true;
+        };
+    }
+
     private void runIfPossible() {
         WorkQueue<K> current;
-        boolean walk;
+        boolean relist;
         stateLock.lock();
         try {
-            if (state != State.STARTING || !feedsSynced || turns > 0) {
+            if (state != State.STARTING || !sourcesSynced || activeWorkers > 0) {
                 return;
             }
             current = queue;
-            walk = walkDue;
+            relist = relistDue;
             wakeAtNanos = Long.MAX_VALUE;
             state = State.RUNNING;
             LOG.info("Controller {} started", name);
         } finally {
             stateLock.unlock();
         }
-        if (walk) {
+        if (relist) {
             // behind whatever has just changed
-            feeds.forEach(feed -> feed.all().forEach(key -> enqueue(key, WorkQueue.Priority.LOW)));
+            sources.forEach(source -> source.all().forEach(key -> enqueue(key, WorkQueue.Priority.LOW)));
         }
         for (int i = Math.min(workers, current.depth()); i > 0; i--) {
             dispatch(current);
@@ -209,13 +239,13 @@ public final class ControllerRunner<K> {
         dispatch(current);
     }
 
-    /** Gives the queue another turn on the executor if a key is ready and a worker is free, or sets the alarm. */
+    /** Starts another worker if a key is ready and the limit allows it, or sets the alarm. */
     private void dispatch(WorkQueue<K> current) {
         Optional<Duration> due = current.untilNextDue();
         if (due.isEmpty()) {
             return;
         }
-        boolean takeTurn = false;
+        boolean startWorker = false;
         long at = System.nanoTime() + due.get().toNanos();
         stateLock.lock();
         try {
@@ -223,9 +253,9 @@ public final class ControllerRunner<K> {
                 return;
             }
             if (due.get().isZero()) {
-                takeTurn = turns < workers;
-                if (takeTurn) {
-                    turns++;
+                startWorker = activeWorkers < workers;
+                if (startWorker) {
+                    activeWorkers++;
                 }
             } else {
                 if (wakeAtNanos != Long.MAX_VALUE && wakeAtNanos - at <= 0) {
@@ -236,8 +266,8 @@ public final class ControllerRunner<K> {
         } finally {
             stateLock.unlock();
         }
-        if (takeTurn) {
-            submitTurn(current);
+        if (startWorker) {
+            submitWorker(current);
         } else if (!due.get().isZero()) {
             timer.accept(due.get(), () -> wake(current, at));
         }
@@ -257,19 +287,19 @@ public final class ControllerRunner<K> {
         dispatch(current);
     }
 
-    private void submitTurn(WorkQueue<K> current) {
+    private void submitWorker(WorkQueue<K> current) {
         try {
-            executor.execute(() -> turn(current));
+            executor.execute(() -> processBatch(current));
         } catch (RejectedExecutionException e) {
             LOG.warn("Controller {} is stopping: its executor rejects new tasks ({})", name, e.toString());
             stop();
-            endTurn(current);
+            workerFinished(current);
         }
     }
 
-    private void turn(WorkQueue<K> current) {
+    private void processBatch(WorkQueue<K> current) {
         try {
-            for (int i = 0; i < KEYS_PER_TURN; i++) {
+            for (int i = 0; i < KEYS_PER_BATCH; i++) {
                 Optional<K> key = current.poll();
                 if (key.isEmpty()) {
                     break;
@@ -283,16 +313,16 @@ public final class ControllerRunner<K> {
                 }
             }
         } finally {
-            endTurn(current);
+            workerFinished(current);
         }
     }
 
-    private void endTurn(WorkQueue<K> current) {
+    private void workerFinished(WorkQueue<K> current) {
         boolean mayStart;
         stateLock.lock();
         try {
-            turns--;
-            mayStart = turns == 0 && state == State.STARTING;
+            activeWorkers--;
+            mayStart = activeWorkers == 0 && state == State.STARTING;
         } finally {
             stateLock.unlock();
         }
@@ -356,7 +386,7 @@ public final class ControllerRunner<K> {
         private final String name;
         private final Reconciler<K> reconciler;
         private final Executor executor;
-        private final List<KeySource<K>> feeds = new ArrayList<>();
+        private final List<KeySource<K>> sources = new ArrayList<>();
         private int workers = 4;
         private BiConsumer<Duration, Runnable> timer;
         private Supplier<WorkQueue<K>> queues = () -> new WorkQueue<>(Backoff.KUBERNETES);
@@ -368,8 +398,9 @@ public final class ControllerRunner<K> {
             this.executor = executor;
         }
 
-        public Builder<K> fedBy(KeySource<K> feed) {
-            feeds.add(feed);
+        /** The first source names the controller's primary objects, which a resync visits. */
+        public Builder<K> fedBy(KeySource<K> source) {
+            sources.add(source);
             return this;
         }
 

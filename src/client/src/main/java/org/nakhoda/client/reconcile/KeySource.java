@@ -1,6 +1,7 @@
 package org.nakhoda.client.reconcile;
 
 import io.fabric8.kubernetes.api.model.HasMetadata;
+import java.util.List;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -13,8 +14,13 @@ public interface KeySource<K> {
     /** Completes when the present state is known. */
     CompletionStage<Void> synced();
 
-    /** The keys of all that there is now. Asks much of a feed with many objects. */
+    /** The keys of all current objects. Expensive for a source with many objects. */
     Stream<K> all();
+
+    /** The keys of {@link #all}, grouped by the object that they come from, so that a resync can bound how many objects it reads. */
+    default Stream<List<K>> byObject() {
+        return all().map(List::of);
+    }
 
     /**
      * Passes the sink the keys of all that there is, now or once the present state is known, and then each key that a change
@@ -41,6 +47,11 @@ public interface KeySource<K> {
             @Override
             public Stream<K> all() {
                 return informer.stream().flatMap(keys);
+            }
+
+            @Override
+            public Stream<List<K>> byObject() {
+                return informer.stream().map(object -> keys.apply(object).toList());
             }
 
             @Override

@@ -103,6 +103,32 @@ class ControllerRunnerTest {
         assertThat(seen).hasSize(10);
     }
 
+    @Test
+    void aResyncQueuesABoundedNumberOfObjectsBehindChanges() {
+        started("a", "b", "c");
+        seen.clear();
+        ControllerRunner.Resync resync = runner.resync();
+
+        assertThat(resync.advance(2)).isTrue();
+        runner.add("changed");
+        executor.run();
+        assertThat(seen).containsExactly("changed", "a", "b");
+
+        assertThat(resync.advance(2)).isFalse();
+        executor.run();
+        assertThat(seen).containsExactly("changed", "a", "b", "c");
+    }
+
+    @Test
+    void aResyncEndsWhenTheRunnerStops() {
+        started("a", "b");
+        ControllerRunner.Resync resync = runner.resync();
+
+        runner.stop();
+
+        assertThat(resync.advance(1)).isFalse();
+    }
+
     private void started(String... keys) {
         source.keys.addAll(Arrays.asList(keys));
         source.synced.complete(null);

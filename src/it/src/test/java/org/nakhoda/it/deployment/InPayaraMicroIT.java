@@ -1,5 +1,6 @@
 package org.nakhoda.it.deployment;
 
+import static java.util.Map.entry;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.OutputStream;
@@ -7,6 +8,7 @@ import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpRequest.BodyPublishers;
+import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.net.http.WebSocket;
 import java.nio.file.Files;
@@ -108,6 +110,106 @@ class InPayaraMicroIT extends WarDeploymentContract {
         return request(port, CONFIG_MAPS)
                 .header("Content-Type", "application/json")
                 .POST(BodyPublishers.ofString("{\"metadata\":{\"name\":\"" + name + "\"}}"));
+    }
+
+    private HttpResponse<String> send(int port, String method, String uri, String contentType, String body)
+            throws Exception {
+        return client.send(
+                request(port, uri)
+                        .header("Content-Type", contentType)
+                        .method(method, BodyPublishers.ofString(body))
+                        .build(),
+                BodyHandlers.ofString());
+    }
+
+    private HttpResponse<String> get(int port, String uri) throws Exception {
+        return client.send(request(port, uri).build(), BodyHandlers.ofString());
+    }
+
+    /** Payara has its own JAX-RS runtime, and MicroProfile endpoints at some of these paths. */
+    @Test
+    void everyGroupOfResourcesRespondsAtBothPorts() throws Exception {
+        Map<String, String> expected = Map.ofEntries(
+                entry("/version", "gitVersion"),
+                entry("/livez", "ok"),
+                entry("/metrics", "apiserver_request_total"),
+                entry("/api", "APIVersions"),
+                entry("/apis/apps/v1", "deployments/scale"),
+                entry("/openapi/v3", "apis/apps/v1"),
+                entry("/openid/v1/jwks", "keys"),
+                entry("/api/v1/namespaces?labelSelector=kubernetes.io%2Fmetadata.name%3Ddefault", "NamespaceList"),
+                entry("/api/v1/namespaces/default/status", "Active"),
+                entry("/apis/example.org/v1/widgets", "WidgetList"),
+                entry("/nakhoda/history/changes?namespace=default&resource=serviceaccounts&name=default", "ADDED"),
+                entry("/nakhoda/views/search?q=kube-public", "kube-public"));
+        for (int port : List.of(API_PORT, SERVERS_PORT)) {
+            for (Map.Entry<String, String> route : expected.entrySet()) {
+                HttpResponse<String> response = get(port, route.getKey());
+
+                assertThat(response.statusCode()).as("%s", response.uri()).isEqualTo(200);
+                assertThat(response.body()).as("%s", response.uri()).contains(route.getValue());
+            }
+        }
+    }
+
+    @Test
+    void anObjectAndItsSubresourceAreWrittenAtBothPorts() throws Exception {
+        String collection = "/api/v1/namespaces/kube-public/replicationcontrollers";
+        for (int port : List.of(API_PORT, SERVERS_PORT)) {
+            String object = collection + "/at-" + port;
+            String manifest = """
+                    {"apiVersion": "v1", "kind": "ReplicationController", "metadata": {"name": "at-%d"},
+                     "spec": {"replicas": 0, "template": {"metadata": {"labels": {"app": "a"}}, "spec": {"containers": [{"name": "a", "image": "a"}]}}}}
+                    """.formatted(port);
+
+            assertThat(send(port, "PATCH", object + "?fieldManager=test", "application/apply-patch+yaml", manifest)
+                            .statusCode())
+                    .isEqualTo(201);
+            assertThat(send(port, "POST", collection, "application/json", manifest)
+                            .body())
+                    .contains("\"AlreadyExists\"");
+            assertThat(send(
+                                    port,
+                                    "PATCH",
+                                    object + "/scale?dryRun=All",
+                                    "application/merge-patch+json",
+                                    "{\"spec\": {\"replicas\": 3}}")
+                            .body())
+                    .contains("\"Scale\"", "\"replicas\":3");
+            assertThat(get(port, object).body()).contains("\"replicas\":0").doesNotContain("\"replicas\":3");
+            assertThat(status(request(port, object + "?propagationPolicy=Background")
+                            .DELETE()))
+                    .isEqualTo(200);
+            assertThat(get(port, object).statusCode()).isEqualTo(404);
+        }
+    }
+
+    @Test
+    void errorsAreAStatusAtBothPorts() throws Exception {
+        for (int port : List.of(API_PORT, SERVERS_PORT)) {
+            assertStatus(get(port, CONFIG_MAPS + "/missing"), 404, "NotFound");
+            assertStatus(send(port, "POST", CONFIG_MAPS, "application/json", "{"), 400, "BadRequest");
+            assertStatus(send(port, "POST", CONFIG_MAPS, "text/csv", "a,b"), 415, "UnsupportedMediaType");
+            assertStatus(
+                    send(port, "POST", CONFIG_MAPS, "application/json", "{\"metadata\": {\"name\": \"A\"}}"),
+                    422,
+                    "Invalid");
+            assertStatus(
+                    client.send(
+                            request(port, CONFIG_MAPS)
+                                    .header("Impersonate-User", "guest")
+                                    .build(),
+                            BodyHandlers.ofString()),
+                    403,
+                    "Forbidden");
+        }
+    }
+
+    private static void assertStatus(HttpResponse<String> response, int code, String reason) {
+        assertThat(response.statusCode())
+                .as("%s: %s", response, response.body())
+                .isEqualTo(code);
+        assertThat(response.body()).contains("\"kind\":\"Status\"", "\"reason\":\"" + reason + "\"");
     }
 
     private int status(HttpRequest.Builder request) {

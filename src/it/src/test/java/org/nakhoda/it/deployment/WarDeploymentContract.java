@@ -17,7 +17,11 @@ import org.jboss.shrinkwrap.api.ShrinkWrap;
 import org.jboss.shrinkwrap.api.importer.ZipImporter;
 import org.jboss.shrinkwrap.api.spec.WebArchive;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.Timeout;
 import org.nakhoda.config.settings.FreePorts;
 import org.nakhoda.host.datadir.FileTree;
@@ -27,6 +31,7 @@ import org.nakhoda.it.cluster.Shell;
 
 /** What holds in every server that is given the WAR and a few system properties. */
 @Timeout(600)
+@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 abstract class WarDeploymentContract {
     static final String LOOPBACK = "127.0.0.1";
     static final int API_PORT = FreePorts.on(LOOPBACK);
@@ -34,6 +39,11 @@ abstract class WarDeploymentContract {
     static final Path HOME = Path.of(System.getProperty("nakhoda.home"));
     static final Path FOLDER = Path.of("/var/tmp/nakhoda-it-war-" + API_PORT);
     static final Path DATA = FOLDER.resolve("data");
+
+    private static final int LAST = Integer.MAX_VALUE;
+
+    /** Each subclass runs in a JVM of its own, with its server's adapter. */
+    private static boolean timerFixtureCreated;
 
     @Deployment(testable = false)
     public static WebArchive war() {
@@ -72,6 +82,44 @@ abstract class WarDeploymentContract {
     @BeforeEach
     void awaitMaster() {
         eventually(() -> kubectl().ok("get serviceaccount default"));
+        if (!timerFixtureCreated) {
+            createTimerFixture();
+            timerFixtureCreated = true;
+        }
+    }
+
+    /** Objects that only a timer acts on. They are created first and checked last, so that the other tests run while the timers are due. */
+    private static void createTimerFixture() {
+        kubectl().apply("""
+                apiVersion: apiextensions.k8s.io/v1
+                kind: CustomResourceDefinition
+                metadata: {name: widgets.example.org}
+                spec:
+                  group: example.org
+                  scope: Namespaced
+                  names: {plural: widgets, kind: Widget}
+                  versions:
+                  - {name: v1, served: true, storage: true, schema: {openAPIV3Schema: {type: object}}}
+                ---
+                apiVersion: v1
+                kind: Node
+                metadata: {name: without-agent}
+                spec: {unschedulable: true}
+                ---
+                apiVersion: autoscaling/v2
+                kind: HorizontalPodAutoscaler
+                metadata: {name: without-target}
+                spec:
+                  maxReplicas: 2
+                  scaleTargetRef: {apiVersion: apps/v1, kind: Deployment, name: missing}
+                """);
+        eventually(() -> kubectl().withInput("""
+                apiVersion: example.org/v1
+                kind: Widget
+                metadata:
+                  name: orphan
+                  ownerReferences: [{apiVersion: v1, kind: ConfigMap, name: deleted, uid: deleted}]
+                """, "apply", "-f", "-").orFail());
     }
 
     /** Arquillian has stopped the server by then; some adapters kill it, which its database outlives. */
@@ -113,6 +161,35 @@ abstract class WarDeploymentContract {
                 .body();
 
         assertThat(answer).contains("\"MethodNotAllowed\"");
+    }
+
+    @Test
+    @Order(LAST)
+    void theDiscoveryTimerLetsTheGarbageCollectorSeeANewCustomResource() {
+        eventually(() -> assertThat(kubectl().ok("get widgets -o name")).isEmpty());
+    }
+
+    @Test
+    @Order(LAST - 1)
+    @Tag("long")
+    void theNodeMonitorTimerMarksANodeWithoutHeartbeats() {
+        eventually(() -> assertThat(kubectl()
+                        .ok("get node without-agent -o jsonpath={.status.conditions[?(@.type==\"Ready\")].status}"))
+                .isEqualTo("Unknown"));
+    }
+
+    /**
+     * Creating the target does not wake the autoscaler. This runs after the node's grace period, when the evaluation that the
+     * autoscaler's own status update caused is past.
+     */
+    @Test
+    @Order(LAST)
+    @Tag("long")
+    void theAutoscalingTimerKeepsEvaluatingAnUnchangedAutoscaler() {
+        kubectl().ok("create deployment missing --replicas=0 --image=localhost/nakhoda/demo:1");
+
+        eventually(() -> assertThat(kubectl().ok("get hpa without-target -o jsonpath={.status.conditions[*].reason}"))
+                .contains("SucceededGetScale"));
     }
 
     static HttpRequest.Builder request(int port, String uri) {

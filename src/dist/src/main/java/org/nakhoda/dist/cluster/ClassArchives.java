@@ -65,17 +65,18 @@ final class ClassArchives {
         return String.join("\n", lines);
     }
 
-    /** @return what to say about it */
-    String make() throws Exception {
-        Files.createDirectories(madeFor.getParent());
-        Files.deleteIfExists(log);
+    /** Outdated archives must not stay: Java 25 would load the classes of an earlier build from them. */
+    void delete() throws IOException {
         for (String process : DistributionSetup.ARCHIVED) {
             Files.deleteIfExists(distribution.classArchive(process));
             Files.deleteIfExists(incoming(process));
         }
-        for (Path library : distribution.libraries()) {
-            JarEditor.unsign(library);
-        }
+    }
+
+    /** @return what to say about it */
+    String make() throws Exception {
+        Files.createDirectories(madeFor.getParent());
+        Files.deleteIfExists(log);
         Path data = Files.createTempDirectory("nakhoda-warm-up");
         // the database's user must pass through
         data.toFile().setExecutable(true, false);

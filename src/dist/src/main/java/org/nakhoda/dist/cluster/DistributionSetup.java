@@ -1,5 +1,7 @@
 package org.nakhoda.dist.cluster;
 
+import org.nakhoda.dist.host.JarEditor;
+import java.nio.file.Path;
 import java.util.List;
 import org.nakhoda.dist.image.BundledImages;
 import org.nakhoda.dist.process.ClusterProcesses;
@@ -21,8 +23,12 @@ public final class DistributionSetup {
         this.progress = progress;
     }
 
-    public void run() throws Exception {
+    /** @param buildArchives whether to build missing or outdated class archives, which takes minutes; outdated ones are always deleted */
+    public void run(boolean buildArchives) throws Exception {
         distribution.unpack();
+        for (Path library : distribution.libraries()) {
+            JarEditor.unsign(library);
+        }
         if (BundledImages.staticBusybox().isPresent()) {
             progress.step("images", () -> {
                 BundledImages.assemble(distribution.images());
@@ -30,8 +36,14 @@ public final class DistributionSetup {
             });
         }
         ClassArchives archives = new ClassArchives(distribution);
-        if (!archives.areCurrent()) {
+        if (archives.areCurrent()) {
+            return;
+        }
+        archives.delete();
+        if (buildArchives) {
             progress.step("class archives (one warm-up run)", archives::make);
+        } else {
+            progress.say("For faster starts, run `./nakhoda build` once: it also builds the JVM class archives (2 to 3 minutes).");
         }
     }
 }

@@ -30,6 +30,9 @@ final class PrepareCommand implements Callable<Integer> {
             description = "install what a node and the tests need, where that is possible")
     private boolean hostPackages;
 
+    @Option(names = "--no-class-archives", hidden = true, description = "Do not build the JVM class archives.")
+    private boolean noClassArchives;
+
     @Override
     public Integer call() throws Exception {
         if (warmUp != null) {
@@ -40,7 +43,7 @@ final class PrepareCommand implements Callable<Integer> {
             if (hostPackages && "root".equals(System.getProperty("user.name"))) {
                 installHostPackages(progress);
             }
-            new DistributionSetup(Distribution.current(), progress).run();
+            new DistributionSetup(Distribution.current(), progress).run(!noClassArchives);
         }
         return 0;
     }

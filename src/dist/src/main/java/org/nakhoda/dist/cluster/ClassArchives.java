@@ -16,7 +16,6 @@ import org.nakhoda.config.resolver.SettingsFile;
 import org.nakhoda.config.settings.FreePorts;
 import org.nakhoda.config.settings.Settings;
 import org.nakhoda.dist.apiclient.LauncherApiClient;
-import org.nakhoda.dist.host.JarEditor;
 import org.nakhoda.dist.payara.PayaraDomain;
 import org.nakhoda.dist.process.ClusterProcesses;
 import org.nakhoda.dist.process.Distribution;

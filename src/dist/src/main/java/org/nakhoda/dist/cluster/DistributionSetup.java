@@ -1,8 +1,8 @@
 package org.nakhoda.dist.cluster;
 
-import org.nakhoda.dist.host.JarEditor;
 import java.nio.file.Path;
 import java.util.List;
+import org.nakhoda.dist.host.JarEditor;
 import org.nakhoda.dist.image.BundledImages;
 import org.nakhoda.dist.process.ClusterProcesses;
 import org.nakhoda.dist.process.Distribution;
@@ -43,7 +43,8 @@ public final class DistributionSetup {
         if (buildArchives) {
             progress.step("class archives (one warm-up run)", archives::make);
         } else {
-            progress.say("For faster starts, run `./nakhoda build` once: it also builds the JVM class archives (2 to 3 minutes).");
+            progress.say(
+                    "For faster starts, run `./nakhoda build` once: it also builds the JVM class archives (2 to 3 minutes).");
         }
     }
 }

@@ -1,11 +1,22 @@
 package org.nakhoda.dist.console;
 
+import io.netty.bootstrap.ServerBootstrap;
+import io.netty.channel.Channel;
+import io.netty.channel.ChannelFactory;
+import io.netty.channel.ChannelInitializer;
+import io.netty.channel.EventLoopGroup;
+import io.netty.channel.MultiThreadIoEventLoopGroup;
+import io.netty.channel.ServerChannel;
+import io.netty.channel.nio.NioIoHandler;
+import io.netty.channel.socket.nio.NioServerSocketChannel;
+import io.netty.util.concurrent.DefaultThreadFactory;
 import java.io.IOException;
 import java.net.BindException;
 import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.net.NetworkInterface;
-import java.net.ServerSocket;
 import java.net.URI;
+import java.nio.channels.ServerSocketChannel;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -14,9 +25,8 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
 import org.nakhoda.host.UserErrorException;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * A port on loopback that speaks plain HTTP and leads to the masters: browsers trust localhost, and this process checks the masters'
@@ -25,26 +35,27 @@ import org.slf4j.LoggerFactory;
 public final class LocalConsoleProxy implements AutoCloseable {
     public static final int USUAL_PORT = 6480;
 
-    private static final Logger LOG = LoggerFactory.getLogger(LocalConsoleProxy.class);
     private static final Duration LOOK = Duration.ofSeconds(2);
 
-    /** Each has two threads; a browser opens six, and one for each WebSocket. */
+    /** A browser opens six, and one for each WebSocket. */
     private static final int CONNECTIONS = 512;
 
-    private final List<ServerSocket> ports;
+    private final int port;
+    private final EventLoopGroup eventLoop =
+            new MultiThreadIoEventLoopGroup(1, new DefaultThreadFactory("console-io", true), NioIoHandler.newFactory());
     private final MasterSelector masters;
     private final CookieIsolation cookies;
-    private final Set<ProxyConnection> conversations = ConcurrentHashMap.newKeySet();
+    private final Set<ProxyConnection> connections = ConcurrentHashMap.newKeySet();
     private final ExecutorService threads = Executors.newCachedThreadPool(task -> {
         Thread thread = new Thread(task, "console");
         thread.setDaemon(true);
         return thread;
     });
 
-    private LocalConsoleProxy(List<ServerSocket> ports, ClusterAccess access) {
-        this.ports = ports;
-        this.masters = new MasterSelector(access);
-        this.cookies = new CookieIsolation(ports.get(0).getLocalPort());
+    private LocalConsoleProxy(int port, ClusterAccess access) {
+        this.port = port;
+        this.masters = new MasterSelector(access, eventLoop);
+        this.cookies = new CookieIsolation(port);
     }
 
     /**
@@ -53,7 +64,7 @@ public final class LocalConsoleProxy implements AutoCloseable {
      */
     public static LocalConsoleProxy open(Optional<Integer> port, ClusterAccess access)
             throws UserErrorException, IOException {
-        List<ServerSocket> ports;
+        List<ServerSocketChannel> ports;
         try {
             ports = listen(port.orElse(USUAL_PORT));
         } catch (BindException e) {
@@ -63,46 +74,63 @@ public final class LocalConsoleProxy implements AutoCloseable {
             }
             ports = listen(0);
         }
-        LocalConsoleProxy console = new LocalConsoleProxy(ports, access);
-        ports.forEach(each -> console.threads.execute(() -> console.accept(each)));
+        LocalConsoleProxy console = new LocalConsoleProxy(ports.get(0).socket().getLocalPort(), access);
+        ports.forEach(console::serve);
         return console;
     }
 
-    /** At both addresses of localhost, or else whoever has the other would be shown the ticket. */
-    private static List<ServerSocket> listen(int port) throws IOException {
-        ServerSocket first = new ServerSocket(port, CONNECTIONS, InetAddress.getByName("127.0.0.1"));
+    /** Binds both addresses of localhost. Otherwise another process could bind the second one and receive the login ticket. */
+    private static List<ServerSocketChannel> listen(int port) throws IOException {
+        ServerSocketChannel first = bind(InetAddress.getByName("127.0.0.1"), port);
         try {
             InetAddress ipv6 = InetAddress.getByName("::1");
             return NetworkInterface.getByInetAddress(ipv6) == null
                     ? List.of(first)
-                    : List.of(first, new ServerSocket(first.getLocalPort(), CONNECTIONS, ipv6));
+                    : List.of(first, bind(ipv6, first.socket().getLocalPort()));
         } catch (IOException e) {
             first.close();
             throw e;
         }
     }
 
-    public URI address() {
-        return URI.create("http://localhost:" + ports.get(0).getLocalPort());
+    private static ServerSocketChannel bind(InetAddress address, int port) throws IOException {
+        ServerSocketChannel socket = ServerSocketChannel.open();
+        try {
+            return socket.bind(new InetSocketAddress(address, port), CONNECTIONS);
+        } catch (IOException e) {
+            socket.close();
+            throw e;
+        }
     }
 
-    private void accept(ServerSocket port) {
-        while (!port.isClosed()) {
-            try {
-                ProxyConnection conversation = new ProxyConnection(port.accept(), masters, cookies, threads);
-                if (conversations.size() >= CONNECTIONS) {
-                    conversation.close();
-                    continue;
-                }
-                conversations.add(conversation);
-                threads.execute(() -> {
-                    conversation.carryRequests();
-                    conversations.remove(conversation);
-                });
-            } catch (IOException e) {
-                LOG.debug("Failed to accept a connection: {}", e.toString());
-            }
+    public URI address() {
+        return URI.create("http://localhost:" + port);
+    }
+
+    private void serve(ServerSocketChannel socket) {
+        ChannelFactory<ServerChannel> bound = () -> new NioServerSocketChannel(socket);
+        new ServerBootstrap()
+                .group(eventLoop)
+                .channelFactory(bound)
+                .childHandler(new ChannelInitializer<>() {
+                    @Override
+                    protected void initChannel(Channel browser) {
+                        accept(browser);
+                    }
+                })
+                .register()
+                .syncUninterruptibly();
+    }
+
+    private void accept(Channel browser) {
+        if (connections.size() >= CONNECTIONS) {
+            browser.close();
+            return;
         }
+        ProxyConnection connection = new ProxyConnection(browser, masters, cookies, threads);
+        connections.add(connection);
+        browser.closeFuture().addListener(closed -> connections.remove(connection));
+        connection.start();
     }
 
     /** Until it is interrupted. */
@@ -133,17 +161,15 @@ public final class LocalConsoleProxy implements AutoCloseable {
 
     /** The browser opens anew what is closed here. */
     void leaveLostMasters() {
-        masters.reconsider().ifPresent(ready -> conversations.stream()
+        masters.reconsider().ifPresent(ready -> connections.stream()
                 .filter(each -> !each.master().orElse(ready).equals(ready))
                 .forEach(ProxyConnection::close));
     }
 
+    /** Closes the ports and all connections. */
     @Override
-    public void close() throws IOException {
-        for (ServerSocket port : ports) {
-            port.close();
-        }
-        conversations.forEach(ProxyConnection::close);
+    public void close() {
+        eventLoop.shutdownGracefully(0, 0, TimeUnit.SECONDS).syncUninterruptibly();
         threads.shutdown();
     }
 }

@@ -1,51 +1,73 @@
 package org.nakhoda.dist.console;
 
-import java.io.BufferedInputStream;
+import io.netty.bootstrap.Bootstrap;
+import io.netty.channel.Channel;
+import io.netty.channel.ChannelFuture;
+import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.ChannelInboundHandlerAdapter;
+import io.netty.channel.ChannelInitializer;
+import io.netty.channel.ChannelOption;
+import io.netty.channel.EventLoopGroup;
+import io.netty.channel.SimpleChannelInboundHandler;
+import io.netty.channel.socket.nio.NioSocketChannel;
+import io.netty.handler.codec.http.DefaultFullHttpRequest;
+import io.netty.handler.codec.http.HttpClientCodec;
+import io.netty.handler.codec.http.HttpHeaderNames;
+import io.netty.handler.codec.http.HttpMethod;
+import io.netty.handler.codec.http.HttpObject;
+import io.netty.handler.codec.http.HttpRequest;
+import io.netty.handler.codec.http.HttpResponse;
+import io.netty.handler.codec.http.HttpResponseStatus;
+import io.netty.handler.codec.http.HttpVersion;
+import io.netty.handler.ssl.SslHandler;
+import io.netty.util.concurrent.Future;
 import java.io.IOException;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
-import java.net.Socket;
 import java.net.URI;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Stream;
+import javax.net.ssl.SSLEngine;
 import javax.net.ssl.SSLParameters;
-import javax.net.ssl.SSLSocket;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Which master the browser's connections are led to: the same one for as long as it is ready, or no other is. */
 final class MasterSelector {
     private static final Logger LOG = LoggerFactory.getLogger(MasterSelector.class);
-    private static final int PATIENCE_MILLIS = 3_000;
+    private static final int TIMEOUT_MILLIS = 3_000;
     private static final int HTTPS = 443;
 
     private final ClusterAccess access;
+    private final EventLoopGroup eventLoop;
 
     /** The present one first. */
     private final AtomicReference<List<URI>> masters;
 
-    /** @param plain closing it never waits, as closing {@code tls} may for a master that is silent */
-    record Line(URI master, Socket plain, Socket tls) {}
+    /** A TLS connection whose handshake is complete. */
+    record MasterConnection(URI url, Channel channel) {}
 
-    MasterSelector(ClusterAccess access) {
+    MasterSelector(ClusterAccess access, EventLoopGroup eventLoop) {
+        this.eventLoop = eventLoop;
         this.access = access;
         this.masters = new AtomicReference<>(access.masters());
     }
 
-    /** Without any credential. */
-    Line connect() throws IOException {
+    /** Connects without any credential. Blocks, so it must not run on the event loop. */
+    MasterConnection connect() throws IOException {
         List<String> troubles = new ArrayList<>();
         for (URI master : masters.get()) {
             try {
-                Line line = connect(master);
-                line.tls().setSoTimeout(0);
+                Channel channel = connect(master);
                 if (!troubles.isEmpty()) {
                     choose(master);
                 }
-                return line;
+                return new MasterConnection(master, channel);
             } catch (IOException e) {
                 troubles.add(master + ": " + e.getMessage());
             }
@@ -53,24 +75,36 @@ final class MasterSelector {
         throw new IOException("no master responds: " + String.join("; ", troubles));
     }
 
-    private Line connect(URI master) throws IOException {
+    private Channel connect(URI master) throws IOException {
         int port = master.getPort() < 0 ? HTTPS : master.getPort();
-        Socket plain = new Socket();
-        try {
-            plain.connect(new InetSocketAddress(master.getHost(), port), PATIENCE_MILLIS);
-            plain.setTcpNoDelay(true);
-            plain.setKeepAlive(true);
-            plain.setSoTimeout(PATIENCE_MILLIS);
-            SSLSocket tls =
-                    (SSLSocket) access.anonymous().getSocketFactory().createSocket(plain, master.getHost(), port, true);
-            SSLParameters parameters = tls.getSSLParameters();
-            parameters.setEndpointIdentificationAlgorithm("HTTPS");
-            tls.setSSLParameters(parameters);
-            tls.startHandshake();
-            return new Line(master, plain, tls);
-        } catch (IOException e) {
-            plain.close();
-            throw e;
+        InetSocketAddress address = new InetSocketAddress(InetAddress.getByName(master.getHost()), port);
+        SSLEngine engine = access.anonymous().createSSLEngine(master.getHost(), port);
+        engine.setUseClientMode(true);
+        SSLParameters parameters = engine.getSSLParameters();
+        parameters.setEndpointIdentificationAlgorithm("HTTPS");
+        engine.setSSLParameters(parameters);
+        SslHandler tls = new SslHandler(engine);
+        tls.setHandshakeTimeoutMillis(TIMEOUT_MILLIS);
+        ChannelFuture connected = new Bootstrap()
+                .group(eventLoop)
+                .channel(NioSocketChannel.class)
+                .option(ChannelOption.CONNECT_TIMEOUT_MILLIS, TIMEOUT_MILLIS)
+                .option(ChannelOption.SO_KEEPALIVE, true)
+                .handler(new ChannelInitializer<>() {
+                    @Override
+                    protected void initChannel(Channel channel) {
+                        channel.pipeline().addLast(tls, new CloseOnError());
+                    }
+                })
+                .connect(address);
+        await(connected);
+        await(tls.handshakeFuture());
+        return connected.channel();
+    }
+
+    private static void await(Future<?> future) throws IOException {
+        if (!future.awaitUninterruptibly().isSuccess()) {
+            throw new IOException(future.cause().getMessage(), future.cause());
         }
     }
 
@@ -112,17 +146,38 @@ final class MasterSelector {
     }
 
     private boolean isReady(URI master) {
+        Channel channel;
         try {
-            Line line = connect(master);
-            try (Socket plain = line.plain()) {
-                new HttpHead("GET /readyz HTTP/1.1", List.of(Map.entry("Host", master.getAuthority())))
-                        .write(line.tls().getOutputStream());
-                return HttpHead.read(new BufferedInputStream(line.tls().getInputStream()))
-                        .word(1)
-                        .equals("200");
-            }
+            channel = connect(master);
         } catch (IOException e) {
             return false;
+        }
+        CompletableFuture<Boolean> ready = new CompletableFuture<>();
+        channel.closeFuture().addListener(closed -> ready.complete(false));
+        channel.pipeline().addLast(new HttpClientCodec(), new SimpleChannelInboundHandler<HttpObject>() {
+            @Override
+            protected void channelRead0(ChannelHandlerContext context, HttpObject message) {
+                ready.complete(message instanceof HttpResponse response
+                        && response.status().equals(HttpResponseStatus.OK));
+            }
+        });
+        HttpRequest request = new DefaultFullHttpRequest(HttpVersion.HTTP_1_1, HttpMethod.GET, "/readyz");
+        request.headers().set(HttpHeaderNames.HOST, master.getAuthority());
+        channel.writeAndFlush(request);
+        try {
+            return ready.completeOnTimeout(false, TIMEOUT_MILLIS, TimeUnit.MILLISECONDS)
+                    .join();
+        } finally {
+            channel.close();
+        }
+    }
+
+    /** Closes the connection on a TLS or network error, which Netty would otherwise print on the user's terminal. */
+    private static final class CloseOnError extends ChannelInboundHandlerAdapter {
+        @Override
+        public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
+            LOG.debug("Connection to {} failed: {}", context.channel().remoteAddress(), cause.toString());
+            context.close();
         }
     }
 }

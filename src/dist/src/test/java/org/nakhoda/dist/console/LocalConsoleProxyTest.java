@@ -13,8 +13,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.KeyStore;
 import java.time.Clock;
+import java.util.Arrays;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Random;
 import java.util.concurrent.Callable;
 import java.util.concurrent.FutureTask;
 import javax.net.ssl.KeyManagerFactory;
@@ -96,7 +98,11 @@ class LocalConsoleProxyTest {
                 case "/readyz" -> ready ? whole("") : "HTTP/1.1 500 No\r\nContent-Length: 0\r\n\r\n";
                 case "/login" -> "HTTP/1.1 204 OK\r\nSet-Cookie: nakhoda-session-1=secret; Path=/; HttpOnly\r\n\r\n";
                 case "/chunks" -> "HTTP/1.1 200 OK\r\nTransfer-Encoding: chunked\r\n\r\n2\r\nab\r\n0\r\n\r\n";
-                case "/socket" -> "HTTP/1.1 101 Switching Protocols\r\nUpgrade: websocket\r\n\r\n";
+                case "/head" -> "HTTP/1.1 200 OK\r\nContent-Length: 5\r\n\r\n";
+                case "/socket" ->
+                    "HTTP/1.1 101 Switching Protocols\r\nUpgrade: websocket\r\n"
+                            + (last.header("sec-websocket-key").isEmpty() ? "" : "Sec-WebSocket-Accept: a\r\n")
+                            + "\r\n";
                 default -> whole(name + body);
             };
         }
@@ -224,6 +230,59 @@ class LocalConsoleProxyTest {
                             .word(1))
                     .isEqualTo("101");
             assertThat(read(browser, 4)).isEqualTo("ping");
+        }
+    }
+
+    @Test
+    void a_web_socket_may_be_the_first_request_and_carries_more_than_the_buffers_hold() throws IOException {
+        byte[] data = new byte[4 << 20];
+        new Random(1).nextBytes(data);
+        try (Socket browser = browser()) {
+            assertThat(ask(browser, "GET /socket", "Upgrade: websocket\r\nSec-WebSocket-Key: k\r\n\r\nping")
+                            .word(1))
+                    .isEqualTo("101");
+            assertThat(read(browser, 4)).isEqualTo("ping");
+
+            thread(() -> {
+                browser.getOutputStream().write(data);
+                return null;
+            });
+
+            assertThat(Arrays.mismatch(browser.getInputStream().readNBytes(data.length), data))
+                    .isEqualTo(-1);
+        }
+    }
+
+    @Test
+    void a_declined_upgrade_ends_the_connection() throws IOException {
+        try (Socket browser = browser()) {
+            assertThat(read(
+                            browser,
+                            ask(browser, "GET /", "Upgrade: websocket\r\n\r\n").length()))
+                    .isEqualTo("first");
+            assertThat(browser.getInputStream().read()).isEqualTo(-1);
+        }
+    }
+
+    @Test
+    void the_response_to_head_has_no_body_and_forwarding_headers_are_replaced() throws IOException {
+        try (Socket browser = browser()) {
+            assertThat(ask(browser, "HEAD /head", "X-Forwarded-For: a\r\nX-Forwarded-Proto: https\r\n\r\n")
+                            .length())
+                    .isEqualTo(5);
+            assertThat(first.last.header("x-forwarded-for")).isEmpty();
+            assertThat(first.last.header("x-forwarded-proto")).isEqualTo("http");
+
+            assertThat(read(browser, ask(browser, "GET /", "\r\n").length())).isEqualTo("first");
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"Transfer-Encoding: chunked\r\n\r\n", "Content-Length: x\r\n\r\n"})
+    void a_body_of_unknown_length_reaches_no_master(String headers) throws IOException {
+        try (Socket browser = browser()) {
+            assertThat(ask(browser, "POST /", headers).word(1)).isEqualTo("400");
+            assertThat(first.last).isNull();
         }
     }
 

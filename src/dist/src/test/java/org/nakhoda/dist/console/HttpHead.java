@@ -2,16 +2,13 @@ package org.nakhoda.dist.console;
 
 import java.io.IOException;
 import java.io.InputStream;
-import java.io.OutputStream;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
-/** The first line and the headers of a request or an answer of HTTP/1.1 (RFC 9112). */
+/** The start line and headers of an HTTP/1.1 message, read independently of the codec that the proxy uses. */
 record HttpHead(String line, List<Map.Entry<String, String>> headers) {
     /** As much as the API's port takes. */
     private static final int LARGEST = 256 * 1024;
@@ -69,25 +66,5 @@ record HttpHead(String line, List<Map.Entry<String, String>> headers) {
             throw new IOException("Content-Length is not a number");
         }
         return length.isEmpty() ? -1 : Long.parseLong(length);
-    }
-
-    /** With each value of one header changed. */
-    HttpHead changing(String name, UnaryOperator<String> change) {
-        return new HttpHead(
-                line,
-                headers.stream()
-                        .map(header -> header.getKey().equalsIgnoreCase(name)
-                                ? Map.entry(header.getKey(), change.apply(header.getValue()))
-                                : header)
-                        .toList());
-    }
-
-    void write(OutputStream out) throws IOException {
-        StringBuilder text = new StringBuilder(line).append("\r\n");
-        headers.forEach(header -> text.append(header.getKey())
-                .append(": ")
-                .append(header.getValue())
-                .append("\r\n"));
-        out.write(text.append("\r\n").toString().getBytes(StandardCharsets.ISO_8859_1));
     }
 }

@@ -1,5 +1,6 @@
 package org.nakhoda.node.stats;
 
+import io.prometheus.metrics.model.snapshots.Labels;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -26,14 +27,9 @@ record CgroupSample(
             return new Owner(id, "", "", "", "", "");
         }
 
-        MetricLabels labels() {
-            return MetricLabels.NONE
-                    .with("container", container)
-                    .with("id", id)
-                    .with("image", image)
-                    .with("name", name)
-                    .with("namespace", namespace)
-                    .with("pod", pod);
+        Labels labels() {
+            return Labels.of(
+                    "container", container, "id", id, "image", image, "name", name, "namespace", namespace, "pod", pod);
         }
     }
 }

@@ -1,5 +1,6 @@
 package org.nakhoda.node.stats;
 
+import io.prometheus.metrics.model.snapshots.Labels;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -22,7 +23,7 @@ final class ContainerMetrics {
     private static final double MICROS = 1e6;
 
     /** A group with its labels, which are written once and used many times. */
-    private record Row(CgroupSample group, MetricLabels labels) {
+    private record Row(CgroupSample group, Labels labels) {
         CgroupStats usage() {
             return group.usage();
         }
@@ -80,7 +81,7 @@ final class ContainerMetrics {
         PrometheusText.Family usage =
                 text.counter("container_cpu_usage_seconds_total", "Cumulative cpu time consumed in seconds.");
         for (Row row : rows) {
-            usage.sample(row.labels().with("cpu", "total"), row.usage().cpu().nanos() / NANOS);
+            usage.sample(row.labels().add("cpu", "total"), row.usage().cpu().nanos() / NANOS);
         }
         counter(
                 "container_cpu_user_seconds_total",
@@ -145,10 +146,10 @@ final class ContainerMetrics {
                 text.counter("container_memory_failures_total", "Cumulative count of memory allocation failures.");
         for (Row row : rows) {
             for (String scope : List.of("container", "hierarchy")) {
-                MetricLabels labels = row.labels().with("scope", scope);
+                Labels labels = row.labels().add("scope", scope);
                 CgroupStats.Memory memory = row.usage().memory();
-                failures.sample(labels.with("failure_type", "pgfault"), memory.pageFaults());
-                failures.sample(labels.with("failure_type", "pgmajfault"), memory.majorPageFaults());
+                failures.sample(labels.add("failure_type", "pgfault"), memory.pageFaults());
+                failures.sample(labels.add("failure_type", "pgmajfault"), memory.majorPageFaults());
             }
         }
         counter(
@@ -192,8 +193,7 @@ final class ContainerMetrics {
         PrometheusText.Family family = text.counter(name, help);
         for (Row row : rows) {
             for (DeviceIo io : row.usage().io()) {
-                family.sample(
-                        row.labels().with("device", devices.getOrDefault(io.device(), "")), value.applyAsLong(io));
+                family.sample(row.labels().add("device", devices.getOrDefault(io.device(), "")), value.applyAsLong(io));
             }
         }
     }
@@ -224,7 +224,7 @@ final class ContainerMetrics {
         PrometheusText.Family family = text.counter(name, help);
         for (Row row : rows) {
             for (InterfaceUsage network : row.group().network()) {
-                family.sample(row.labels().with("interface", network.name()), value.applyAsLong(which.apply(network)));
+                family.sample(row.labels().add("interface", network.name()), value.applyAsLong(which.apply(network)));
             }
         }
     }

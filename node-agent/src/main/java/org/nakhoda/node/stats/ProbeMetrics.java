@@ -1,9 +1,10 @@
 package org.nakhoda.node.stats;
 
+import io.prometheus.metrics.model.snapshots.Labels;
 import java.time.Instant;
-import java.util.Comparator;
-import java.util.List;
+import java.util.HashMap;
 import java.util.Map;
+import org.nakhoda.node.activity.DurationHistogram;
 import org.nakhoda.node.probe.ProbeCounters.Count;
 import org.nakhoda.node.probe.ProbeCounters.Subject;
 
@@ -13,42 +14,43 @@ final class ProbeMetrics {
 
     /** @param started when the agent was */
     static String of(Map<Subject, Count> counts, Instant started) {
-        List<Map.Entry<Subject, Count>> sorted = counts.entrySet().stream()
-                .sorted(Comparator.comparing(entry -> entry.getKey().toString()))
-                .toList();
         PrometheusText text = new PrometheusText();
         text.gauge("process_start_time_seconds", "[ALPHA] Start time of the process since unix epoch in seconds.")
-                .sample(MetricLabels.NONE, started.toEpochMilli() / 1000.0);
-        PrometheusText.Family durations =
-                text.histogram("prober_probe_duration_seconds", "[ALPHA] Duration in seconds for a probe response.");
-        for (Map.Entry<Subject, Count> entry : sorted) {
-            if (entry.getValue().successful() > 0) {
-                durations.samples(labels(entry.getKey()), entry.getValue().times());
+                .sample(Labels.EMPTY, started.toEpochMilli() / 1000.0);
+        Map<Labels, DurationHistogram> durations = new HashMap<>();
+        counts.forEach((subject, count) -> {
+            if (count.successful() > 0) {
+                durations.put(labels(subject), count.times());
             }
-        }
+        });
+        text.histogram("prober_probe_duration_seconds", "[ALPHA] Duration in seconds for a probe response.", durations);
         PrometheusText.Family results = text.counter(
                 "prober_probe_total",
                 "[BETA] Cumulative number of a liveness, readiness or startup probe for a container by result.");
-        for (Map.Entry<Subject, Count> entry : sorted) {
-            MetricLabels labels =
-                    labels(entry.getKey()).with("pod_uid", entry.getKey().pod().uid());
+        for (Map.Entry<Subject, Count> entry : counts.entrySet()) {
+            Labels labels =
+                    labels(entry.getKey()).add("pod_uid", entry.getKey().pod().uid());
             result(results, labels, "successful", entry.getValue().successful());
             result(results, labels, "failed", entry.getValue().failed());
         }
         return text.toString();
     }
 
-    private static MetricLabels labels(Subject subject) {
-        return MetricLabels.NONE
-                .with("container", subject.container())
-                .with("namespace", subject.pod().namespace())
-                .with("pod", subject.pod().name())
-                .with("probe_type", subject.type());
+    private static Labels labels(Subject subject) {
+        return Labels.of(
+                "container",
+                subject.container(),
+                "namespace",
+                subject.pod().namespace(),
+                "pod",
+                subject.pod().name(),
+                "probe_type",
+                subject.type());
     }
 
-    private static void result(PrometheusText.Family family, MetricLabels labels, String result, long count) {
+    private static void result(PrometheusText.Family family, Labels labels, String result, long count) {
         if (count > 0) {
-            family.sample(labels.with("result", result), count);
+            family.sample(labels.add("result", result), count);
         }
     }
 }

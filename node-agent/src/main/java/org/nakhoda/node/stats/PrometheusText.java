@@ -1,100 +1,122 @@
 package org.nakhoda.node.stats;
 
-import java.util.Locale;
+import io.prometheus.metrics.expositionformats.PrometheusTextFormatWriter;
+import io.prometheus.metrics.model.snapshots.ClassicHistogramBuckets;
+import io.prometheus.metrics.model.snapshots.CounterSnapshot;
+import io.prometheus.metrics.model.snapshots.CounterSnapshot.CounterDataPointSnapshot;
+import io.prometheus.metrics.model.snapshots.GaugeSnapshot;
+import io.prometheus.metrics.model.snapshots.GaugeSnapshot.GaugeDataPointSnapshot;
+import io.prometheus.metrics.model.snapshots.HistogramSnapshot;
+import io.prometheus.metrics.model.snapshots.HistogramSnapshot.HistogramDataPointSnapshot;
+import io.prometheus.metrics.model.snapshots.Labels;
+import io.prometheus.metrics.model.snapshots.MetricSnapshot;
+import io.prometheus.metrics.model.snapshots.MetricSnapshots;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Supplier;
+import java.util.regex.Pattern;
 import org.nakhoda.node.activity.DurationHistogram;
 
-/** Metrics in the text format of Prometheus. A family of which there is nothing to tell is left out. */
+/**
+ * Collects the samples of one scrape and formats them with the Prometheus client library. A metric without samples is omitted. Of
+ * samples with the same labels, such as those of a container and its replacement, the last one counts.
+ */
 final class PrometheusText {
-    /** Whole numbers up to here are exact in a {@code double}. */
-    private static final double EXACT = 1L << 53;
+    private static final PrometheusTextFormatWriter WRITER = PrometheusTextFormatWriter.create();
+    private static final String TOTAL = "_total";
+    private static final Pattern WHOLE_BUCKET_BOUND = Pattern.compile("([{,]le=\"\\d+)\\.0\"");
 
-    private final StringBuilder text = new StringBuilder();
+    private final List<Supplier<String>> metrics = new ArrayList<>();
 
-    enum Type {
-        COUNTER,
-        GAUGE,
-        HISTOGRAM
-    }
+    private record Sample(double value, long timestampMillis) {}
 
-    /** Its samples have to be written before the next family begins. */
-    final class Family {
-        private final String name;
-        private final Type type;
-        private final String help;
-        private boolean begun;
+    /** The samples of a counter or a gauge. */
+    static final class Family {
+        private final Map<Labels, Sample> samples = new HashMap<>();
 
-        private Family(String name, Type type, String help) {
-            this.name = name;
-            this.type = type;
-            this.help = help;
+        void sample(Labels labels, long value) {
+            sample(labels, (double) value);
         }
 
-        Family sample(MetricLabels labels, long value) {
-            return sample("", labels, value);
+        void sample(Labels labels, double value) {
+            sample(labels, value, 0);
         }
 
-        /** @param suffix of the name, as histograms have */
-        Family sample(String suffix, MetricLabels labels, long value) {
-            begin(suffix, labels).append(value).append('\n');
-            return this;
+        /** @param timestampMillis 0 for none */
+        void sample(Labels labels, double value, long timestampMillis) {
+            samples.put(labels, new Sample(value, timestampMillis));
         }
-
-        Family sample(MetricLabels labels, double value) {
-            return sample("", labels, value);
-        }
-
-        Family sample(String suffix, MetricLabels labels, double value) {
-            if (value == Math.rint(value) && Math.abs(value) < EXACT) {
-                return sample(suffix, labels, (long) value);
-            }
-            begin(suffix, labels).append(value).append('\n');
-            return this;
-        }
-
-        /** Of a histogram. */
-        void samples(MetricLabels labels, DurationHistogram times) {
-            for (int i = 0; i < times.bounds().size(); i++) {
-                String bound = times.bounds().get(i).toString().replaceFirst("\\.0$", "");
-                sample("_bucket", labels.with("le", bound), times.within().get(i));
-            }
-            sample("_bucket", labels.with("le", "+Inf"), times.count())
-                    .sample("_sum", labels, times.seconds())
-                    .sample("_count", labels, times.count());
-        }
-
-        private StringBuilder begin(String suffix, MetricLabels labels) {
-            if (!begun) {
-                begun = true;
-                text.append("# HELP ").append(name).append(' ').append(help).append('\n');
-                text.append("# TYPE ").append(name).append(' ');
-                text.append(type.name().toLowerCase(Locale.ROOT)).append('\n');
-            }
-            text.append(name).append(suffix);
-            if (!labels.text().isEmpty()) {
-                text.append('{').append(labels.text()).append('}');
-            }
-            return text.append(' ');
-        }
-    }
-
-    Family family(String name, Type type, String help) {
-        return new Family(name, type, help);
     }
 
     Family counter(String name, String help) {
-        return family(name, Type.COUNTER, help);
-    }
-
-    Family histogram(String name, String help) {
-        return family(name, Type.HISTOGRAM, help);
+        Family family = new Family();
+        metrics.add(() -> {
+            CounterSnapshot.Builder counter =
+                    CounterSnapshot.builder().name(name).help(help);
+            family.samples.forEach((labels, sample) -> counter.dataPoint(
+                    new CounterDataPointSnapshot(Math.max(0, sample.value), labels, null, 0, sample.timestampMillis)));
+            String text = format(counter.build());
+            // The library appends _total, which two of the kubelet's counters do not have.
+            return name.endsWith(TOTAL) ? text : text.replace(name + TOTAL, name);
+        });
+        return family;
     }
 
     Family gauge(String name, String help) {
-        return family(name, Type.GAUGE, help);
+        Family family = new Family();
+        metrics.add(() -> {
+            GaugeSnapshot.Builder gauge = GaugeSnapshot.builder().name(name).help(help);
+            family.samples.forEach((labels, sample) ->
+                    gauge.dataPoint(new GaugeDataPointSnapshot(sample.value, labels, null, sample.timestampMillis)));
+            return format(gauge.build());
+        });
+        return family;
+    }
+
+    void histogram(String name, String help, Map<Labels, DurationHistogram> samples) {
+        HistogramSnapshot.Builder histogram =
+                HistogramSnapshot.builder().name(name).help(help);
+        samples.forEach((labels, durations) -> histogram.dataPoint(HistogramDataPointSnapshot.builder()
+                .labels(labels)
+                .classicHistogramBuckets(buckets(durations))
+                .sum(durations.seconds())
+                .build()));
+        // The kubelet writes le="10". To Prometheus 2, the library's le="10.0" is another series.
+        metrics.add(() -> WHOLE_BUCKET_BOUND.matcher(format(histogram.build())).replaceAll("$1\""));
+    }
+
+    /** The library's buckets are not cumulative. */
+    private static ClassicHistogramBuckets buckets(DurationHistogram durations) {
+        ClassicHistogramBuckets.Builder buckets = ClassicHistogramBuckets.builder();
+        long below = 0;
+        for (int i = 0; i < durations.bounds().size(); i++) {
+            buckets.bucket(durations.bounds().get(i), durations.within().get(i) - below);
+            below = durations.within().get(i);
+        }
+        return buckets.bucket(Double.POSITIVE_INFINITY, durations.count() - below)
+                .build();
+    }
+
+    private static String format(MetricSnapshot metric) {
+        ByteArrayOutputStream out = new ByteArrayOutputStream();
+        try {
+            WRITER.write(out, MetricSnapshots.of(metric));
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+        return out.toString(StandardCharsets.UTF_8);
     }
 
     @Override
     public String toString() {
+        StringBuilder text = new StringBuilder();
+        metrics.forEach(metric -> text.append(metric.get()));
         return text.toString();
     }
 }

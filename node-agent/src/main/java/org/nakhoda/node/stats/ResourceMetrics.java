@@ -1,13 +1,13 @@
 package org.nakhoda.node.stats;
 
+import io.prometheus.metrics.model.snapshots.Labels;
 import java.time.Instant;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.TreeMap;
-import java.util.function.ToDoubleFunction;
-import java.util.function.ToLongFunction;
 import org.nakhoda.node.cri.v1.ContainerStats;
 import org.nakhoda.node.runtime.RuntimeLabels;
+import org.nakhoda.node.stats.PrometheusText.Family;
 
 /** {@code /metrics/resource}: the few figures, each with its time, from which metrics-server and autoscalers work. */
 final class ResourceMetrics {
@@ -16,120 +16,98 @@ final class ResourceMetrics {
     /** What the machine has used as a whole. */
     record Node(double cpuSeconds, long workingSetBytes) {}
 
-    /** A pod's containers together. */
-    private static final class Pod {
-        private double cpuSeconds;
-        private long workingSetBytes;
-        private long time;
+    /** The sum of a pod's containers, with the newest of their timestamps. */
+    private record PodTotal(double cpuSeconds, long workingSetBytes, long timestampMillis) {
+        PodTotal plus(PodTotal other) {
+            return new PodTotal(
+                    cpuSeconds + other.cpuSeconds,
+                    workingSetBytes + other.workingSetBytes,
+                    Math.max(timestampMillis, other.timestampMillis));
+        }
     }
-
-    private final StringBuilder text = new StringBuilder();
 
     private ResourceMetrics() {}
 
-    /** @param starts when containers began to run, by their ids */
+    /** @param starts the start times of running containers, by container id */
     static String of(Node node, List<ContainerStats> containers, Map<String, Instant> starts, Instant now) {
-        ResourceMetrics metrics = new ResourceMetrics();
-        metrics.node(node, now.toEpochMilli());
-        metrics.containers(
-                "container_cpu_usage_seconds_total",
-                "counter",
-                "Cumulative cpu time consumed by the container in core-seconds",
-                containers,
-                ResourceMetrics::cpuSeconds,
-                stats -> millis(stats.getCpu().getTimestamp()));
-        metrics.containers(
-                "container_memory_working_set_bytes",
-                "gauge",
-                "Current working set of the container in bytes",
-                containers,
-                stats -> stats.getMemory().getWorkingSetBytes().getValue(),
-                stats -> millis(stats.getMemory().getTimestamp()));
-        metrics.containers(
-                "container_start_time_seconds",
-                "gauge",
-                "Start time of the container since unix epoch in seconds",
-                containers.stream()
-                        .filter(stats ->
-                                starts.containsKey(stats.getAttributes().getId()))
-                        .toList(),
-                stats -> starts.get(stats.getAttributes().getId()).toEpochMilli() / 1000.0,
-                stats -> starts.get(stats.getAttributes().getId()).toEpochMilli());
-        metrics.pods(containers);
-        metrics.kind(
-                "resource_scrape_error",
-                "gauge",
-                "1 if there was an error while getting container metrics, 0 otherwise");
-        metrics.text.append("resource_scrape_error 0\n");
-        return metrics.text.toString();
+        PrometheusText text = new PrometheusText();
+        text.counter(
+                        "node_cpu_usage_seconds_total",
+                        "[STABLE] Cumulative cpu time consumed by the node in core-seconds")
+                .sample(Labels.EMPTY, node.cpuSeconds(), now.toEpochMilli());
+        text.gauge("node_memory_working_set_bytes", "[STABLE] Current working set of the node in bytes")
+                .sample(Labels.EMPTY, (double) node.workingSetBytes(), now.toEpochMilli());
+        containers(text, containers, starts);
+        pods(text, containers);
+        text.gauge(
+                        "resource_scrape_error",
+                        "[STABLE] 1 if there was an error while getting container metrics, 0 otherwise")
+                .sample(Labels.EMPTY, 0);
+        return text.toString();
     }
 
-    private static double cpuSeconds(ContainerStats stats) {
+    private static void containers(PrometheusText text, List<ContainerStats> containers, Map<String, Instant> starts) {
+        Family cpu = text.counter(
+                "container_cpu_usage_seconds_total",
+                "[STABLE] Cumulative cpu time consumed by the container in core-seconds");
+        Family memory = text.gauge(
+                "container_memory_working_set_bytes", "[STABLE] Current working set of the container in bytes");
+        Family started = text.gauge(
+                "container_start_time_seconds", "[STABLE] Start time of the container since unix epoch in seconds");
+        for (ContainerStats stats : containers) {
+            Labels labels = containerLabels(stats);
+            cpu.sample(labels, cpuSeconds(stats), millis(stats.getCpu().getTimestamp()));
+            memory.sample(
+                    labels,
+                    (double) workingSetBytes(stats),
+                    millis(stats.getMemory().getTimestamp()));
+            Instant start = starts.get(stats.getAttributes().getId());
+            if (start != null) {
+                started.sample(labels, start.toEpochMilli() / 1000.0, start.toEpochMilli());
+            }
+        }
+    }
+
+    private static void pods(PrometheusText text, List<ContainerStats> containers) {
+        Map<Labels, PodTotal> pods = new HashMap<>();
+        for (ContainerStats stats : containers) {
+            pods.merge(
+                    podLabels(stats),
+                    new PodTotal(
+                            cpuSeconds(stats),
+                            workingSetBytes(stats),
+                            millis(stats.getCpu().getTimestamp())),
+                    PodTotal::plus);
+        }
+        Family cpu = text.counter(
+                "pod_cpu_usage_seconds_total", "[STABLE] Cumulative cpu time consumed by the pod in core-seconds");
+        Family memory = text.gauge("pod_memory_working_set_bytes", "[STABLE] Current working set of the pod in bytes");
+        pods.forEach((labels, pod) -> {
+            cpu.sample(labels, pod.cpuSeconds, pod.timestampMillis);
+            memory.sample(labels, (double) pod.workingSetBytes, pod.timestampMillis);
+        });
+    }
+
+    static Labels containerLabels(ContainerStats stats) {
+        return podLabels(stats)
+                .add("container", stats.getAttributes().getLabelsOrDefault(RuntimeLabels.CONTAINER_NAME, ""));
+    }
+
+    private static Labels podLabels(ContainerStats stats) {
+        return Labels.of(
+                "namespace", stats.getAttributes().getLabelsOrDefault(RuntimeLabels.POD_NAMESPACE, ""),
+                "pod", stats.getAttributes().getLabelsOrDefault(RuntimeLabels.POD_NAME, ""));
+    }
+
+    static double cpuSeconds(ContainerStats stats) {
         return stats.getCpu().getUsageCoreNanoSeconds().getValue() / NANOS;
+    }
+
+    static long workingSetBytes(ContainerStats stats) {
+        return stats.getMemory().getWorkingSetBytes().getValue();
     }
 
     private static long millis(long nanos) {
         return nanos / 1_000_000;
-    }
-
-    private void kind(String name, String type, String help) {
-        text.append("# HELP ").append(name).append(" [STABLE] ").append(help).append('\n');
-        text.append("# TYPE ").append(name).append(' ').append(type).append('\n');
-    }
-
-    private void node(Node node, long time) {
-        kind("node_cpu_usage_seconds_total", "counter", "Cumulative cpu time consumed by the node in core-seconds");
-        line("node_cpu_usage_seconds_total", "", node.cpuSeconds(), time);
-        kind("node_memory_working_set_bytes", "gauge", "Current working set of the node in bytes");
-        line("node_memory_working_set_bytes", "", (double) node.workingSetBytes(), time);
-    }
-
-    private void containers(
-            String name,
-            String type,
-            String help,
-            List<ContainerStats> containers,
-            ToDoubleFunction<ContainerStats> value,
-            ToLongFunction<ContainerStats> time) {
-        kind(name, type, help);
-        for (ContainerStats stats : containers) {
-            Map<String, String> labels = stats.getAttributes().getLabelsMap();
-            line(
-                    name,
-                    "{container=\"" + labels.get(RuntimeLabels.CONTAINER_NAME) + "\"," + podLabels(labels) + "}",
-                    value.applyAsDouble(stats),
-                    time.applyAsLong(stats));
-        }
-    }
-
-    private static String podLabels(Map<String, String> labels) {
-        return "namespace=\"" + labels.get(RuntimeLabels.POD_NAMESPACE) + "\",pod=\""
-                + labels.get(RuntimeLabels.POD_NAME) + "\"";
-    }
-
-    private void pods(List<ContainerStats> containers) {
-        Map<String, Pod> pods = new TreeMap<>();
-        for (ContainerStats stats : containers) {
-            Pod pod = pods.computeIfAbsent(podLabels(stats.getAttributes().getLabelsMap()), labels -> new Pod());
-            pod.cpuSeconds += cpuSeconds(stats);
-            pod.workingSetBytes += stats.getMemory().getWorkingSetBytes().getValue();
-            pod.time = Math.max(pod.time, millis(stats.getCpu().getTimestamp()));
-        }
-        kind("pod_cpu_usage_seconds_total", "counter", "Cumulative cpu time consumed by the pod in core-seconds");
-        pods.forEach(
-                (labels, pod) -> line("pod_cpu_usage_seconds_total", "{" + labels + "}", pod.cpuSeconds, pod.time));
-        kind("pod_memory_working_set_bytes", "gauge", "Current working set of the pod in bytes");
-        pods.forEach((labels, pod) ->
-                line("pod_memory_working_set_bytes", "{" + labels + "}", (double) pod.workingSetBytes, pod.time));
-    }
-
-    private void line(String name, String labels, double value, long time) {
-        text.append(name)
-                .append(labels)
-                .append(' ')
-                .append(value)
-                .append(' ')
-                .append(time)
-                .append('\n');
     }
 }

@@ -1,6 +1,7 @@
 package org.nakhoda.node.stats;
 
 import io.fabric8.kubernetes.api.model.Pod;
+import io.prometheus.metrics.model.snapshots.Labels;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -23,7 +24,6 @@ import org.nakhoda.node.machine.MachineInfo;
 import org.nakhoda.node.probe.ProbeCounters;
 import org.nakhoda.node.runtime.RunningPod;
 import org.nakhoda.node.runtime.RunningPods;
-import org.nakhoda.node.runtime.RuntimeLabels;
 import org.nakhoda.node.volume.CsiMountedVolumes;
 import org.nakhoda.node.volume.PodFiles;
 import org.slf4j.Logger;
@@ -103,42 +103,29 @@ public final class StatsEndpoints implements AutoCloseable {
     /** {@code /metrics}. */
     public String metrics() {
         List<ContainerStats> stats = sources.cri.containerStats();
-        StringBuilder text = new StringBuilder();
-        text.append("# TYPE kubelet_running_pods gauge\nkubelet_running_pods ")
-                .append(sources.pods.get().stream().filter(StatsEndpoints::runs).count())
-                .append("\n"
-                        + "# TYPE kubelet_running_containers gauge\n"
-                        + "kubelet_running_containers{container_state=\"running\"} ")
-                .append(stats.size())
-                .append("\n# TYPE container_cpu_usage_seconds_total counter\n");
-        stats.forEach(s -> text.append("container_cpu_usage_seconds_total")
-                .append(labels(s))
-                .append(s.getCpu().getUsageCoreNanoSeconds().getValue() / 1e9)
-                .append('\n'));
-        text.append("# TYPE container_memory_working_set_bytes gauge\n");
-        stats.forEach(s -> text.append("container_memory_working_set_bytes")
-                .append(labels(s))
-                .append(s.getMemory().getWorkingSetBytes().getValue())
-                .append('\n'));
-        PrometheusText more = new PrometheusText();
-        more.gauge("kubelet_node_name", "[ALPHA] The node's name. The count is always 1.")
-                .sample(MetricLabels.NONE.with("node", nodeName), 1);
-        sources.own.write(more, clock.instant());
-        VolumeStatsMetrics.write(more, sources.pods.get(), volumes);
-        return text.append(more).toString();
+        PrometheusText text = new PrometheusText();
+        text.gauge("kubelet_running_pods", "Number of running pods.").sample(Labels.EMPTY, (double)
+                sources.pods.get().stream().filter(StatsEndpoints::runs).count());
+        text.gauge("kubelet_running_containers", "Number of running containers.")
+                .sample(Labels.of("container_state", "running"), stats.size());
+        PrometheusText.Family cpu =
+                text.counter("container_cpu_usage_seconds_total", "CPU time used by the container in seconds.");
+        PrometheusText.Family memory =
+                text.gauge("container_memory_working_set_bytes", "Working set of the container in bytes.");
+        for (ContainerStats container : stats) {
+            Labels labels = ResourceMetrics.containerLabels(container);
+            cpu.sample(labels, ResourceMetrics.cpuSeconds(container));
+            memory.sample(labels, ResourceMetrics.workingSetBytes(container));
+        }
+        text.gauge("kubelet_node_name", "[ALPHA] The node's name. The count is always 1.")
+                .sample(Labels.of("node", nodeName), 1);
+        sources.own.write(text, clock.instant());
+        VolumeStatsMetrics.write(text, sources.pods.get(), volumes);
+        return text.toString();
     }
 
     private static boolean runs(Pod pod) {
         return pod.getStatus() != null && "Running".equals(pod.getStatus().getPhase());
-    }
-
-    private static String labels(ContainerStats stats) {
-        Map<String, String> labels = stats.getAttributes().getLabelsMap();
-        MetricLabels own = MetricLabels.NONE
-                .with("container", labels.getOrDefault(RuntimeLabels.CONTAINER_NAME, ""))
-                .with("namespace", labels.getOrDefault(RuntimeLabels.POD_NAMESPACE, ""))
-                .with("pod", labels.getOrDefault(RuntimeLabels.POD_NAME, ""));
-        return "{" + own.text() + "} ";
     }
 
     /** {@code /metrics/resource}. */

@@ -1,9 +1,10 @@
 package org.nakhoda.node.stats;
 
 import io.fabric8.kubernetes.api.model.Pod;
+import io.prometheus.metrics.model.snapshots.Labels;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.Map;
-import java.util.TreeMap;
 import java.util.function.ToLongFunction;
 import org.nakhoda.node.stats.FileSystemStats.Disk;
 
@@ -13,14 +14,13 @@ final class VolumeStatsMetrics {
 
     static void write(PrometheusText text, Collection<Pod> pods, VolumeUsageCollector volumes) {
         // by claim, which several pods may share
-        Map<String, Disk> disks = new TreeMap<>();
+        Map<Labels, Disk> disks = new HashMap<>();
         for (Pod pod : pods) {
             String namespace = pod.getMetadata().getNamespace();
             for (VolumeUsage volume : volumes.of(pod.getMetadata().getUid())) {
                 volume.claim()
-                        .map(claim ->
-                                MetricLabels.NONE.with("namespace", namespace).with("persistentvolumeclaim", claim))
-                        .ifPresent(claim -> disks.put(claim.text(), volume.disk()));
+                        .map(claim -> Labels.of("namespace", namespace, "persistentvolumeclaim", claim))
+                        .ifPresent(claim -> disks.put(claim, volume.disk()));
             }
         }
         write(text, disks, "capacity_bytes", "Capacity in bytes of the volume", Disk::capacity);
@@ -32,8 +32,8 @@ final class VolumeStatsMetrics {
     }
 
     private static void write(
-            PrometheusText text, Map<String, Disk> disks, String name, String help, ToLongFunction<Disk> value) {
+            PrometheusText text, Map<Labels, Disk> disks, String name, String help, ToLongFunction<Disk> value) {
         PrometheusText.Family family = text.gauge("kubelet_volume_stats_" + name, "[ALPHA] " + help);
-        disks.forEach((claim, disk) -> family.sample(new MetricLabels(claim), value.applyAsLong(disk)));
+        disks.forEach((claim, disk) -> family.sample(claim, value.applyAsLong(disk)));
     }
 }

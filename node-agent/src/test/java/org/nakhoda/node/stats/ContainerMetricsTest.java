@@ -4,8 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Collectors;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -29,6 +31,11 @@ class ContainerMetricsTest {
         node = new RecordedNode(folder);
     }
 
+    /** Labels are written in the order of their names. */
+    private static String labels(String owner, String others) {
+        return Arrays.stream((owner + "," + others).split(",")).sorted().collect(Collectors.joining(","));
+    }
+
     private static List<String> lines(NodeUsage usage) {
         PrometheusText text = new PrometheusText();
         ContainerMetrics.write(text, usage, Map.of("254:0", "/dev/vda"));
@@ -43,21 +50,21 @@ class ContainerMetricsTest {
                 .contains(
                         "# HELP container_cpu_usage_seconds_total Cumulative cpu time consumed in seconds.",
                         "# TYPE container_cpu_usage_seconds_total counter",
-                        "container_cpu_usage_seconds_total{" + SERVER + ",cpu=\"total\"} 7",
-                        "container_cpu_usage_seconds_total{" + POD + ",cpu=\"total\"} 8",
-                        "container_cpu_usage_seconds_total{" + NODE + ",cpu=\"total\"} 90",
-                        "container_memory_working_set_bytes{" + SERVER + "} 280000",
-                        "container_memory_working_set_bytes{" + NODE + "} 260000",
-                        "container_memory_rss{" + SERVER + "} 200000",
-                        "container_memory_failures_total{" + SERVER
-                                + ",scope=\"container\",failure_type=\"pgmajfault\"} 1",
-                        "container_spec_memory_limit_bytes{" + SERVER + "} 500000",
-                        "container_spec_memory_limit_bytes{" + NODE + "} 1000000",
-                        "container_fs_writes_bytes_total{" + SERVER + ",device=\"/dev/vda\"} 512",
-                        "container_start_time_seconds{" + SERVER + "} 1795348740",
-                        "container_processes{" + SERVER + "} 1",
-                        "container_file_descriptors{" + SERVER + "} 2",
-                        "container_sockets{" + SERVER + "} 1");
+                        "container_cpu_usage_seconds_total{" + labels(SERVER, "cpu=\"total\"") + "} 7.0",
+                        "container_cpu_usage_seconds_total{" + labels(POD, "cpu=\"total\"") + "} 8.0",
+                        "container_cpu_usage_seconds_total{" + labels(NODE, "cpu=\"total\"") + "} 90.0",
+                        "container_memory_working_set_bytes{" + SERVER + "} 280000.0",
+                        "container_memory_working_set_bytes{" + NODE + "} 260000.0",
+                        "container_memory_rss{" + SERVER + "} 200000.0",
+                        "container_memory_failures_total{"
+                                + labels(SERVER, "scope=\"container\",failure_type=\"pgmajfault\"") + "} 1.0",
+                        "container_spec_memory_limit_bytes{" + SERVER + "} 500000.0",
+                        "container_spec_memory_limit_bytes{" + NODE + "} 1000000.0",
+                        "container_fs_writes_bytes_total{" + labels(SERVER, "device=\"/dev/vda\"") + "} 512.0",
+                        "container_start_time_seconds{" + SERVER + "} 1.79534874E9",
+                        "container_processes{" + SERVER + "} 1.0",
+                        "container_file_descriptors{" + SERVER + "} 2.0",
+                        "container_sockets{" + SERVER + "} 1.0");
     }
 
     @Test
@@ -66,20 +73,21 @@ class ContainerMetricsTest {
 
         assertThat(lines.stream().filter(line -> line.startsWith("container_network_receive_bytes_total{")))
                 .containsExactly(
-                        "container_network_receive_bytes_total{" + NODE + ",interface=\"eth0\"} 9000",
-                        "container_network_receive_bytes_total{" + SANDBOX + ",interface=\"eth0\"} 300");
+                        "container_network_receive_bytes_total{" + labels(NODE, "interface=\"eth0\"") + "} 9000.0",
+                        "container_network_receive_bytes_total{" + labels(SANDBOX, "interface=\"eth0\"") + "} 300.0");
         assertThat(lines)
                 .contains(
-                        "container_network_receive_errors_total{" + SANDBOX + ",interface=\"eth0\"} 1",
-                        "container_network_receive_packets_dropped_total{" + SANDBOX + ",interface=\"eth0\"} 2",
-                        "container_network_transmit_packets_total{" + SANDBOX + ",interface=\"eth0\"} 2");
+                        "container_network_receive_errors_total{" + labels(SANDBOX, "interface=\"eth0\"") + "} 1.0",
+                        "container_network_receive_packets_dropped_total{" + labels(SANDBOX, "interface=\"eth0\"")
+                                + "} 2.0",
+                        "container_network_transmit_packets_total{" + labels(SANDBOX, "interface=\"eth0\"") + "} 2.0");
     }
 
     @Test
     void onlyWhatHasAQuotaCanBeThrottled() {
         assertThat(lines(node.measure(RecordedNode.pod())).stream()
                         .filter(line -> line.startsWith("container_cpu_cfs_periods_total{")))
-                .containsExactly("container_cpu_cfs_periods_total{" + SERVER + "} 0");
+                .containsExactly("container_cpu_cfs_periods_total{" + SERVER + "} 0.0");
     }
 
     @Test
@@ -89,7 +97,7 @@ class ContainerMetricsTest {
         List<String> lines = lines(node.measure(RecordedNode.pod()));
 
         assertThat(lines).noneMatch(line -> line.contains("container=\"server\""));
-        assertThat(lines).contains("container_cpu_usage_seconds_total{" + SANDBOX + ",cpu=\"total\"} 1");
+        assertThat(lines).contains("container_cpu_usage_seconds_total{" + labels(SANDBOX, "cpu=\"total\"") + "} 1.0");
     }
 
     @Test
@@ -99,6 +107,6 @@ class ContainerMetricsTest {
         List<String> lines = lines(node.measure(RecordedNode.pod()));
 
         assertThat(lines).noneMatch(line -> line.contains("pod=\"web\""));
-        assertThat(lines).contains("container_cpu_usage_seconds_total{" + NODE + ",cpu=\"total\"} 90");
+        assertThat(lines).contains("container_cpu_usage_seconds_total{" + labels(NODE, "cpu=\"total\"") + "} 90.0");
     }
 }

@@ -13,6 +13,7 @@ import org.nakhoda.node.runtime.PodIdentity;
 
 class ProbeMetricsTest {
     private static final String LABELS = "container=\"web\",namespace=\"shop\",pod=\"cart\",probe_type=\"Liveness\"";
+    private static final String WITH_UID = LABELS.replace(",probe_type", ",pod_uid=\"u1\",probe_type");
 
     @Test
     void resultsAreToldByPodAndTimesAsAHistogram() {
@@ -24,7 +25,7 @@ class ProbeMetricsTest {
 
         assertThat(text.lines())
                 .contains(
-                        "process_start_time_seconds 77",
+                        "process_start_time_seconds 77.0",
                         "# TYPE prober_probe_duration_seconds histogram",
                         "prober_probe_duration_seconds_bucket{" + LABELS + ",le=\"0.025\"} 1",
                         "prober_probe_duration_seconds_bucket{" + LABELS + ",le=\"10\"} 2",
@@ -32,7 +33,7 @@ class ProbeMetricsTest {
                         "prober_probe_duration_seconds_sum{" + LABELS + "} 2.5",
                         "prober_probe_duration_seconds_count{" + LABELS + "} 2",
                         "# TYPE prober_probe_total counter",
-                        "prober_probe_total{" + LABELS + ",pod_uid=\"u1\",result=\"successful\"} 2",
-                        "prober_probe_total{" + LABELS + ",pod_uid=\"u1\",result=\"failed\"} 1");
+                        "prober_probe_total{" + WITH_UID + ",result=\"successful\"} 2.0",
+                        "prober_probe_total{" + WITH_UID + ",result=\"failed\"} 1.0");
     }
 }

@@ -48,6 +48,6 @@ class ResourceMetricsTest {
                         "container_start_time_seconds{container=\"main\",namespace=\"shop\",pod=\"web\"} 1.79534874E9 1795348740000",
                         "pod_cpu_usage_seconds_total{namespace=\"shop\",pod=\"web\"} 2.0 1795348800000",
                         "pod_memory_working_set_bytes{namespace=\"shop\",pod=\"web\"} 120.0 1795348800000",
-                        "resource_scrape_error 0");
+                        "resource_scrape_error 0.0");
     }
 }

@@ -10,35 +10,19 @@ import org.nakhoda.apiserver.request.ApiResponse;
 import tools.jackson.databind.node.ObjectNode;
 
 /** {@code certificatesigningrequests/approval}: takes the conditions, and what clients say in metadata, from the body. */
-final class CsrApprovalHandler {
-    private final GetHandler get;
+final class CsrApprovalHandler extends PartialUpdateHandler {
     private final UpdateOperation update;
     private final Clock clock;
 
     CsrApprovalHandler(GetHandler get, UpdateOperation update, Clock clock) {
-        this.get = get;
+        super(get);
         this.update = update;
         this.clock = clock;
     }
 
-    ApiResponse handle(RequestContext call) {
-        return switch (call.target().verb()) {
-            case "get" -> get.handle(call);
-            case "update" -> {
-                ObjectNode body = RequestBodyDecoder.object(call);
-                yield written(call, current -> with(call, current, body));
-            }
-            case "patch" -> {
-                Patch patch = PatchHandler.read(call, call.type());
-                yield written(
-                        call, current -> with(call, current, PatchHandler.apply(call, patch, current, call.type())));
-            }
-            default -> throw ApiErrors.methodNotAllowed();
-        };
-    }
-
-    private ApiResponse written(RequestContext call, UpdateOperation.Change change) {
-        return ObjectResponses.object(call, 200, update.update(call, Part.SERVER, change));
+    @Override
+    byte[] write(RequestContext call, UpdateOperation.Change submitted) {
+        return update.update(call, Part.SERVER, current -> with(call, current, submitted.apply(current)));
     }
 
     private ObjectNode with(RequestContext call, ObjectNode current, ObjectNode wanted) {

@@ -19,38 +19,22 @@ import tools.jackson.databind.node.ObjectNode;
  * {@code pods/ephemeralcontainers}, by which a running pod is debugged: takes {@code spec.ephemeralContainers}, and
  * nothing else, from the body. Containers can be added; those that are there stay as they are.
  */
-final class EphemeralContainersHandler {
+final class EphemeralContainersHandler extends PartialUpdateHandler {
     private static final String LIST = "ephemeralContainers";
     /** What a container that nobody restarts and nobody counts on cannot have. */
     private static final List<String> FORBIDDEN =
             List.of("ports", "livenessProbe", "readinessProbe", "startupProbe", "lifecycle", "resources");
 
-    private final GetHandler get;
     private final UpdateOperation update;
 
     EphemeralContainersHandler(GetHandler get, UpdateOperation update) {
-        this.get = get;
+        super(get);
         this.update = update;
     }
 
-    ApiResponse handle(RequestContext call) {
-        return switch (call.target().verb()) {
-            case "get" -> get.handle(call);
-            case "update" -> {
-                ObjectNode body = RequestBodyDecoder.object(call);
-                yield written(call, current -> body);
-            }
-            case "patch" -> {
-                Patch patch = PatchHandler.read(call, call.type());
-                yield written(call, current -> PatchHandler.apply(call, patch, current, call.type()));
-            }
-            default -> throw ApiErrors.methodNotAllowed();
-        };
-    }
-
-    private ApiResponse written(RequestContext call, UpdateOperation.Change wanted) {
-        return ObjectResponses.object(
-                call, 200, update.updateFields(call, wanted, (current, sent) -> with(call, current, sent)));
+    @Override
+    byte[] write(RequestContext call, UpdateOperation.Change submitted) {
+        return update.updateFields(call, submitted, (current, sent) -> with(call, current, sent));
     }
 
     private static ObjectNode with(RequestContext call, ObjectNode current, ObjectNode wanted) {

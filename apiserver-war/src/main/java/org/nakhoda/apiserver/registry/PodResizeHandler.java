@@ -8,33 +8,17 @@ import org.nakhoda.apiserver.request.ApiResponse;
 import tools.jackson.databind.node.ObjectNode;
 
 /** {@code pods/resize}: takes what containers ask for, and nothing else, from the body. */
-final class PodResizeHandler {
-    private final GetHandler get;
+final class PodResizeHandler extends PartialUpdateHandler {
     private final UpdateOperation update;
 
     PodResizeHandler(GetHandler get, UpdateOperation update) {
-        this.get = get;
+        super(get);
         this.update = update;
     }
 
-    ApiResponse handle(RequestContext call) {
-        return switch (call.target().verb()) {
-            case "get" -> get.handle(call);
-            case "update" -> {
-                ObjectNode body = RequestBodyDecoder.object(call);
-                yield written(call, current -> body);
-            }
-            case "patch" -> {
-                Patch patch = PatchHandler.read(call, call.type());
-                yield written(call, current -> PatchHandler.apply(call, patch, current, call.type()));
-            }
-            default -> throw ApiErrors.methodNotAllowed();
-        };
-    }
-
-    private ApiResponse written(RequestContext call, UpdateOperation.Change wanted) {
-        return ObjectResponses.object(
-                call, 200, update.updateFields(call, wanted, (current, sent) -> with(call, current, sent)));
+    @Override
+    byte[] write(RequestContext call, UpdateOperation.Change submitted) {
+        return update.updateFields(call, submitted, (current, sent) -> with(call, current, sent));
     }
 
     private static ObjectNode with(RequestContext call, ObjectNode current, ObjectNode wanted) {

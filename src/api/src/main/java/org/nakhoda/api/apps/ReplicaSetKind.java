@@ -22,13 +22,7 @@ public final class ReplicaSetKind {
                 .strategy(new ReplicaSetStrategy())
                 .columns(
                         Columns.NAME,
-                        Columns.number("Desired", "Pods wanted", o -> JsonTree.number(o.path("spec"), "replicas", 0)),
-                        Columns.number(
-                                "Current", "Pods that exist", o -> JsonTree.number(o.path("status"), "replicas", 0)),
-                        Columns.number(
-                                "Ready",
-                                "Pods that are ready",
-                                o -> JsonTree.number(o.path("status"), "readyReplicas", 0)),
+WorkloadColumns.DESIRED_REPLICAS, WorkloadColumns.CURRENT_REPLICAS, WorkloadColumns.READY_REPLICAS,
                         Columns.AGE,
                         WorkloadColumns.CONTAINERS,
                         WorkloadColumns.IMAGES,

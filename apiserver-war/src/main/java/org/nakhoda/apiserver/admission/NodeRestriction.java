@@ -3,9 +3,11 @@ package org.nakhoda.apiserver.admission;
 import java.security.cert.CertificateParsingException;
 import java.util.List;
 import java.util.Set;
+import java.util.TreeSet;
 import org.nakhoda.api.catalogue.JsonTree;
 import org.nakhoda.api.meta.GroupResource;
 import org.nakhoda.api.status.ApiException;
+import org.nakhoda.api.validation.NodeOwnedLabels;
 import org.nakhoda.api.x509.CertificateRequest;
 import org.nakhoda.apiserver.security.authz.NodeIdentity;
 import org.nakhoda.db.store.ClusterStore;
@@ -113,7 +115,7 @@ public final class NodeRestriction implements AdmissionPlugin {
         if (differs(request.object(), old, "/spec/podCIDRs")) {
             return quoted + "is not allowed to set spec.podCIDRs: the controller manager assigns them";
         }
-        Set<String> labels = NodeLabelRestriction.forbidden(
+        Set<String> labels = forbiddenLabelChanges(
                 request.object().path("metadata").path("labels"),
                 old.path("metadata").path("labels"));
         if (labels.isEmpty()) {
@@ -197,5 +199,13 @@ public final class NodeRestriction implements AdmissionPlugin {
 
     private static ApiException refused(AdmissionRequest request, String why) {
         return ApiException.forbidden(request.type().resource(), nameOf(request), why);
+    }
+
+    /** The changed labels that a node may not set on itself. */
+    private static Set<String> forbiddenLabelChanges(JsonNode labels, JsonNode before) {
+        Set<String> all = new TreeSet<>(labels.propertyNames());
+        all.addAll(before.propertyNames());
+        all.removeIf(label -> labels.path(label).equals(before.path(label)) || NodeOwnedLabels.isAllowed(label));
+        return all;
     }
 }

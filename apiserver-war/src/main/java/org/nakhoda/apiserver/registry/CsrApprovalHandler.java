@@ -2,11 +2,8 @@ package org.nakhoda.apiserver.registry;
 
 import java.time.Clock;
 import org.nakhoda.api.certificates.CertificateSigningRequestStrategy;
-import org.nakhoda.api.patch.Patch;
 import org.nakhoda.api.validation.MetadataValidation;
 import org.nakhoda.apiserver.registry.UpdateOperation.Part;
-import org.nakhoda.apiserver.request.ApiErrors;
-import org.nakhoda.apiserver.request.ApiResponse;
 import tools.jackson.databind.node.ObjectNode;
 
 /** {@code certificatesigningrequests/approval}: takes the conditions, and what clients say in metadata, from the body. */

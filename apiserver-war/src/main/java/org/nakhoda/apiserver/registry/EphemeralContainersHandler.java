@@ -7,11 +7,8 @@ import java.util.Map;
 import java.util.Set;
 import org.nakhoda.api.catalogue.JsonTree;
 import org.nakhoda.api.catalogue.Strategy;
-import org.nakhoda.api.patch.Patch;
 import org.nakhoda.api.validation.FieldErrors;
 import org.nakhoda.api.validation.FieldPath;
-import org.nakhoda.apiserver.request.ApiErrors;
-import org.nakhoda.apiserver.request.ApiResponse;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 

@@ -1,7 +1,5 @@
 package org.nakhoda.apiserver.registry;
 
-import org.nakhoda.api.catalogue.Strategy;
-import org.nakhoda.api.core.PodResizeValidation;
 import org.nakhoda.api.patch.Patch;
 import org.nakhoda.apiserver.request.ApiErrors;
 import org.nakhoda.apiserver.request.ApiResponse;
@@ -24,7 +22,8 @@ abstract class PartialUpdateHandler {
             }
             case "patch" -> {
                 Patch patch = PatchHandler.read(call, call.type());
-                yield ObjectResponses.object(call, 200, write(call, current -> PatchHandler.apply(call, patch, current, call.type())));
+                yield ObjectResponses.object(
+                        call, 200, write(call, current -> PatchHandler.apply(call, patch, current, call.type())));
             }
             default -> throw ApiErrors.methodNotAllowed();
         };

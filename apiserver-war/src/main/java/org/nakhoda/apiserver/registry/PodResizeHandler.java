@@ -2,9 +2,6 @@ package org.nakhoda.apiserver.registry;
 
 import org.nakhoda.api.catalogue.Strategy;
 import org.nakhoda.api.core.PodResizeValidation;
-import org.nakhoda.api.patch.Patch;
-import org.nakhoda.apiserver.request.ApiErrors;
-import org.nakhoda.apiserver.request.ApiResponse;
 import tools.jackson.databind.node.ObjectNode;
 
 /** {@code pods/resize}: takes what containers ask for, and nothing else, from the body. */

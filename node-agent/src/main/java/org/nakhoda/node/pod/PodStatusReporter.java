@@ -1,13 +1,18 @@
 package org.nakhoda.node.pod;
 
 import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.api.model.PodBuilder;
+import io.fabric8.kubernetes.api.model.PodCondition;
 import io.fabric8.kubernetes.api.model.PodStatus;
+import io.fabric8.kubernetes.api.model.PodStatusBuilder;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.OptionalLong;
 import org.nakhoda.node.activity.OperationMetrics;
 import org.nakhoda.node.runtime.PodRuntimeState;
 import org.nakhoda.node.runtime.RuntimeSandbox;
 import org.nakhoda.node.spec.PodSpecs;
+import org.nakhoda.node.status.NodeOwnedConditions;
 import org.nakhoda.node.status.PodStatusInputs;
 import org.nakhoda.node.status.PodStatuses;
 
@@ -56,7 +61,7 @@ final class PodStatusReporter {
     private Pod withLastStatus(Pod pod) {
         return services.statuses()
                 .last(pod.getMetadata().getUid())
-                .map(last -> PodStatusMerge.withOwn(pod, last))
+                .map(last -> withOwnStatus(pod, last))
                 .orElse(pod);
     }
 
@@ -65,5 +70,21 @@ final class PodStatusReporter {
             return runtime.readySandbox().isPresent() ? services.node().addresses() : List.of();
         }
         return runtime.readySandbox().map(RuntimeSandbox::addresses).orElse(List.of());
+    }
+
+    /** The pod with this node's status, and with the conditions that others have added in the API. */
+    private static Pod withOwnStatus(Pod pod, PodStatus own) {
+        List<PodCondition> conditions = new ArrayList<>();
+        if (pod.getStatus() != null && pod.getStatus().getConditions() != null) {
+            pod.getStatus().getConditions().stream()
+                    .filter(condition -> !NodeOwnedConditions.ALL.contains(condition.getType()))
+                    .forEach(conditions::add);
+        }
+        own.getConditions().stream()
+                .filter(condition -> NodeOwnedConditions.ALL.contains(condition.getType()))
+                .forEach(conditions::add);
+        return new PodBuilder(pod)
+                .withStatus(new PodStatusBuilder(own).withConditions(conditions).build())
+                .build();
     }
 }

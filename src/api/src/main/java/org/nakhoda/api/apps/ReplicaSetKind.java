@@ -22,7 +22,9 @@ public final class ReplicaSetKind {
                 .strategy(new ReplicaSetStrategy())
                 .columns(
                         Columns.NAME,
-WorkloadColumns.DESIRED_REPLICAS, WorkloadColumns.CURRENT_REPLICAS, WorkloadColumns.READY_REPLICAS,
+                        WorkloadColumns.DESIRED_REPLICAS,
+                        WorkloadColumns.CURRENT_REPLICAS,
+                        WorkloadColumns.READY_REPLICAS,
                         Columns.AGE,
                         WorkloadColumns.CONTAINERS,
                         WorkloadColumns.IMAGES,

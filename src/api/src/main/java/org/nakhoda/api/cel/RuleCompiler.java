@@ -5,6 +5,7 @@ import dev.cel.common.types.OptionalType;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import org.nakhoda.api.apiextensions.CelValidationRules;
 import org.nakhoda.api.catalogue.JsonTree;
 import org.nakhoda.api.validation.FieldErrors;
 import org.nakhoda.api.validation.FieldPath;
@@ -57,7 +58,7 @@ final class RuleCompiler {
         new RuleCompiler(found, costs).whole(schema, new Place(path, true, null, 1));
         costs.judge(path, found);
         if (found.isEmpty()) {
-            DefaultValues.judge(schema, path, found);
+            validateDefaults(schema, path, found);
         }
         errors.addAll(found);
     }
@@ -165,5 +166,18 @@ final class RuleCompiler {
 
     private static ExpressionCompiler over(DeclaredTypes types, CelType self, CelType old) {
         return ExpressionCompiler.over(types, Map.of(SchemaRule.SELF, self, SchemaRule.OLD_SELF, old));
+    }
+
+    /** A schema's default values must satisfy its rules, too. */
+    private static void validateDefaults(JsonNode schema, FieldPath path, FieldErrors errors) {
+        if (schema.hasNonNull("default") && CelValidationRules.statedIn(schema)) {
+            RuleCompiler.ofPart(schema).judge(schema.path("default"), path.child("default"), errors);
+        }
+        if (schema.path("items").isObject()) {
+            validateDefaults(schema.path("items"), path.child("items"), errors);
+        }
+        for (Map.Entry<String, JsonNode> property : schema.path("properties").properties()) {
+            validateDefaults(property.getValue(), path.child("properties").key(property.getKey()), errors);
+        }
     }
 }

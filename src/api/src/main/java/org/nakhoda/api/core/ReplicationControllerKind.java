@@ -21,7 +21,9 @@ public final class ReplicationControllerKind {
                 .strategy(new ReplicationControllerStrategy())
                 .columns(
                         Columns.NAME,
-WorkloadColumns.DESIRED_REPLICAS, WorkloadColumns.CURRENT_REPLICAS, WorkloadColumns.READY_REPLICAS,
+                        WorkloadColumns.DESIRED_REPLICAS,
+                        WorkloadColumns.CURRENT_REPLICAS,
+                        WorkloadColumns.READY_REPLICAS,
                         Columns.AGE,
                         WorkloadColumns.CONTAINERS,
                         WorkloadColumns.IMAGES,

@@ -1,16 +1,19 @@
 package org.nakhoda.api.core;
 
-import org.nakhoda.api.catalogue.JsonTree;
 import org.nakhoda.api.catalogue.Column;
 import org.nakhoda.api.catalogue.Columns;
+import org.nakhoda.api.catalogue.JsonTree;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /** Columns that all workloads with a pod template have. */
 public final class WorkloadColumns {
-    public static final Column DESIRED_REPLICAS = Columns.number("Desired", "Pods wanted", o -> JsonTree.number(o.path("spec"), "replicas", 0));
-    public static final Column CURRENT_REPLICAS = Columns.number("Current", "Pods that exist", o -> JsonTree.number(o.path("status"), "replicas", 0));
-    public static final Column READY_REPLICAS = Columns.number("Ready", "Pods that are ready", o -> JsonTree.number(o.path("status"), "readyReplicas", 0));
+    public static final Column DESIRED_REPLICAS =
+            Columns.number("Desired", "Pods wanted", o -> JsonTree.number(o.path("spec"), "replicas", 0));
+    public static final Column CURRENT_REPLICAS =
+            Columns.number("Current", "Pods that exist", o -> JsonTree.number(o.path("status"), "replicas", 0));
+    public static final Column READY_REPLICAS =
+            Columns.number("Ready", "Pods that are ready", o -> JsonTree.number(o.path("status"), "readyReplicas", 0));
     public static final Column CONTAINERS =
             Columns.wide("Containers", "Names of the template's containers", o -> containers(template(o)));
     public static final Column IMAGES =

@@ -638,6 +638,42 @@
       </build>
     </profile>
     <profile>
+      <!-- Line and branch coverage of the unit tests; ./nakhoda coverage runs it. -->
+      <id>coverage</id>
+      <properties>
+        <!-- One file for all modules, because tests in apiserver-war also cover the controllers and src/api. -->
+        <jacoco.destFile>${maven.multiModuleProjectDirectory}/src/dist/target/jacoco.exec</jacoco.destFile>
+        <jacoco.dataFile>${jacoco.destFile}</jacoco.dataFile>
+      </properties>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.jacoco</groupId>
+            <artifactId>jacoco-maven-plugin</artifactId>
+            <version>0.8.14</version>
+            <configuration>
+              <includes>
+                <include>org/nakhoda/**</include>
+              </includes>
+            </configuration>
+            <executions>
+              <execution>
+                <goals>
+                  <goal>prepare-agent</goal>
+                </goals>
+              </execution>
+            </executions>
+          </plugin>
+          <plugin>
+            <artifactId>maven-surefire-plugin</artifactId>
+            <configuration>
+              <argLine>@{argLine} ${test.jvm.args}</argLine>
+            </configuration>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+    <profile>
       <id>arm64</id>
       <activation>
         <os>

@@ -51,6 +51,7 @@ public class MemoryStore implements ClusterStore {
     private long revision;
     private boolean holding;
     private boolean closed;
+    private long oldestListed;
     private volatile Optional<Long> epoch = Optional.of(1L);
     private volatile Optional<MasterAdministration> masters = Optional.empty();
     private volatile Optional<String> fault = Optional.empty();
@@ -100,6 +101,13 @@ public class MemoryStore implements ClusterStore {
     /** What {@link #probe} says. */
     public void fault(String words) {
         fault = Optional.ofNullable(words);
+    }
+
+    /** From now on, lists at earlier revisions than the current one have expired. */
+    public void expireEarlierLists() {
+        synchronized (lock) {
+            oldestListed = revision;
+        }
     }
 
     /** Whether what others write is kept from being seen here. */
@@ -223,7 +231,7 @@ public class MemoryStore implements ClusterStore {
     @Override
     public Optional<ListResult> listAt(GroupResource resource, String namespace, Revision at) {
         synchronized (lock) {
-            if (at.isAfter(revision())) {
+            if (at.isAfter(revision()) || at.value() < oldestListed) {
                 return Optional.empty();
             }
             Map<ResourceKey, StoredObject> past = new TreeMap<>();

@@ -51,6 +51,10 @@ public final class OverrunStore extends MemoryStore {
         @Override
         public void close() {
             open.remove(this);
+            if (overrun) {
+                // The stream has ended already, so closing it must not signal.
+                whole.onReady(() -> {});
+            }
             whole.close();
         }
     }

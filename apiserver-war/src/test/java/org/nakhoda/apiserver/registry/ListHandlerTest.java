@@ -68,6 +68,7 @@ class ListHandlerTest {
         store.remove("", "configmaps", "n", "c");
         put("bb");
         put("e");
+        store.expireEarlierLists();
 
         // when
         ApiException expired = catchThrowableOfType(
@@ -128,6 +129,7 @@ class ListHandlerTest {
     @Test
     void anExactStateThatIsGoneIsGone() {
         put("e");
+        store.expireEarlierLists();
 
         ApiException expired = catchThrowableOfType(
                 ApiException.class,

@@ -21,8 +21,12 @@ import org.nakhoda.controllers.context.ControllerManagerConfig.NodeCidrs;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Creates the controller manager from the settings. A master whose controllers run elsewhere still signs certificates. */
-final class ControllerManagerFactory {
+/**
+ * Creates the controller manager from the settings. A master whose controllers run elsewhere still signs certificates.
+ *
+ * <p>Public because the launcher gives the beans another class loader than the rest of their package.
+ */
+public final class ControllerManagerFactory {
     private static final Logger LOG = LoggerFactory.getLogger(ControllerManagerFactory.class);
     /** A Service on this port would lock the administrators out of every node. */
     private static final int SSH_PORT = 22;
@@ -31,7 +35,7 @@ final class ControllerManagerFactory {
 
     private ControllerManagerFactory() {}
 
-    static ControllerManager create(ComponentContext context) {
+    public static ControllerManager create(ComponentContext context) {
         Optional<Settings> settings = context.settings();
         Optional<Settings> masterSettings =
                 settings.filter(it -> context.connection().isEmpty());

@@ -56,7 +56,7 @@ export async function request(path: string, init: RequestInit = {}): Promise<Res
   } catch (thrown) {
     if (init.signal?.aborted) throw thrown;
     connection.dispatchEvent(new Event("silent"));
-    throw new Fault(0, t("The master does not answer."));
+    throw new Fault(0, t("The master is not responding."));
   }
   connection.dispatchEvent(new Event(response.status === 401 ? "refused" : "heard"));
   if (response.ok) return response;

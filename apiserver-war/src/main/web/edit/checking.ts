@@ -23,12 +23,12 @@ function* faultsOfMap(map: YAMLMap, shape: Shape): Generator<Diagnostic> {
   const missing = merges ? [] : (shape.schema.required ?? []).filter((name) => !map.has(name));
   const first = map.items[0]?.key;
   if (missing.length && isNode(first))
-    yield at(first, t("Missing here: {fields}.", { fields: missing.join(", ") }), "warning");
+    yield at(first, t("Missing required fields: {fields}.", { fields: missing.join(", ") }), "warning");
   for (const { key, value } of map.items) {
     if (!isScalar(key) || key.source === "<<") continue;
     const inner = shape.at(String(key.source));
     if (inner && isNode(value)) yield* faultsOf(value, inner);
-    else if (!inner && shape.closed) yield at(key, t("There is no field “{name}” here.", { name: String(key.source) }));
+    else if (!inner && shape.closed) yield at(key, t("Unknown field “{name}”.", { name: String(key.source) }));
   }
 }
 
@@ -37,9 +37,9 @@ function* faultsOf(node: Node, shape: Shape): Generator<Diagnostic> {
   const found = typeOf(node);
   if (!found) return;
   if (type && type !== found && !(type === "number" && found === "integer")) {
-    yield at(node, t("This has to be of the type {type}, not {found}.", { type, found }));
+    yield at(node, t("Must be of type {type}, not {found}.", { type, found }));
   } else if (isScalar(node) && allowed && !allowed.map(String).includes(String(node.value))) {
-    yield at(node, t("This has to be one of: {values}.", { values: allowed.join(", ") }));
+    yield at(node, t("Must be one of: {values}.", { values: allowed.join(", ") }));
   } else if (isMap(node)) {
     yield* faultsOfMap(node, shape);
   } else if (isSeq(node)) {

@@ -5,12 +5,12 @@ import { Fault, find, pause, send, url } from "../api/http";
 import { isMap } from "../api/json";
 import { discover, type Kind, kindOf, pathOf, pathTo } from "../api/kinds";
 import type { Thing } from "../api/types";
-import { ask } from "../part/dialog";
-import { dropped, filePicker, textOf } from "../part/files";
-import { badge } from "../part/health";
-import { Part, refusal } from "../part/part";
-import { go, objectAt, pageAt } from "../part/places";
-import { heading } from "../part/title";
+import { ask } from "../components/dialog";
+import { dropped, filePicker, textOf } from "../components/files";
+import { badge } from "../components/health";
+import { Part, refusal } from "../components/part";
+import { go, objectAt, pageAt } from "../components/places";
+import { heading } from "../components/title";
 import { t } from "../text/messages";
 import "./difference";
 import "./editor";
@@ -80,16 +80,16 @@ async function tryAll(things: Thing[], namespace: string): Promise<Trial[]> {
 
 function outcome({ thing, present, result, fault }: Trial): TemplateResult {
   const verdict = fault
-    ? badge("failing", t("refused"))
+    ? badge("failing", t("rejected"))
     : !result
-      ? badge("idle", t("tried when what it needs is there"))
+      ? badge("idle", t("validated once its dependencies exist"))
       : present
-        ? badge("busy", t("exists already"))
+        ? badge("busy", t("already exists"))
         : badge("ok", t("new"));
   return html`<details ?open=${Boolean(fault ?? present)}>
     <summary>${thing.kind} <strong>${thing.metadata.name ?? thing.metadata.generateName}</strong> <span class="quiet">${thing.metadata.namespace}</span> ${verdict}</summary>
     ${refusal(fault)}
-    ${result ? html`<nk-difference .older=${present && written(present)} .newer=${written(result)} .titles=${[t("Now"), t("Afterwards")]}></nk-difference>` : nothing}
+    ${result ? html`<nk-difference .older=${present && written(present)} .newer=${written(result)} .titles=${[t("Now"), t("After the change")]}></nk-difference>` : nothing}
   </details>`;
 }
 
@@ -131,7 +131,7 @@ export class Create extends Part {
       const refused = trials.some((trial) => trial.fault);
       ask({
         title: refused
-          ? t("Nothing is created while something is refused")
+          ? t("Nothing is created while any object is rejected")
           : t("Apply {count} object|Apply {count} objects", { count: trials.length }),
         wide: true,
         body: () => trials.map(outcome),
@@ -157,7 +157,7 @@ export class Create extends Part {
             : pageAt("", { ns: metadata.namespace ?? this.namespace });
       } catch (thrown) {
         throw new Error(
-          t("{done} of {all} were applied; then: {message}", {
+          t("{done} of {all} were applied before this error: {message}", {
             done,
             all: things.length,
             message: Fault.of(thrown).message,
@@ -167,7 +167,7 @@ export class Create extends Part {
     }
     draft = "";
     go(address);
-    return t("{count} object is applied.|{count} objects are applied.", { count: things.length });
+    return t("{count} object was applied.|{count} objects were applied.", { count: things.length });
   }
 
   override render(): unknown {

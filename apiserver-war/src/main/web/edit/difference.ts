@@ -2,7 +2,7 @@
 import { diffArrays } from "diff";
 import { html, nothing, type TemplateResult } from "lit";
 import { customElement, property } from "lit/decorators.js";
-import { Part } from "../part/part";
+import { Part } from "../components/part";
 import { t } from "../text/messages";
 import { yamlOf } from "./yaml";
 
@@ -48,7 +48,7 @@ export class Difference extends Part {
 
   override render(): unknown {
     const rows = rowsOf(yamlOf(this.older), yamlOf(this.newer));
-    if (!rows.some((row) => row.changed)) return html`<p class="quiet">${t("There is no difference.")}</p>`;
+    if (!rows.some((row) => row.changed)) return html`<p class="quiet">${t("No differences.")}</p>`;
     const near = rows.map((_row, at) =>
       rows.slice(Math.max(0, at - AROUND), at + AROUND + 1).some((row) => row.changed),
     );

@@ -5,9 +5,9 @@ import { Fault, get, send, url } from "../api/http";
 import { isMap, same } from "../api/json";
 import { pathTo } from "../api/kinds";
 import type { Change, Changes, Thing } from "../api/types";
+import { ask } from "../components/dialog";
+import { deed, download, Part, prose, refusal, table, toggle } from "../components/part";
 import { lack, type Subject } from "../object/subject";
-import { ask } from "../part/dialog";
-import { deed, download, Part, prose, refusal, table, toggle } from "../part/part";
 import { t } from "../text/messages";
 import { clock } from "../text/units";
 import "./difference";
@@ -23,7 +23,7 @@ const ATTEMPTS = 5;
 /** Somebody has changed more than the status since the editing began. */
 class Conflict extends Error {
   constructor(readonly theirs: Thing) {
-    super(t("Somebody else has changed it meanwhile."));
+    super(t("Conflict: the object was modified while you were editing it."));
   }
 }
 
@@ -93,7 +93,7 @@ export class Edit extends Part {
     try {
       const [value, ...more] = valuesIn(draft.text);
       if (!isMap(value) || !isMap(value.metadata) || more.length)
-        throw new Error(t("This has to be one object, with its metadata."));
+        throw new Error(t("The document must be a single object with metadata."));
       await this.offer(draft.base, value as unknown as Thing);
     } catch (thrown) {
       this.fault = Fault.of(thrown);
@@ -113,8 +113,8 @@ export class Edit extends Part {
       title: t("Save {name}", { name }),
       confirm: t("Save"),
       wide: true,
-      body: () => html`<p class="quiet">${t("The server has tried it and found no fault.")}</p>
-        <nk-difference .older=${written(base)} .newer=${written(tried)} .titles=${[t("Now"), t("Afterwards")]}></nk-difference>`,
+      body: () => html`<p class="quiet">${t("The server-side dry run succeeded.")}</p>
+        <nk-difference .older=${written(base)} .newer=${written(tried)} .titles=${[t("Now"), t("After the change")]}></nk-difference>`,
       run: async () => {
         try {
           await this.write(base, mine, false);
@@ -124,7 +124,7 @@ export class Edit extends Part {
           return thrown.message;
         }
         this.keep(undefined);
-        return t("{name} is saved.", { name });
+        return t("{name} was saved.", { name });
       },
     });
   }
@@ -150,14 +150,14 @@ export class Edit extends Part {
       prose(change.fields?.join(", ")),
     ];
     ask({
-      title: t("Somebody else has changed it meanwhile."),
-      confirm: t("Add my changes to theirs"),
+      title: t("Conflict: the object was modified while you were editing it."),
+      confirm: t("Merge my changes"),
       wide: true,
-      body: () => html`${table(t("Changes"), [t("When"), t("Who"), t("With"), t("What")], changes.map(who))}
-        <nk-difference .older=${written(base)} .newer=${written(theirs)} .titles=${[t("When you began"), t("Now")]}></nk-difference>`,
+      body: () => html`${table(t("Changes"), [t("Time"), t("User"), t("Field manager"), t("Change")], changes.map(who))}
+        <nk-difference .older=${written(base)} .newer=${written(theirs)} .titles=${[t("When you started editing"), t("Now")]}></nk-difference>`,
       run: async () => {
         this.keep({ base: theirs, text: yamlOf(merged(written(base), written(mine), written(theirs))) });
-        return t("The editor has both now. Where both changed a field, yours holds.");
+        return t("The changes are merged in the editor. Where both changed a field, your value is kept.");
       },
     });
   }
@@ -169,7 +169,7 @@ export class Edit extends Part {
         ${
           this.draft
             ? html`${deed(t("Review and save…"), lacking, () => this.review(), "primary")}<button @click=${() => this.keep(undefined)}>${t("Discard")}</button>`
-            : html`${toggle(t("With status"), this.whole, (on) => (this.whole = on))}<span class="quiet">${lacking ?? t("Type to edit. Ctrl+Space completes.")}</span>`
+            : html`${toggle(t("Show status"), this.whole, (on) => (this.whole = on))}<span class="quiet">${lacking ?? t("Type to edit. Ctrl+Space completes.")}</span>`
         }
         <span class="gap"></span><button @click=${save}>${t("Download")}</button>
       </div>

@@ -10,7 +10,7 @@ import { EditorView, highlightActiveLine, keymap, lineNumbers, placeholder } fro
 import { tags } from "@lezer/highlight";
 import { html } from "lit";
 import { customElement, property, state } from "lit/decorators.js";
-import { Part } from "../part/part";
+import { Part } from "../components/part";
 import { t } from "../text/messages";
 import { faultsIn } from "./checking";
 import { complete } from "./completing";

@@ -5,9 +5,9 @@ import { Fault } from "../api/http";
 import { Live, once } from "../api/live";
 import { runningIn } from "../api/pods";
 import type { Thing } from "../api/types";
-import { ask } from "../part/dialog";
-import { filePicker } from "../part/files";
-import { announce, choice, download, notice, Part, refusal, shown, table, typed } from "../part/part";
+import { ask } from "../components/dialog";
+import { filePicker } from "../components/files";
+import { announce, choice, download, notice, Part, refusal, shown, table, typed } from "../components/part";
 import { t } from "../text/messages";
 import { bytes, moment } from "../text/units";
 import { type Entry, Folder } from "./folder";
@@ -58,7 +58,7 @@ export class Files extends Part {
       title: t("Replace {names}?", { names: taken.join(", ") }),
       confirm: t("Replace"),
       style: "danger",
-      body: () => html`<p>${t("What is in the container now is lost.")}</p>`,
+      body: () => html`<p>${t("The existing files in the container are overwritten.")}</p>`,
       run: () => write().then(() => ""),
     });
   }
@@ -85,7 +85,7 @@ export class Files extends Part {
 
   override render(): TemplateResult {
     const running = runningIn(this.pod);
-    if (!running.length) return notice(t("No container of this pod runs."));
+    if (!running.length) return notice(t("No container of this pod is running."));
     return html`<div @drop=${this.drop}>
       <div class="tools">
         ${choice(
@@ -94,11 +94,11 @@ export class Files extends Part {
           this.container,
           (name) => (this.chosen = name),
         )}
-        <button ?disabled=${this.path === "/"} @click=${() => (this.path = this.path.replace(/\/[^/]*\/?$/, "") || "/")}>${t("Up")}</button>
-        <input class="gap" data-key="f" aria-label=${t("Folder")} .value=${this.path} @change=${(event: Event) => (this.path = typed(event).replace(/^\/*/, "/"))}>
+        <button ?disabled=${this.path === "/"} @click=${() => (this.path = this.path.replace(/\/[^/]*\/?$/, "") || "/")}>${t("Parent directory")}</button>
+        <input class="gap" data-key="f" aria-label=${t("Directory")} .value=${this.path} @change=${(event: Event) => (this.path = typed(event).replace(/^\/*/, "/"))}>
         ${filePicker(t("Upload…"), (files) => this.upload(files))}
       </div>
-      ${refusal(this.fault)}${this.travelling ? notice(t("On its way: {names}", { names: this.travelling })) : nothing}
+      ${refusal(this.fault)}${this.travelling ? notice(t("Transferring: {names}", { names: this.travelling })) : nothing}
       ${shown(
         this.listing,
         ({ folder, entries }) =>
@@ -109,7 +109,7 @@ export class Files extends Part {
                   [t("Name"), t("Size"), t("Changed"), t("Download")],
                   entries.map((entry) => this.row(folder, entry)),
                 )
-              : html`<p class="quiet empty">${t("This folder is empty. Drop files here to upload them.")}</p>`
+              : html`<p class="quiet empty">${t("This directory is empty. Drop files here to upload them.")}</p>`
           }</div>`,
       )}
     </div>`;

@@ -3,9 +3,9 @@ import { customElement, property, state } from "lit/decorators.js";
 import { discover, listableKinds, pluralOf } from "../api/kinds";
 import { Live, once } from "../api/live";
 import { rightsIn } from "../api/rights";
-import { card, Part, shown, typed } from "../part/part";
-import { listAt } from "../part/places";
-import { heading } from "../part/title";
+import { card, Part, shown, typed } from "../components/part";
+import { listAt } from "../components/places";
+import { heading } from "../components/title";
 import { t } from "../text/messages";
 
 /** Every kind that the person may list, custom ones too, by group. */
@@ -29,7 +29,7 @@ export class KindsPage extends Part {
         const kinds = all.filter((kind) =>
           [kind.resource, kind.group, ...kind.shortNames].join(" ").includes(this.words),
         );
-        if (!kinds.length) return html`<p class="quiet">${t("Nothing matches.")}</p>`;
+        if (!kinds.length) return html`<p class="quiet">${t("No matches.")}</p>`;
         return html`<div class="groups">${[...Map.groupBy(kinds, (kind) => kind.group)].map(([group, members]) =>
           card(
             group || "core",

@@ -3,10 +3,10 @@ import { customElement, property } from "lit/decorators.js";
 import { pluralOf } from "../api/kinds";
 import { Live } from "../api/live";
 import type { Texts } from "../api/types";
-import { kindNamed } from "../part/named-kind";
-import { Part, shown } from "../part/part";
-import { adjust, type Place } from "../part/places";
-import { heading } from "../part/title";
+import { kindNamed } from "../components/named-kind";
+import { Part, shown } from "../components/part";
+import { adjust, type Place } from "../components/places";
+import { heading } from "../components/title";
 import "./rows";
 
 @customElement("nk-list-page")

@@ -5,9 +5,9 @@ import { repeat } from "lit/directives/repeat.js";
 import type { Kind } from "../api/kinds";
 import { Live, view } from "../api/live";
 import type { Counts, Health, Texts } from "../api/types";
-import { badge, mark, STATES, sum, wordFor } from "../part/health";
-import { AgeingPart, type Markup, prose, shown, toggle, typed } from "../part/part";
-import { objectAt } from "../part/places";
+import { badge, mark, STATES, sum, wordFor } from "../components/health";
+import { AgeingPart, type Markup, prose, shown, toggle, typed } from "../components/part";
+import { objectAt } from "../components/places";
 import { t } from "../text/messages";
 import { age, number } from "../text/units";
 
@@ -94,8 +94,7 @@ export class Rows extends AgeingPart {
   }
 
   private table(page: Page): TemplateResult {
-    if (!page.rows.length)
-      return html`<p class="quiet empty">${page.total ? t("Nothing matches.") : t("There are none.")}</p>`;
+    if (!page.rows.length) return html`<p class="quiet empty">${page.total ? t("No matches.") : t("No items.")}</p>`;
     const visible = (column: Column): boolean =>
       !column.priority || Boolean(this.query.wide) || (column.name === "Node" && !this.within?.fieldSelector);
     const columns = page.columns.map((column, at) => ({ ...column, at })).filter(visible);
@@ -136,7 +135,7 @@ export class Rows extends AgeingPart {
       html`<button aria-label=${words} data-key=${key ?? nothing} ?disabled=${to === offset} @click=${() => this.set({ offset: String(to) })}>${sign}</button>`;
     return html`<footer class="pager">
       <span class="quiet">${t("{from}–{to} of {all}", { from: Math.min(matching, offset + 1), to: offset + rows.length, all: matching })}</span>
-      ${turn(t("First page"), "«", 0)}${turn(t("Page before"), "‹", Math.max(0, offset - this.size), "[")}
+      ${turn(t("First page"), "«", 0)}${turn(t("Previous page"), "‹", Math.max(0, offset - this.size), "[")}
       ${turn(t("Next page"), "›", Math.min(last, offset + this.size), "]")}${turn(t("Last page"), "»", last)}
     </footer>`;
   }

@@ -1,7 +1,7 @@
 /** A window on a long list of lines: only those in sight are elements. */
 import { html, nothing, type TemplateResult } from "lit";
 import { customElement, property } from "lit/decorators.js";
-import { Part } from "../part/part";
+import { Part } from "../components/part";
 import { t } from "../text/messages";
 import { clock } from "../text/units";
 import type { Line } from "./reader";

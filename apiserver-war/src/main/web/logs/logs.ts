@@ -5,8 +5,8 @@ import { url } from "../api/http";
 import { Live, watched } from "../api/live";
 import { containersOf } from "../api/pods";
 import type { List, Thing } from "../api/types";
+import { choice, download, notice, Part, refusal, toggle, typed } from "../components/part";
 import type { Subject } from "../object/subject";
-import { choice, download, notice, Part, refusal, toggle, typed } from "../part/part";
 import { type Message, t } from "../text/messages";
 import "./lines";
 import { type Line, MOST_LINES, MOST_STREAMS, Reader } from "./reader";
@@ -135,7 +135,7 @@ export class Logs extends Part {
       ? t("{matching} of {count} lines", { matching: this.matching.length, count: this.lines.length })
       : t("{count} line|{count} lines", { count: this.lines.length });
     return html`<div class="tools">
-        <input type="search" data-key="f" aria-label=${t("Search by expression")} placeholder=${t("Search by expression")}
+        <input type="search" data-key="f" aria-label=${t("Search by regular expression")} placeholder=${t("Search by regular expression")}
           @input=${(event: Event) => (this.pattern = patternOf(typed(event)))}>
         ${names.length > 1 ? choice(t("Container"), [["", t("All containers")], ...names.map((name) => [name, name] as const)], this.container, (name) => (this.container = name)) : nothing}
         ${choice(
@@ -146,13 +146,13 @@ export class Logs extends Part {
         )}
         ${toggle(t("Follow"), this.following, (on) => (this.following = on))}
         ${toggle(t("Previous run"), this.previous, (on) => (this.previous = on))}
-        ${toggle(t("Unfold JSON"), this.unfolding, (on) => (this.unfolding = on))}
+        ${toggle(t("Expand JSON"), this.unfolding, (on) => (this.unfolding = on))}
         <span class="gap"></span><span class="quiet">${count}</span>
         <button @click=${this.save}>${t("Download")}</button>
       </div>
       ${refusal(this.selected.fault)}
       ${[...(this.reader?.faults ?? [])].slice(0, 3).map(([name, message]) => notice(`${name}: ${message}`))}
-      ${this.reader?.passedOver ? notice(t("The newest {most} containers are read; {count} more are not.", { most: MOST_STREAMS, count: this.reader.passedOver })) : nothing}
+      ${this.reader?.passedOver ? notice(t("Showing the logs of the newest {most} containers; {count} more are omitted.", { most: MOST_STREAMS, count: this.reader.passedOver })) : nothing}
       <nk-lines .lines=${this.rows} .pattern=${this.pattern} .label=${label} .following=${this.following} @left=${() => (this.following = false)}></nk-lines>`;
   }
 }

@@ -5,10 +5,10 @@ import { ROOT, send } from "../api/http";
 import { Live, once, polled, view } from "../api/live";
 import { Rights, rightsIn } from "../api/rights";
 import type { List } from "../api/types";
-import { ask } from "../part/dialog";
-import { badge } from "../part/health";
-import { card, deed, notice, Part, prose, shown, table } from "../part/part";
-import { heading } from "../part/title";
+import { ask } from "../components/dialog";
+import { badge } from "../components/health";
+import { card, deed, notice, Part, prose, shown, table } from "../components/part";
+import { heading } from "../components/title";
 import { t } from "../text/messages";
 import { bytes, number } from "../text/units";
 import "./tokens";
@@ -39,10 +39,10 @@ export interface Group {
 
 function handOver(name: string): void {
   ask({
-    title: t("Hand over to {name}", { name }),
-    confirm: t("Hand over"),
-    body: () => html`<p>${t("Writes wait for about a second; none is lost.")}</p>`,
-    run: () => send("POST", `${PATH}/${name}/transfer`, {}).then(() => t("{name} leads.", { name })),
+    title: t("Transfer leadership to {name}", { name }),
+    confirm: t("Transfer leadership"),
+    body: () => html`<p>${t("Writes pause for about a second; none is lost.")}</p>`,
+    run: () => send("POST", `${PATH}/${name}/transfer`, {}).then(() => t("{name} is now the leader.", { name })),
   });
 }
 
@@ -52,8 +52,8 @@ function remove(name: string): void {
     confirm: t("Remove"),
     style: "danger",
     body: () =>
-      html`<p>${t("It is no master any more. If it still runs, stop it on its machine with:")}</p><pre>nakhoda down --purge</pre>`,
-    run: () => send("DELETE", `${PATH}/${name}`).then(() => t("{name} is removed.", { name })),
+      html`<p>${t("It will no longer be a master. If it is still running, stop it on its machine with:")}</p><pre>nakhoda down --purge</pre>`,
+    run: () => send("DELETE", `${PATH}/${name}`).then(() => t("{name} was removed.", { name })),
   });
 }
 
@@ -79,28 +79,28 @@ export class Masters extends Part {
       t("Database"),
       t("Epoch"),
       t("Lag"),
-      t("Contact"),
+      t("Last contact"),
       t("Address"),
-      t("Trouble"),
+      t("Problem"),
       t("Actions"),
     ];
     const row = ({ metadata: { name }, spec, status }: Master): unknown[] => {
       const lack = (verb: string, resource: string): string | undefined =>
         rights.lack({ verb, group: "nakhoda.org", resource, name });
       return [
-        html`<strong>${name}</strong> <span class="quiet">${name === this.group.value?.self ? t("answers you") : ""}</span>`,
+        html`<strong>${name}</strong> <span class="quiet">${name === this.group.value?.self ? t("connected") : ""}</span>`,
         badge(status.trouble ? "failing" : status.role === "Learner" ? "busy" : "ok", status.role),
-        status.primary ? t("is written") : status.synchronous ? t("confirms") : t("follows"),
+        status.primary ? t("primary") : status.synchronous ? t("synchronous standby") : t("standby"),
         status.epoch,
         status.lagBytes === undefined ? "–" : bytes(status.lagBytes),
         status.lastContactSeconds === undefined ? "–" : `${number(status.lastContactSeconds, 1)} s`,
         `${spec.address}:${spec.apiPort}`,
         prose(status.trouble ?? "–"),
-        html`${status.role === "Follower" ? deed(t("Hand over"), lack("create", "masters/transfer"), () => handOver(name)) : nothing}
+        html`${status.role === "Follower" ? deed(t("Transfer leadership"), lack("create", "masters/transfer"), () => handOver(name)) : nothing}
           ${status.role === "Alone" ? "–" : deed(t("Remove"), lack("delete", "masters"), () => remove(name), "careful")}`,
       ];
     };
-    return html`${led ? nothing : html`<p class="notice failing">${t("Nobody leads, and nothing is written. If most masters are lost for good, run “nakhoda masters alone” on one that is left.")}</p>`}
+    return html`${led ? nothing : html`<p class="notice failing">${t("There is no leader, so writes fail. If a majority of the masters is permanently lost, run “nakhoda masters alone” on a surviving master.")}</p>`}
       ${masters.length < 3 ? notice(t("With three masters the cluster survives the loss of any one.")) : nothing}
       ${card(t("Members"), table(t("Members"), heads, masters.map(row)))}`;
   }
@@ -112,9 +112,9 @@ function backup(rights: Rights, { encryption }: Group): TemplateResult {
     : t("You lack the permission “{permission}” in the cluster.", { permission: `get ${BACKUP}` });
   return card(
     t("Backup"),
-    html`<p>${t("The cluster’s state and history, with every Secret. Keys and certificates never leave a master by the API: keep a copy of its folder “pki”, too.")}</p>
+    html`<p>${t("The cluster’s state and history, including all Secrets. Keys and certificates are never served by the API: also back up the master’s “pki” directory.")}</p>
       <p class="quiet">${encryption.needed.length ? t("Secrets are encrypted at rest with: {keys}.", { keys: encryption.needed.join(", ") }) : t("Secrets are not encrypted at rest.")}</p>
       ${lacking ? notice(lacking) : html`<p><a class="button" href="${ROOT}${BACKUP}?download=true" download>${t("Download a backup")}</a></p>`}
-      <p class="quiet">${t("A new cluster is made of it by:")} <code>nakhoda restore FILE</code></p>`,
+      <p class="quiet">${t("To restore it into a new cluster, run:")} <code>nakhoda restore FILE</code></p>`,
   );
 }

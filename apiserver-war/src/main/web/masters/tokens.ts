@@ -4,8 +4,8 @@ import { customElement, property } from "lit/decorators.js";
 import { Fault, send, url } from "../api/http";
 import { Live, watched } from "../api/live";
 import type { List, Thing } from "../api/types";
-import { ask } from "../part/dialog";
-import { announce, card, Part, shown, table } from "../part/part";
+import { ask } from "../components/dialog";
+import { announce, card, Part, shown, table } from "../components/part";
 import { t } from "../text/messages";
 import { moment } from "../text/units";
 import type { Group } from "./masters";
@@ -36,7 +36,7 @@ async function invite({ caHash, server }: Group, role: "masters" | "workers"): P
     title: t("Run this on the new machine"),
     wide: true,
     body: () => html`<pre class="command">nakhoda join --token ${id}.${secret} --ca-hash ${caHash} ${server}${role === "masters" ? " --control-plane" : ""}</pre>
-      <p class="quiet">${t("It is valid for an hour.")} ${role === "masters" ? t("Whoever has it gets the cluster’s keys.") : nothing}</p>`,
+      <p class="quiet">${t("It is valid for an hour.")} ${role === "masters" ? t("Anyone with this token can obtain the cluster’s keys.") : nothing}</p>`,
   });
 }
 
@@ -57,7 +57,7 @@ export class Tokens extends Part {
       html`<button class="plain" @click=${() => told(send("DELETE", `${SECRETS}/${metadata.name}`))}>${t("Revoke")}</button>`,
     ];
     return card(
-      t("Further machines"),
+      t("Join tokens"),
       shown(
         this.tokens,
         ({ items }) => html`<p class="chips">

@@ -1,12 +1,12 @@
 /** The smaller cards of an object's summary. Each is absent where it would be empty. */
 import { html, nothing, type TemplateResult } from "lit";
+import { openPort } from "../actions/port";
 import { isBuiltIn } from "../api/kinds";
 import { type Contained, containersOf } from "../api/pods";
 import type { KubeEvent, Related, Texts, Thing } from "../api/types";
-import { openPort } from "../deed/port";
-import { badge } from "../part/health";
-import { card, deed, type Markup, prose, table } from "../part/part";
-import { linkTo } from "../part/places";
+import { badge } from "../components/health";
+import { card, deed, type Markup, prose, table } from "../components/part";
+import { linkTo } from "../components/places";
 import { type Message, t } from "../text/messages";
 import { age } from "../text/units";
 import { lack, type Subject } from "./subject";
@@ -15,15 +15,15 @@ const MOST_EVENTS = 20;
 const LONG = 120;
 
 const RELATIONS: Record<string, Message> = {
-  service: "Reached by",
-  ingress: "Reached by",
+  service: "Exposed by",
+  ingress: "Exposed by",
   claim: "Storage",
   volume: "Storage",
   policy: "Network policies",
   budget: "Disruption budgets",
   scaler: "Scaled by",
-  config: "Reads",
-  account: "Acts as",
+  config: "Configuration",
+  account: "Service account",
   node: "Runs on",
   user: "Used by",
 };

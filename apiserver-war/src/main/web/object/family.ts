@@ -2,9 +2,9 @@
 import { html, nothing, type TemplateResult } from "lit";
 import { isBuiltIn } from "../api/kinds";
 import type { Health, Judged, Related } from "../api/types";
-import { mark, STATES } from "../part/health";
-import { card, type Markup } from "../part/part";
-import { refAt } from "../part/places";
+import { mark, STATES } from "../components/health";
+import { card, type Markup } from "../components/part";
+import { refAt } from "../components/places";
 import { t } from "../text/messages";
 import type { Subject } from "./subject";
 
@@ -40,5 +40,5 @@ export function family({ kind, thing }: Subject, related: Related): Markup {
   };
   const self = html`<li><span class="box self">${label({ ...related, kind: kind.kind, name: thing.metadata.name })}</span>${below(thing.metadata.uid ?? "", [])}</li>`;
   const whole = related.owners.reduce((inner, owner) => html`<li>${box(owner)}<ul>${inner}</ul></li>`, self);
-  return card(t("Owners and what it owns"), html`<div class="scrolls"><ul class="family">${whole}</ul></div>`);
+  return card(t("Owners and dependents"), html`<div class="scrolls"><ul class="family">${whole}</ul></div>`);
 }

@@ -1,8 +1,8 @@
 import { html, nothing } from "lit";
 import { customElement, property } from "lit/decorators.js";
 import type { Thing } from "../api/types";
+import { card, Part } from "../components/part";
 import { yamlOf } from "../edit/yaml";
-import { card, Part } from "../part/part";
 
 const SHOWN_ELSEWHERE = ["apiVersion", "kind", "metadata"];
 

@@ -1,20 +1,20 @@
 /** One object's page: its head, what can be done with it, and its tabs. */
 import { html, nothing, type TemplateResult } from "lit";
 import { customElement, property } from "lit/decorators.js";
+import { deedsFor } from "../actions/actions";
 import { url } from "../api/http";
 import { isBuiltIn, type Kind, pathOf, pluralOf } from "../api/kinds";
 import { Live, once, polled, view, watched } from "../api/live";
 import { rightsIn } from "../api/rights";
 import type { Related, Thing } from "../api/types";
-import { deedsFor } from "../deed/deeds";
-import { badge } from "../part/health";
-import { later } from "../part/later";
-import { kindNamed } from "../part/named-kind";
-import { notice, Part, shown } from "../part/part";
-import { listAt, objectAt, type Place, pageAt } from "../part/places";
-import { heading } from "../part/title";
+import { badge } from "../components/health";
+import { later } from "../components/later";
+import { kindNamed } from "../components/named-kind";
+import { notice, Part, shown } from "../components/part";
+import { listAt, objectAt, type Place, pageAt } from "../components/places";
+import { heading } from "../components/title";
 import { type Message, t } from "../text/messages";
-import "../time/timeline";
+import "../history/timeline";
 import { lack, type Subject } from "./subject";
 import "./summary";
 
@@ -56,7 +56,7 @@ const TABS: readonly Tab[] = [
   },
   {
     name: "time",
-    words: "Time",
+    words: "History",
     show: ({ kind, thing }) => timeOf(kind, thing.metadata.namespace ?? "", thing.metadata.name),
   },
   {
@@ -99,7 +99,7 @@ export class ObjectPage extends Part {
       const subject = thing &&
         this.rights.value && { kind, thing, rights: this.rights.value, related: this.related.value };
       const gone = this.thing.fault?.code === 404;
-      return html`<nav class="crumbs" aria-label=${t("Where this is")}>
+      return html`<nav class="crumbs" aria-label=${t("Breadcrumb")}>
           ${namespace ? html`<a href=${pageAt("", { ns: namespace })}>${namespace}</a>` : nothing}
           <a href=${listAt(kind, { ns: namespace })}>${pluralOf(kind)}</a>
         </nav>
@@ -107,7 +107,7 @@ export class ObjectPage extends Part {
           ${heading(name)}${subject?.related ? badge(subject.related.health, subject.related.reason) : nothing}
           <div class="deeds">${subject ? deedsFor(subject) : nothing}</div>
         </header>
-        ${gone ? html`${notice(t("There is no such object now. What is known of its past stands below."))}${timeOf(kind, namespace, name)}` : shown(this.thing, () => subject && this.tabs(subject))}`;
+        ${gone ? html`${notice(t("This object does not exist now. Its history is shown below."))}${timeOf(kind, namespace, name)}` : shown(this.thing, () => subject && this.tabs(subject))}`;
     });
   }
 
@@ -116,7 +116,7 @@ export class ObjectPage extends Part {
     const tabs = TABS.filter((one) => one.has?.(subject) ?? true);
     const open = tabs.find((one) => one.name === tab);
     const lacking = open?.lacks?.(subject);
-    return html`<nav class="tabs" aria-label=${t("Parts of this page")}>
+    return html`<nav class="tabs" aria-label=${t("Sections of this page")}>
         ${tabs.map((one, i) => html`<a href=${objectAt(subject.kind, namespace, name, one.name)} data-key=${i + 1} aria-current=${one === open ? "page" : nothing}>${t(one.words)}</a>`)}
       </nav>
       ${lacking ? notice(lacking) : open?.show(subject)}`;

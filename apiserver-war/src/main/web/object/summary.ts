@@ -7,8 +7,8 @@ import { Live, once, watched } from "../api/live";
 import { shapeOf } from "../api/schemas";
 import type { KubeEvent, List, Texts } from "../api/types";
 import "../list/rows";
-import { later } from "../part/later";
-import { AgeingPart, card, type Markup } from "../part/part";
+import { later } from "../components/later";
+import { AgeingPart, card, type Markup } from "../components/part";
 import { t } from "../text/messages";
 import { ago, moment } from "../text/units";
 import "../usage/usage";
@@ -51,7 +51,7 @@ export class Summary extends AgeingPart {
         <strong>${kind.kind}.</strong> ${inWords(kind, thing) ?? this.description.value}
         ${creationTimestamp ? html`<span class="quiet" title=${moment(creationTimestamp)}>${t("Created {ago}.", { ago: ago(creationTimestamp) })}</span>` : nothing}
       </p>
-      ${deletionTimestamp ? html`<p class="notice busy">${t("It is being deleted.")} ${finalizers?.length ? t("That waits for: {finalizers}.", { finalizers: finalizers.join(", ") }) : ""}</p>` : nothing}
+      ${deletionTimestamp ? html`<p class="notice busy">${t("It is being deleted.")} ${finalizers?.length ? t("Waiting for finalizers: {finalizers}.", { finalizers: finalizers.join(", ") }) : ""}</p>` : nothing}
       ${pod ? troubles(this.subject, this.events.value?.items ?? []) : this.trouble()}
       ${thing.spec?.nodeName ? nothing : placement}
       ${pod ? containers(thing) : nothing} ${this.pods()}

@@ -22,25 +22,24 @@ function replicated({ spec, status }: Thing): string {
 
 function pod({ spec, status }: Thing): string {
   const values = { images: images(spec), node: spec?.nodeName, address: status?.podIP };
-  if (!spec?.nodeName) return t("Is to run {images}, and has no node yet.", values);
+  if (!spec?.nodeName) return t("Will run {images}; not scheduled to a node yet.", values);
   if (status?.phase === "Succeeded" || status?.phase === "Failed")
-    return t("Ran {images} on the node {node}, and has ended.", values);
+    return t("Ran {images} on the node {node} and has terminated.", values);
   return `${t("Runs {images} on the node {node}.", values)} ${status?.podIP ? t("Its address is {address}.", values) : ""}`;
 }
 
 function service({ spec = {}, metadata }: Thing): string {
   const name = `${metadata.name}.${metadata.namespace}`;
-  if (spec.externalName) return t("Makes {name} another name of {other}.", { name, other: spec.externalName });
-  if (spec.clusterIP === "None") return t("Gives the addresses of its pods to who looks up {name}.", { name });
+  if (spec.externalName) return t("Makes {name} a DNS alias of {other}.", { name, other: spec.externalName });
+  if (spec.clusterIP === "None")
+    return t("A headless service: {name} resolves to the addresses of its pods.", { name });
   const outside = spec.ports?.flatMap((port) => port.nodePort ?? []).join(", ");
-  const inside = t("Passes what reaches {name} ({address}) at the port {ports} on to its pods.", {
+  const inside = t("Forwards traffic for {name} ({address}) on port {ports} to its pods.", {
     name,
     address: spec.clusterIP,
     ports: spec.ports?.map((port) => port.port).join(", "),
   });
-  return outside
-    ? `${inside} ${t("From outside it is reached at the port {ports} of every node.", { ports: outside })}`
-    : inside;
+  return outside ? `${inside} ${t("It is exposed on port {ports} of every node.", { ports: outside })}` : inside;
 }
 
 function node({ spec, status }: Thing): string {
@@ -49,10 +48,10 @@ function node({ spec, status }: Thing): string {
     ?.map(({ key, value, effect }) => `${key}${value ? `=${value}` : ""}:${effect}`)
     .join(", ");
   return [
-    t("A machine with {cpu} CPUs for at most {pods} pods.", { ...status?.allocatable }),
+    t("A node with {cpu} CPUs and capacity for {pods} pods.", { ...status?.allocatable }),
     osImage ? t("It runs {system} with {runtime}.", { system: osImage, runtime: containerRuntimeVersion }) : "",
-    spec?.unschedulable ? t("It is cordoned: no new pods come here.") : "",
-    taints ? t("Its taints: {taints}.", { taints }) : "",
+    spec?.unschedulable ? t("It is cordoned: no new pods are scheduled here.") : "",
+    taints ? t("Taints: {taints}.", { taints }) : "",
   ].join(" ");
 }
 
@@ -73,13 +72,13 @@ const SAID: Record<string, (thing: Thing) => string> = {
   ConfigMap: values,
   Secret: values,
   DaemonSet: ({ spec, status }) =>
-    t("Runs {images} on every node that suits it. Ready: {ready} of {all}.", {
+    t("Runs {images} on every eligible node. Ready: {ready} of {all}.", {
       images: images(spec?.template?.spec),
       ready: status?.numberReady ?? 0,
       all: status?.desiredNumberScheduled ?? 0,
     }),
   Job: ({ spec, status }) =>
-    t("Runs {images} until it is done. Succeeded: {done} of {all}. Failed: {failed}.", {
+    t("Runs {images} to completion. Succeeded: {done} of {all}. Failed: {failed}.", {
       images: images(spec?.template?.spec),
       done: status?.succeeded ?? 0,
       all: spec?.completions ?? 1,
@@ -87,18 +86,18 @@ const SAID: Record<string, (thing: Thing) => string> = {
     }),
   CronJob: ({ spec, status }) =>
     [
-      t("Starts a job by the schedule “{schedule}”.", { schedule: spec?.schedule }),
-      status?.lastScheduleTime ? t("The last one began {ago}.", { ago: ago(status.lastScheduleTime) }) : "",
+      t("Starts a job on the schedule “{schedule}”.", { schedule: spec?.schedule }),
+      status?.lastScheduleTime ? t("The last job started {ago}.", { ago: ago(status.lastScheduleTime) }) : "",
       spec?.suspend ? t("It is suspended.") : "",
     ].join(" "),
   PersistentVolumeClaim: ({ spec, status }) =>
-    t("Asks for {size} of storage of the class {name}. State: {phase}.", {
+    t("Requests {size} of storage of the class {name}. Status: {phase}.", {
       size: spec?.resources?.requests?.storage,
       name: spec?.storageClassName ?? "–",
       phase: status?.phase,
     }),
   Ingress: ({ spec }) =>
-    t("Leads requests for {hosts} to services.", {
+    t("Routes requests for {hosts} to services.", {
       hosts: spec?.rules?.map((rule) => rule.host ?? "*").join(", ") ?? "*",
     }),
 };

@@ -4,10 +4,10 @@ import { customElement, property } from "lit/decorators.js";
 import { listableKinds, pluralOf } from "../api/kinds";
 import { Live, view } from "../api/live";
 import type { Counts, Health, Judged } from "../api/types";
-import { badge, bar, mark, STATES, sum, wordFor } from "../part/health";
-import { AgeingPart, card, type Markup, notice, prose, shown, table } from "../part/part";
-import { linkTo, listAt, NODES, objectAt, PODS, pageAt, refAt } from "../part/places";
-import { heading } from "../part/title";
+import { badge, bar, mark, STATES, sum, wordFor } from "../components/health";
+import { AgeingPart, card, type Markup, notice, prose, shown, table } from "../components/part";
+import { linkTo, listAt, NODES, objectAt, PODS, pageAt, refAt } from "../components/places";
+import { heading } from "../components/title";
 import { brief } from "../text/brief";
 import { t } from "../text/messages";
 import { age, bytes, cores, number } from "../text/units";
@@ -69,7 +69,7 @@ function problems({ problems }: Cluster): TemplateResult {
     t("Needs attention"),
     table(
       t("Needs attention"),
-      [t("Object"), t("Namespace"), t("State"), t("Since"), t("What is wrong")],
+      [t("Object"), t("Namespace"), t("State"), t("Since"), t("Problem")],
       problems.map((one) => [
         linkTo(one),
         one.namespace,

@@ -2,8 +2,8 @@
 import { html } from "lit";
 import { customElement, state } from "lit/decorators.js";
 import { connection, Fault, pause } from "../api/http";
-import { Part, refusal } from "../part/part";
-import { here } from "../part/places";
+import { Part, refusal } from "../components/part";
+import { here } from "../components/places";
 import "./frame";
 import "./login";
 import { currentSession, logIn, type Session } from "./session";

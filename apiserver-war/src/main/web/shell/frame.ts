@@ -2,14 +2,14 @@
 import { html, nothing, type PropertyValues } from "lit";
 import { customElement, property, state } from "lit/decorators.js";
 import { keyed } from "lit/directives/keyed.js";
+import { runImage } from "../actions/run";
 import { connection } from "../api/http";
 import { discover } from "../api/kinds";
 import { Live, once, view } from "../api/live";
 import { Rights, rightsIn } from "../api/rights";
-import { runImage } from "../deed/run";
-import { dropped } from "../part/files";
-import { choice, deed, Part, shown, typed } from "../part/part";
-import { adjust, go, here, type Place, pageAt } from "../part/places";
+import { dropped } from "../components/files";
+import { choice, deed, Part, shown, typed } from "../components/part";
+import { adjust, go, here, type Place, pageAt } from "../components/places";
 import { LANGUAGES, language, switchLanguage, t } from "../text/messages";
 import { listenToKeys, showKeys } from "./keys";
 import { navigation } from "./navigation";
@@ -111,7 +111,7 @@ export class Frame extends Part {
         </div>
       </aside>
       <main tabindex="-1">
-        ${this.silent ? html`<p class="notice busy" role="status">${t("The master does not answer. You see what it said last; the console goes on trying.")}</p>` : nothing}
+        ${this.silent ? html`<p class="notice busy" role="status">${t("The master is not responding. The data shown may be stale; the console keeps retrying.")}</p>` : nothing}
         ${shown(this.kinds, () => shown(this.access, () => keyed(keyOf(this.place), pageFor(this.place, this.namespace))))}
       </main>
       <div id="announcements" role="status"></div>`;

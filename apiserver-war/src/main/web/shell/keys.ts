@@ -1,6 +1,6 @@
 /** The keyboard. An element says by `data-key` which key leads to it, so that the list of keys is always that of the page. */
 import { html } from "lit";
-import { ask } from "../part/dialog";
+import { ask } from "../components/dialog";
 import { t } from "../text/messages";
 
 const PREFIX = "g";
@@ -38,8 +38,8 @@ function step(by: number): void {
 export function showKeys(): void {
   const keys = new Map<string, string>([
     ["j", t("Next row")],
-    ["k", t("Row before")],
-    ["Esc", t("Close a dialog; in the editor, before Tab, leave it")],
+    ["k", t("Previous row")],
+    ["Esc", t("Close a dialog; in the editor, press it before Tab to move the focus out")],
     ["Shift Esc", t("Leave the terminal")],
     ...keyed().map((one): [string, string] => [one.dataset.key ?? "", one.ariaLabel ?? one.textContent ?? ""]),
   ]);

@@ -1,7 +1,7 @@
 import { html, nothing } from "lit";
 import { customElement, property } from "lit/decorators.js";
 import { Fault } from "../api/http";
-import { Part, refusal } from "../part/part";
+import { Part, refusal } from "../components/part";
 import { t } from "../text/messages";
 import { logIn, type Proof, type Session } from "./session";
 
@@ -30,14 +30,14 @@ export class Login extends Part {
       <h1><img src="icon.svg" alt="" width="28" height="28">Nakhoda</h1>
       ${refusal(this.fault)}
       ${oidc ? html`<a class="button primary" href="api/oidc">${t("Log in with your organisation’s account")}</a>` : nothing}
-      ${certificate ? html`<button class="primary" @click=${() => this.enter({ certificate: true })}>${t("Log in as {name}, by your certificate", { name: certificate })}</button>` : nothing}
+      ${certificate ? html`<button class="primary" @click=${() => this.enter({ certificate: true })}>${t("Log in as {name} with your client certificate", { name: certificate })}</button>` : nothing}
       <form class="stack" @submit=${this.submit}>
         <label class="field"><span>${t("Token")}</span><input name="token" type="password" required autocomplete="off"></label>
         <button class=${oidc || certificate ? "" : "primary"}>${t("Log in")}</button>
       </form>
       <dl class="hints">
-        <dt>${t("A link that logs in once, on a master")}</dt><dd><code>nakhoda console</code></dd>
-        <dt>${t("A token of a service account")}</dt><dd><code>kubectl create token NAME</code></dd>
+        <dt>${t("A one-time login link, created on a master")}</dt><dd><code>nakhoda console</code></dd>
+        <dt>${t("A service account token")}</dt><dd><code>kubectl create token NAME</code></dd>
       </dl>
     </main>`;
   }

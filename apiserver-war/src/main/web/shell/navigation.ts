@@ -1,8 +1,8 @@
 import { html, nothing, type TemplateResult } from "lit";
 import { kindAt, pluralOf } from "../api/kinds";
 import type { Rights } from "../api/rights";
-import type { Markup } from "../part/part";
-import { listAt, type Place, pageAt } from "../part/places";
+import type { Markup } from "../components/part";
+import { listAt, type Place, pageAt } from "../components/places";
 import { type Message, t } from "../text/messages";
 
 /** The kinds of every day as "resource.group", some with the key that follows "g". */
@@ -37,7 +37,7 @@ export function navigation(place: Place, ns: string, rights: Rights, clusterRigh
   };
   const masters = clusterRights.may({ verb: "list", group: "nakhoda.org", resource: "masters" });
   return html`<nav aria-label=${t("Pages")}>
-    <div>${page("", t("Overview"), "o")}${page("time", t("Time"), "t")}</div>
+    <div>${page("", t("Overview"), "o")}${page("time", t("History"), "t")}</div>
     ${SECTIONS.map(section)}
     <div>${masters ? page("masters", t("Masters"), "m") : nothing}${page("kinds", t("All kinds"), "k")}</div>
   </nav>`;

@@ -3,9 +3,9 @@ import { html } from "lit";
 import "../list/kinds-page";
 import "../list/list-page";
 import "../overview/overview";
-import { later } from "../part/later";
-import { notice } from "../part/part";
-import type { Place } from "../part/places";
+import { later } from "../components/later";
+import { notice } from "../components/part";
+import type { Place } from "../components/places";
 import { t } from "../text/messages";
 
 export function pageFor(place: Place, namespace: string): unknown {
@@ -22,7 +22,7 @@ export function pageFor(place: Place, namespace: string): unknown {
     case "time":
       return later(
         "nk-time-page",
-        () => import("../time/time-page"),
+        () => import("../history/time-page"),
         html`<nk-time-page .namespace=${namespace}></nk-time-page>`,
       );
     case "masters":
@@ -30,6 +30,6 @@ export function pageFor(place: Place, namespace: string): unknown {
     case "create":
       return later("nk-create", () => import("../edit/create"), html`<nk-create .namespace=${namespace}></nk-create>`);
     default:
-      return html`<h1>${t("No such page")}</h1>${notice(t("The address names no page of the console."))}`;
+      return html`<h1>${t("Page not found")}</h1>${notice(t("The console has no page at this URL."))}`;
   }
 }

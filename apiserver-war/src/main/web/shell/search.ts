@@ -5,10 +5,10 @@ import { get, pause, url } from "../api/http";
 import { listableKinds, pluralOf } from "../api/kinds";
 import { Live, once } from "../api/live";
 import type { Judged } from "../api/types";
-import { modal } from "../part/dialog";
-import { badge } from "../part/health";
-import { Part, refusal, typed } from "../part/part";
-import { go, listAt, refAt } from "../part/places";
+import { modal } from "../components/dialog";
+import { badge } from "../components/health";
+import { Part, refusal, typed } from "../components/part";
+import { go, listAt, refAt } from "../components/places";
 import { t } from "../text/messages";
 
 const TYPING_MILLIS = 80;
@@ -97,7 +97,7 @@ export class Search extends Part {
     const hits = this.hits();
     return html`
       <input role="combobox" aria-label=${t("Search")} aria-controls="hits" aria-expanded=${hits.length > 0}
-        aria-activedescendant=${hits.length ? `hit-${this.chosen}` : nothing} placeholder=${t("A name, a kind, label=value, an image, an address")}
+        aria-activedescendant=${hits.length ? `hit-${this.chosen}` : nothing} placeholder=${t("Name, kind, label=value, image or IP address")}
         autocomplete="off" autocapitalize="off" spellcheck="false" @input=${this.type} @keydown=${this.key}>
       <ul id="hits" role="listbox" aria-label=${t("Search")} ?hidden=${!hits.length}>
         ${hits.map(
@@ -110,7 +110,7 @@ export class Search extends Part {
         )}
       </ul>
       ${refusal(this.found.fault)}
-      ${this.words && this.found.value && !hits.length ? html`<p class="quiet">${t("Nothing matches.")}</p>` : nothing}
-      ${this.words && this.found.value?.more ? html`<p class="quiet">${t("There are more; type on.")}</p>` : nothing}`;
+      ${this.words && this.found.value && !hits.length ? html`<p class="quiet">${t("No matches.")}</p>` : nothing}
+      ${this.words && this.found.value?.more ? html`<p class="quiet">${t("There are more results; keep typing to narrow them.")}</p>` : nothing}`;
   }
 }

@@ -6,9 +6,9 @@ import { customElement, property, state } from "lit/decorators.js";
 import { Execution } from "../api/exec";
 import { Fault, STRATEGIC, send } from "../api/http";
 import { containersOf, podPath, runningIn } from "../api/pods";
+import { ask, field } from "../components/dialog";
+import { choice, deed, notice, Part } from "../components/part";
 import { lack, type Subject } from "../object/subject";
-import { ask, field } from "../part/dialog";
-import { choice, deed, notice, Part } from "../part/part";
 import { t } from "../text/messages";
 
 const SHELL = [
@@ -82,9 +82,9 @@ export class Shell extends Part {
     this.screen.write(`\r\n── ${this.container} ──\r\n`);
     void execution.opened.then(() => execution.resize(this.screen.cols, this.screen.rows));
     execution.ended.then(
-      () => ended(t("The shell has ended.")),
+      () => ended(t("The shell has exited.")),
       (thrown: unknown) =>
-        ended(`${Fault.of(thrown).message} ${t("An image without a shell is looked into with a debug container.")}`),
+        ended(`${Fault.of(thrown).message} ${t("If the image has no shell, use a debug container.")}`),
     );
     this.screen.focus();
   }
@@ -105,8 +105,8 @@ export class Shell extends Part {
     ask({
       title: t("Add a debug container"),
       confirm: t("Add"),
-      body: () => html`${field("image", t("Image"), { value: "busybox", hint: t("One with a shell and your tools.") })}
-        <p class="quiet">${t("It shares the pod’s network and sees the processes of {name}. It stays until the pod ends.", { name: target?.name })}</p>`,
+      body: () => html`${field("image", t("Image"), { value: "busybox", hint: t("An image with a shell and your tools.") })}
+        <p class="quiet">${t("It shares the pod’s network and can see the processes of {name}. It remains until the pod is deleted.", { name: target?.name })}</p>`,
       run: async (fields) => {
         const name = `debugger-${Math.random().toString(36).slice(2, 7)}`;
         const added = {
@@ -119,7 +119,7 @@ export class Shell extends Part {
         };
         await send("PATCH", podPath(pod, "ephemeralcontainers"), { spec: { ephemeralContainers: [added] } }, STRATEGIC);
         this.use(name);
-        return t("{name} is created.", { name });
+        return t("{name} was created.", { name });
       },
     });
   }
@@ -129,7 +129,7 @@ export class Shell extends Part {
     const names = [...new Set([...running, this.container])].filter(Boolean);
     const waiting = containersOf(this.subject.thing).find((one) => one.container.name === this.container)?.status?.state
       ?.waiting;
-    const absent = `${this.container ? t("{name} does not run.", { name: this.container }) : t("No container of this pod runs.")} ${waiting?.message ?? waiting?.reason ?? ""}`;
+    const absent = `${this.container ? t("{name} is not running.", { name: this.container }) : t("No container of this pod is running.")} ${waiting?.message ?? waiting?.reason ?? ""}`;
     return html`<div class="tools">
         ${
           names.length
@@ -142,7 +142,7 @@ export class Shell extends Part {
             : nothing
         }
         ${deed(t("Add a debug container"), lack(this.subject, "patch", "ephemeralcontainers"), () => this.debug())}
-        ${this.end === undefined ? nothing : html`<button class="primary" @click=${() => this.use(this.container)}>${t("Connect again")}</button>`}
+        ${this.end === undefined ? nothing : html`<button class="primary" @click=${() => this.use(this.container)}>${t("Reconnect")}</button>`}
         <span class="gap"></span><span class="quiet">${t("Shift+Esc leaves the terminal.")}</span>
       </div>
       ${running.includes(this.container) ? (this.end ? notice(this.end) : nothing) : notice(absent)}

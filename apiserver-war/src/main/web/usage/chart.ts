@@ -1,6 +1,6 @@
 import { customElement, property } from "lit/decorators.js";
 import uPlot from "uplot";
-import { Part } from "../part/part";
+import { Part } from "../components/part";
 import { clock } from "../text/units";
 
 const HEIGHT = 120;

@@ -3,8 +3,8 @@ import { html, nothing } from "lit";
 import { customElement, property } from "lit/decorators.js";
 import { type Query, url } from "../api/http";
 import { Live, polled } from "../api/live";
-import { later } from "../part/later";
-import { card, Part } from "../part/part";
+import { later } from "../components/later";
+import { card, Part } from "../components/part";
 import { t } from "../text/messages";
 import { bytes, cores } from "../text/units";
 
@@ -29,10 +29,7 @@ export class Usage extends Part {
     const hour = this.hour.value;
     const now = hour?.[what].findLast((value) => value !== null);
     if (!hour || now === undefined) {
-      return card(
-        title,
-        html`<p class="quiet">${this.hour.fault?.message ?? (hour ? t("Nothing was measured yet.") : "")}</p>`,
-      );
+      return card(title, html`<p class="quiet">${this.hour.fault?.message ?? (hour ? t("No metrics yet.") : "")}</p>`);
     }
     const words = hour.capacity ? t("{used} of {all}", { used: unit(now), all: unit(hour.capacity[what]) }) : unit(now);
     const chart = html`<nk-chart role="img" aria-label="${title}: ${words}" .times=${hour.times} .values=${hour[what]} .unit=${unit} .binary=${what === "memory"}></nk-chart>`;

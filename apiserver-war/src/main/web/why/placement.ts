@@ -3,9 +3,9 @@ import { html, nothing, type TemplateResult } from "lit";
 import { customElement, property } from "lit/decorators.js";
 import { Live, polled } from "../api/live";
 import { podPath } from "../api/pods";
+import { card, deed, type Markup, notice, Part, prose, shown, table } from "../components/part";
+import { NODES, objectAt } from "../components/places";
 import { lack, type Subject } from "../object/subject";
-import { card, deed, type Markup, notice, Part, prose, shown, table } from "../part/part";
-import { NODES, objectAt } from "../part/places";
 import { t } from "../text/messages";
 import { ago, clock } from "../text/units";
 import { oneMoreNode } from "./what-if";
@@ -40,7 +40,7 @@ function refusals({ refusals = [] }: Decision): Markup {
       : named;
   });
   return rows.length
-    ? table(t("Refused nodes"), [t("Refused node"), t("Rule"), t("Reason"), t("What would help")], rows)
+    ? table(t("Rejected nodes"), [t("Rejected node"), t("Plugin"), t("Reason"), t("Remedy")], rows)
     : nothing;
 }
 
@@ -52,7 +52,7 @@ function scores({ candidates = [] }: Decision): Markup {
     [t("Scores"), ...candidates.map((one) => one.node)],
     [
       ...rules.map((rule) => [rule, ...candidates.map((one) => one.scores?.[rule] ?? 0)]),
-      [html`<strong>${t("Sum")}</strong>`, ...candidates.map((one) => html`<strong>${one.total ?? 0}</strong>`)],
+      [html`<strong>${t("Total")}</strong>`, ...candidates.map((one) => html`<strong>${one.total ?? 0}</strong>`)],
     ],
   );
 }
@@ -76,7 +76,7 @@ export class Placement extends Part {
       : shown(this.account, ({ decisions = [] }) =>
           placed ? this.placed(placed, decisions[0]) : this.pending(decisions[0]),
         );
-    return card(placed ? t("Why it is on {node}", { node: placed }) : t("Why it waits"), body);
+    return card(placed ? t("Why it is on {node}", { node: placed }) : t("Why it is pending"), body);
   }
 
   private lastTold(): Markup {
@@ -86,27 +86,27 @@ export class Placement extends Part {
 
   private placed(name: string, decision: Decision | undefined): TemplateResult {
     if (decision?.node !== name) {
-      return html`<p class="quiet">${t("No decision about that is known: the pod has named the node itself, another scheduler has chosen it, or it was before the present leader’s time.")}</p>`;
+      return html`<p class="quiet">${t("No scheduling decision is recorded: the pod set spec.nodeName, another scheduler placed it, or the decision predates the current leader.")}</p>`;
     }
     const values = { count: decision.feasible ?? 0, all: decision.nodes ?? 0 };
-    return html`<p>${t("It was the only node found to fit, of {all}.|It was the best of {count} nodes found to fit, of {all}.", values)}</p>
+    return html`<p>${t("It was the only feasible node found among {all}.|It was the best of {count} feasible nodes found among {all}.", values)}</p>
       ${scores(decision)}${refusals(decision)}`;
   }
 
   private pending(decision: Decision | undefined): TemplateResult {
     const { spec } = this.subject.thing;
     if (spec?.schedulingGates?.length) {
-      return html`<p>${t("It is not tried before these gates are lifted: {gates}.", { gates: spec.schedulingGates.map((gate) => gate.name).join(", ") })}</p>`;
+      return html`<p>${t("It is not scheduled until these scheduling gates are removed: {gates}.", { gates: spec.schedulingGates.map((gate) => gate.name).join(", ") })}</p>`;
     }
     if (!decision)
-      return html`<p>${t("No decision about it is known. It is for the scheduler {name}.", { name: spec?.schedulerName })}</p>${this.lastTold()}`;
+      return html`<p>${t("No scheduling decision is recorded. Its scheduler is {name}.", { name: spec?.schedulerName })}</p>${this.lastTold()}`;
     const nearest = decision.refusals?.[0]?.nodes?.[0]?.name;
     const { wakesOn = [], notAfter } = decision.queue ?? {};
     const mayNotAsk = this.subject.rights.lack({ verb: "create", group: "nakhoda.org", resource: "whatifs" });
-    return html`<p>${decision.refusals?.length ? t("It fitted on no node when it was tried {ago}.", { ago: ago(decision.time) }) : decision.message}</p>
+    return html`<p>${decision.refusals?.length ? t("No node fit at the last scheduling attempt, {ago}.", { ago: ago(decision.time) }) : decision.message}</p>
       ${refusals(decision)}
-      ${decision.nominatedNode ? html`<p>${t("Room is being made for it on {node}.", { node: decision.nominatedNode })} ${decision.victims?.join(", ")}</p>` : nothing}
-      ${notAfter ? html`<p class="quiet">${t("It is tried again at {time}, or sooner upon: {changes}.", { time: clock(notAfter), changes: wakesOn.join("; ") })}</p>` : nothing}
+      ${decision.nominatedNode ? html`<p>${t("It is nominated for {node}, where pods are being preempted.", { node: decision.nominatedNode })} ${decision.victims?.join(", ")}</p>` : nothing}
+      ${notAfter ? html`<p class="quiet">${t("Scheduling is retried at {time}, or earlier when: {changes}.", { time: clock(notAfter), changes: wakesOn.join("; ") })}</p>` : nothing}
       ${nearest ? html`<p>${deed(t("What if there were one more node like {node}?", { node: nearest }), mayNotAsk, () => oneMoreNode(nearest))}</p>` : nothing}`;
   }
 }

@@ -5,9 +5,9 @@ import { request, url } from "../api/http";
 import { Live } from "../api/live";
 import { type Contained, containersOf, podPath } from "../api/pods";
 import type { KubeEvent, Probe } from "../api/types";
+import { type Markup, Part, prose, shown, table } from "../components/part";
 import { lastSeen } from "../object/details";
 import { lack, type Subject } from "../object/subject";
-import { type Markup, Part, prose, shown, table } from "../part/part";
 import { type Message, t } from "../text/messages";
 import { ago } from "../text/units";
 
@@ -15,12 +15,12 @@ const LAST_LINES = 20;
 const RECENT_MILLIS = 10 * 60_000;
 
 const EXITS: Record<number, Message> = {
-  0: "The program ended by itself, but this container is meant to keep running.",
+  0: "The program exited, but this container is expected to keep running.",
   126: "The command could not be run.",
   127: "The command was not found in the image.",
-  137: "It was killed, as after a failed liveness probe.",
+  137: "It was killed (SIGKILL), for example after a failed liveness probe.",
   139: "The program crashed with a segmentation fault.",
-  143: "It was told to stop, as after a failed liveness probe.",
+  143: "It was terminated (SIGTERM), for example after a failed liveness probe.",
 };
 
 function troubled({ status, sort }: Contained): boolean {
@@ -50,11 +50,11 @@ function probes({ container }: Contained, events: KubeEvent[]): Markup {
           event.involvedObject.fieldPath?.includes(`{${container.name}}`) && event.message?.startsWith(`${name} probe`),
       )
       .sort((a, b) => lastSeen(b).localeCompare(lastSeen(a)));
-    const result = failed ? `${ago(lastSeen(failed))}: ${failed.message}` : t("No failure is known.");
+    const result = failed ? `${ago(lastSeen(failed))}: ${failed.message}` : t("No failures recorded.");
     return probe ? [[name, html`<code>${asks(probe)}</code>`, prose(result)]] : [];
   });
   return rows.length
-    ? table(t("Probes"), [t("Probe"), t("Asks"), t("Last failure")], rows)
+    ? table(t("Probes"), [t("Probe"), t("Check"), t("Last failure")], rows)
     : html`<p class="quiet">${t("It has no probes.")}</p>`;
 }
 
@@ -64,7 +64,7 @@ function trouble(subject: Subject, one: Contained, events: KubeEvent[]): Templat
   const end = state.terminated ?? lastState?.terminated;
   const meaning =
     end?.reason === "OOMKilled"
-      ? "It was killed for using more memory than its limit allows."
+      ? "It was killed for exceeding its memory limit (OOMKilled)."
       : EXITS[end?.exitCode ?? -1];
   const log = url(podPath(subject.thing, "log"), {
     container: name,
@@ -73,7 +73,7 @@ function trouble(subject: Subject, one: Contained, events: KubeEvent[]): Templat
   });
   const begun = end ?? state.running;
   return html`<section class="card trouble">
-    <header><h2>${end ? t("Why {name} ended", { name }) : state.running ? t("Why {name} is not ready", { name }) : t("Why {name} does not start", { name })}</h2></header>
+    <header><h2>${end ? t("Why {name} terminated", { name }) : state.running ? t("Why {name} is not ready", { name }) : t("Why {name} does not start", { name })}</h2></header>
     ${
       end
         ? html`<p><strong>${t("Exit code {code}", { code: String(end.exitCode) })}</strong> (${end.reason}), ${ago(end.finishedAt)}.
@@ -108,8 +108,8 @@ export class LastLines extends Part {
   override render(): unknown {
     return shown(this.lines, (text) =>
       text
-        ? html`<pre tabindex="0" role="group" aria-label=${t("Its last lines")}>${text}</pre>`
-        : html`<p class="quiet">${t("It has written nothing.")}</p>`,
+        ? html`<pre tabindex="0" role="group" aria-label=${t("Last log lines")}>${text}</pre>`
+        : html`<p class="quiet">${t("No log output.")}</p>`,
     );
   }
 }

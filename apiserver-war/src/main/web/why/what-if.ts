@@ -5,9 +5,9 @@ import { Fault, get, pause, send } from "../api/http";
 import { Live, once } from "../api/live";
 import { rightsIn } from "../api/rights";
 import type { Health, Thing } from "../api/types";
-import { ask } from "../part/dialog";
-import { badge } from "../part/health";
-import { Part, prose, shown, table } from "../part/part";
+import { ask } from "../components/dialog";
+import { badge } from "../components/health";
+import { Part, prose, shown, table } from "../components/part";
 import { brief } from "../text/brief";
 import { type Message, t } from "../text/messages";
 
@@ -29,15 +29,15 @@ interface Outcome extends Partial<Record<Fate, number>> {
 }
 
 const FATES: Record<Fate, [Health, Message]> = {
-  waits: ["failing", "would find no node"],
-  evicted: ["idle", "would end"],
+  waits: ["failing", "would be unschedulable"],
+  evicted: ["idle", "would be evicted"],
   moves: ["busy", "would move"],
   starts: ["ok", "would start"],
 };
 
 async function outcomeOf(spec: Supposition, signal: AbortSignal): Promise<Outcome | string> {
   const lacking = (await rightsIn("")).lack({ verb: "create", group: "nakhoda.org", resource: "whatifs" });
-  if (lacking) return `${t("Where the pods would go cannot be tried out.")} ${lacking}`;
+  if (lacking) return `${t("The placement of the pods cannot be simulated.")} ${lacking}`;
   await pause(TYPING_MILLIS);
   signal.throwIfAborted();
   const asked = await send<Thing>("POST", PATH, { metadata: { generateName: "asked-" }, spec });
@@ -57,7 +57,7 @@ async function outcomeOf(spec: Supposition, signal: AbortSignal): Promise<Outcom
 
 function told(outcome: Outcome): TemplateResult {
   const counts = Object.entries(FATES).filter(([fate]) => outcome[fate as Fate]);
-  if (!counts.length) return html`<p>${t("No pod would move, start, wait or end.")}</p>`;
+  if (!counts.length) return html`<p>${t("No pod would move, start, wait or be evicted.")}</p>`;
   const rows = (outcome.pods ?? [])
     .slice(0, MOST_ROWS)
     .map((pod) => [
@@ -87,6 +87,6 @@ export function oneMoreNode(node: string): void {
     title: t("What if there were one more node like {node}?", { node }),
     wide: true,
     body: () =>
-      html`<nk-what-if .spec=${{ addNodeLike: node }}></nk-what-if><p class="quiet">${t("Nothing is changed.")}</p>`,
+      html`<nk-what-if .spec=${{ addNodeLike: node }}></nk-what-if><p class="quiet">${t("This is a simulation; nothing is changed.")}</p>`,
   });
 }

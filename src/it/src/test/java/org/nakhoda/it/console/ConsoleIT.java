@@ -104,7 +104,7 @@ class ConsoleIT extends ConsoleTestBase {
 
         browser.press("Logs")
                 .sees("2 lines", "\"msg\":\"listening\"")
-                .press("Unfold JSON")
+                .press("Expand JSON")
                 .sees("\"port\": 8080");
         assertThat(browser.count(".lines .shade-0"))
                 .isEqualTo(browser.count(".lines .shade-1"))
@@ -123,7 +123,7 @@ class ConsoleIT extends ConsoleTestBase {
     void a_mistake_is_saved_is_explained_and_is_rolled_back() {
         browser.go(WEB + "/yaml").sees("replicas: 2");
         browser.edit(text -> text.replace("replicas: 2", "replicas: two\n  pausd: true"));
-        browser.sees("has to be of the type integer", "There is no field “pausd” here");
+        browser.sees("Must be of type integer", "Unknown field “pausd”");
         PageChecks.of(browser, "editor");
         browser.press("Discard").sees("replicas: 2");
 
@@ -133,7 +133,7 @@ class ConsoleIT extends ConsoleTestBase {
         eventually(() -> assertThat(browser.type(Keys.TAB).edited()).contains("readinessProbe: "));
         browser.edit(text -> text.replaceFirst(
                 "(?s) *readinessProbe: .*", "        readinessProbe: {tcpSocket: {port: 8080}, periodSeconds: 1}\n"));
-        browser.press("Review and save…").sees("found no fault", "no database", "failureThreshold: 3");
+        browser.press("Review and save…").sees("dry run succeeded", "no database", "failureThreshold: 3");
         PageChecks.of(browser, "review");
         browser.confirm("Save");
 
@@ -143,7 +143,7 @@ class ConsoleIT extends ConsoleTestBase {
                 .sees("Pods shop");
         eventually(() -> assertThat(browser.count("tbody tr")).isOne());
         browser.type("j", Keys.ENTER)
-                .sees("Why web ended", "Exit code 3", "no database", "TCP :8080", "Why it is on node-a");
+                .sees("Why web terminated", "Exit code 3", "no database", "TCP :8080", "Why it is on node-a");
         PageChecks.of(browser, "crashing");
 
         browser.go(WEB + "/time").sees("restarted", "changed", "containers[web].command", "admin");
@@ -168,20 +168,21 @@ class ConsoleIT extends ConsoleTestBase {
         kubectl.ok(
                 "-n shop patch configmap prices --as=alice --as-group=system:masters -p {\"data\":{\"cake\":\"5\"}}");
 
-        browser.press("Review and save…").sees("Somebody else has changed it", "alice", "kubectl-patch", "data.cake");
+        browser.press("Review and save…")
+                .sees("the object was modified while you were editing it", "alice", "kubectl-patch", "data.cake");
         PageChecks.of(browser, "conflict");
-        browser.confirm("Add my changes to theirs").press("Review and save…").confirm("Save");
+        browser.confirm("Merge my changes").press("Review and save…").confirm("Save");
         String prices = "-n shop get configmap prices -o jsonpath={.data.tea},{.data.cake},{.data.open}";
         assertThat(kubectl.ok(prices)).isEqualTo("4,5,yes");
 
         browser.press("Delete").confirm("Delete").sees("ConfigMaps shop");
         browser.go("time?ns=shop")
                 .sees("replicaset-controller")
-                .press("Only by people")
+                .press("Only changes by users")
                 .seesNo("replicaset-controller");
-        browser.pressInRow("alice", "Open").sees("This state", "cake");
+        browser.pressInRow("alice", "Open").sees("This revision", "cake");
         PageChecks.of(browser, "past");
-        browser.press("Put back…").sees("Afterwards").confirm("Put back");
+        browser.press("Restore…").sees("After the change").confirm("Restore");
         assertThat(kubectl.ok(prices)).isEqualTo("3,5,yes");
     }
 
@@ -203,16 +204,16 @@ class ConsoleIT extends ConsoleTestBase {
 
         browser.type("/").type("gian").sees("Pod · shop");
         PageChecks.of(browser, "search");
-        browser.type(Keys.ENTER).sees("Why it waits", "node-a NodeResourcesFit Insufficient cpu", "it lacks");
+        browser.type(Keys.ENTER).sees("Why it is pending", "node-a NodeResourcesFit Insufficient cpu", "it lacks");
         PageChecks.of(browser, "pending");
         browser.press("What if there were one more node like node-a?")
                 .sees("No pod would move")
                 .press("Close");
 
-        browser.press("node-a").sees("A machine with").press("Cordon").sees("It is cordoned");
+        browser.press("node-a").sees("A node with").press("Cordon").sees("It is cordoned");
         browser.press("Uncordon").seesNo("It is cordoned");
         PageChecks.of(browser, "node");
-        browser.press("Drain").sees("refuses The disruption budget web", "would find no node");
+        browser.press("Drain").sees("blocked The disruption budget web", "would be unschedulable");
         PageChecks.of(browser, "drain");
         browser.press("Cancel");
     }
@@ -223,9 +224,9 @@ class ConsoleIT extends ConsoleTestBase {
         Kubectl kubectl = cluster.kubectl();
         kubectl.apply("{apiVersion: v1, kind: Node, metadata: {name: ghost}}\n---\n" + pod("shop", "lone", "true", "")
                 + "  nodeName: ghost");
-        browser.go("object/core/nodes/-/ghost").press("Drain").sees("shop/lone loses something");
+        browser.go("object/core/nodes/-/ghost").press("Drain").sees("shop/lone needs confirmation");
 
-        browser.press("Drain").sees("Agree to that");
+        browser.press("Drain").sees("Confirm that");
         assertThat(kubectl.ok("get node ghost -o jsonpath={.spec.unschedulable}"))
                 .isEmpty();
 

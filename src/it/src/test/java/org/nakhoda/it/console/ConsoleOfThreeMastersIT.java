@@ -113,7 +113,7 @@ class ConsoleOfThreeMastersIT {
 
     /** One whose database is being copied anew would not count for a majority. */
     private void allHaveCaughtUp() {
-        eventually(() -> assertThat(Pattern.compile("Follower (confirms|follows) \\d+ 0 B \\S+ s \\S+ –")
+        eventually(() -> assertThat(Pattern.compile("Follower (synchronous )?standby \\d+ 0 B \\S+ s \\S+ –")
                         .matcher(browser.text())
                         .results())
                 .as(browser::text)
@@ -121,8 +121,8 @@ class ConsoleOfThreeMastersIT {
     }
 
     private void handOver(Machine to) {
-        browser.pressInRow(to.name(), "Hand over").confirm("Hand over");
-        eventually(() -> assertThat(browser.text()).containsPattern(to.name() + "( answers you)? Leader"));
+        browser.pressInRow(to.name(), "Transfer leadership").confirm("Transfer leadership");
+        eventually(() -> assertThat(browser.text()).containsPattern(to.name() + "( connected)? Leader"));
         allHaveCaughtUp();
     }
 
@@ -131,14 +131,14 @@ class ConsoleOfThreeMastersIT {
         for (int i = 0; i < 5; i++) {
             String shown = eventually(() -> {
                 String text = browser.text();
-                assertThat(text).contains(" answers you ");
+                assertThat(text).contains(" connected ");
                 return text;
             });
             Machine answering = masters.stream()
-                    .filter(one -> shown.contains(one.name() + " answers you"))
+                    .filter(one -> shown.contains(one.name() + " connected"))
                     .findFirst()
                     .orElseThrow();
-            if (shown.contains(" answers you Leader")) {
+            if (shown.contains(" connected Leader")) {
                 return answering;
             }
             handOver(answering);
@@ -182,7 +182,7 @@ class ConsoleOfThreeMastersIT {
                 .press("Delete")
                 .confirm("Delete")
                 .sees("kube-root-ca.crt");
-        browser.press("Masters").sees("Leader", "answers you").seesNo(lost.name() + " answers you");
+        browser.press("Masters").sees("Leader", "connected").seesNo(lost.name() + " connected");
         PageChecks.of(browser, "lost-master");
         browser.pressInRow(lost.name(), "Remove").confirm("Remove").seesNo(lost.address());
     }

@@ -102,7 +102,7 @@ class ConsolePagesIT extends ConsoleTestBase {
                 .type("echo $((6 * 7)) > /tmp/answer; cat /tmp/answer\n");
         browser.sees("answer 42");
         PageChecks.of(browser, "terminal");
-        browser.type("exit\n").sees("The shell has ended", "answer 42");
+        browser.type("exit\n").sees("The shell has exited", "answer 42");
         browser.press("Add a debug container").fill("Image", IMAGE).confirm("Add");
         eventually(() -> assertThat(browser.text()).containsPattern("── debugger-\\w+ ── .* / #"));
         browser.click(".//div[@class='screen']").type("ps\n").sees("sleep 3600");
@@ -126,7 +126,7 @@ class ConsolePagesIT extends ConsoleTestBase {
         browser.script("document.querySelector('.lines').scrollTop = 18 * 50000");
         browser.sees("50010").seesNo("99999");
 
-        browser.fill("Search by expression", "^7+$")
+        browser.fill("Search by regular expression", "^7+$")
                 .sees("5 of 100,000 lines", "77777")
                 .press("Download");
         assertThat(Files.readAllLines(browser.downloaded("talker.log")))
@@ -207,7 +207,7 @@ class ConsolePagesIT extends ConsoleTestBase {
         browser.press("Close").type("f").type("too").seesNo("giant").sees("tool");
 
         browser.press("Masters")
-                .sees("node-a", "Alone", "is written")
+                .sees("node-a", "Alone", "primary")
                 .press("Add a worker…")
                 .sees("nakhoda join --token");
         browser.press("Close").sees("workers");
@@ -233,7 +233,7 @@ class ConsolePagesIT extends ConsoleTestBase {
         browser.go("object/core/pods/mall/giant").sees("Insufficient cpu", "nakhoda:scheduling-reader");
         browser.go("list/core/nodes").sees("nodes").seesNo("node-a");
 
-        browser.press("Deutsch").sees("Überblick").press("Überblick").sees("Braucht Aufmerksamkeit", "gestört");
+        browser.press("Deutsch").sees("Überblick").press("Überblick").sees("Handlungsbedarf", "fehlerhaft");
         PageChecks.of(browser, "german");
 
         kubectl.ok("-n mall delete serviceaccount guest");

@@ -1,8 +1,8 @@
 /** A Deployment, and a Service where it has a port, of an image and little else. */
 import { html } from "lit";
 import { send, url } from "../api/http";
-import { ask, type Fields, field } from "../part/dialog";
-import { go, objectAt } from "../part/places";
+import { ask, type Fields, field } from "../components/dialog";
+import { go, objectAt } from "../components/places";
 import { t } from "../text/messages";
 
 /** "web" of "example.org/team/web:1.2". */
@@ -43,12 +43,12 @@ export function runImage(namespace: string): void {
     body: () => html`
       ${field("image", t("Image"))}
       <div class="pair">
-        ${field("name", t("Name"), { required: false, hint: t("If empty, the image’s.") })}
+        ${field("name", t("Name"), { required: false, hint: t("Defaults to the image’s name.") })}
         ${field("namespace", t("Namespace"), { value: namespace })}
         ${field("replicas", t("Number of pods"), { value: 1, range: [0, 10_000] })}
-        ${field("port", t("Port"), { required: false, range: [1, 65_535], hint: t("With one, it gets a Service.") })}
+        ${field("port", t("Port"), { required: false, range: [1, 65_535], hint: t("If set, a Service is created too.") })}
       </div>
-      ${field("command", t("Command"), { required: false, hint: t("Run by sh. If empty, the image’s own.") })}`,
+      ${field("command", t("Command"), { required: false, hint: t("Run with sh. Defaults to the image’s command.") })}`,
     run: async (fields) => {
       const name = fields("name") || nameOf(fields("image"));
       const objects = objectsOf(fields, name);
@@ -56,7 +56,7 @@ export function runImage(namespace: string): void {
       for (const [path, object] of objects) await send("POST", url(path, { dryRun: "All" }), object);
       for (const [path, object] of objects) await send("POST", path, object);
       go(objectAt({ group: "apps", resource: "deployments" }, fields("namespace"), name));
-      return t("{name} is created.", { name });
+      return t("{name} was created.", { name });
     },
   });
 }

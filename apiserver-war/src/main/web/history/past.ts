@@ -7,10 +7,10 @@ import { Live, once } from "../api/live";
 import { rightsIn } from "../api/rights";
 import type { Change, Changes, Thing } from "../api/types";
 import "../edit/difference";
+import { ask } from "../components/dialog";
+import { announce, choice, deed, Part, shown } from "../components/part";
 import { readable, written } from "../edit/fields";
 import { yamlOf } from "../edit/yaml";
-import { ask } from "../part/dialog";
-import { announce, choice, deed, Part, shown } from "../part/part";
 import { t } from "../text/messages";
 import { moment } from "../text/units";
 
@@ -73,12 +73,12 @@ export class Past extends Part {
       (one) => one.revision !== this.revision && one.type !== "DELETED",
     );
     const options: [string, string][] = [
-      [ALONE, t("As it was")],
-      [before(this.revision), t("Beside the state before")],
-      [NOW, t("Beside the present state")],
+      [ALONE, t("This revision only")],
+      [before(this.revision), t("Compare with the previous revision")],
+      [NOW, t("Compare with the current state")],
       ...others.map((one): [string, string] => [
         one.revision,
-        t("Beside {time}, by {user}", { time: moment(one.time), user: one.user }),
+        t("Compare with {time}, by {user}", { time: moment(one.time), user: one.user }),
       ]),
     ];
     return shown(this.states, ({ compared, then, other, rights }) => {
@@ -88,7 +88,7 @@ export class Past extends Part {
         name: object.name,
       });
       const sides = [
-        { title: t("This state"), thing: then && readable(then) },
+        { title: t("This revision"), thing: then && readable(then) },
         {
           title: compared === NOW ? t("Now") : t("Revision {number}", { number: compared }),
           thing: other && readable(other),
@@ -96,10 +96,10 @@ export class Past extends Part {
       ];
       const [older, newer] =
         compared !== NOW && compared !== ALONE && BigInt(compared) < BigInt(this.revision) ? sides.reverse() : sides;
-      return html`<p class="quiet">${t("Revision {number}", { number: revision })} · ${user || t("by somebody unknown")} ${manager ? `(${manager})` : nothing}</p>
+      return html`<p class="quiet">${t("Revision {number}", { number: revision })} · ${user || t("unknown user")} ${manager ? `(${manager})` : nothing}</p>
         <div class="tools">
           ${choice(t("Compare"), options, this.compared, (value) => (this.other = value))}<span class="gap"></span>
-          ${then ? deed(t("Put back…"), lacking, () => this.putBack(then).catch((thrown: unknown) => announce(Fault.of(thrown).message))) : nothing}
+          ${then ? deed(t("Restore…"), lacking, () => this.putBack(then).catch((thrown: unknown) => announce(Fault.of(thrown).message))) : nothing}
         </div>
         ${
           compared === ALONE
@@ -126,12 +126,12 @@ export class Past extends Part {
     const tried = await write(true);
     this.closest("dialog")?.close();
     ask({
-      title: t("Put {name} back as it was {time}", { name, time: moment(this.change.time) }),
-      confirm: t("Put back"),
+      title: t("Restore {name} as of {time}", { name, time: moment(this.change.time) }),
+      confirm: t("Restore"),
       wide: true,
       body: () =>
-        html`<nk-difference .older=${present && written(present)} .newer=${written(tried)} .titles=${[t("Now"), t("Afterwards")]}></nk-difference>`,
-      run: () => write(false).then(() => t("{name} is put back.", { name })),
+        html`<nk-difference .older=${present && written(present)} .newer=${written(tried)} .titles=${[t("Now"), t("After the change")]}></nk-difference>`,
+      run: () => write(false).then(() => t("{name} was restored.", { name })),
     });
   }
 }

@@ -1,8 +1,8 @@
 /** A port of a pod or a service in a tab of its own, through the API. */
 import { Fault, send } from "../api/http";
+import { ask, field } from "../components/dialog";
+import { announce } from "../components/part";
 import type { Subject } from "../object/subject";
-import { ask, field } from "../part/dialog";
-import { announce } from "../part/part";
 import { t } from "../text/messages";
 
 async function open({ kind, thing }: Subject, port: number): Promise<string> {

@@ -2,10 +2,10 @@
 import { html, type TemplateResult } from "lit";
 import { MERGE, send } from "../api/http";
 import { isBuiltIn, pathTo } from "../api/kinds";
+import { ask, field } from "../components/dialog";
+import { deed } from "../components/part";
+import { go, listAt } from "../components/places";
 import { lack, type Subject } from "../object/subject";
-import { ask, field } from "../part/dialog";
-import { deed } from "../part/part";
-import { go, listAt } from "../part/places";
 import { t } from "../text/messages";
 import { oneMoreNode } from "../why/what-if";
 import { cordon, drain } from "./node";
@@ -28,7 +28,7 @@ export function deedsFor(subject: Subject): TemplateResult[] {
   if (isBuiltIn(kind, "Node")) {
     const mayNotAsk = rights.lack({ verb: "create", group: "nakhoda.org", resource: "whatifs" });
     deeds.push(
-      deed(t("What if one more"), mayNotAsk, () => oneMoreNode(thing.metadata.name)),
+      deed(t("What if: add a node"), mayNotAsk, () => oneMoreNode(thing.metadata.name)),
       deed(thing.spec?.unschedulable ? t("Uncordon") : t("Cordon"), mayNotPatch, () => cordon(thing)),
       deed(t("Drain"), mayNotPatch ?? rights.lack({ verb: "create", resource: "pods/eviction" }), () => drain(thing)),
     );
@@ -57,7 +57,7 @@ function scale({ kind, thing }: Subject): void {
     run: async (fields) => {
       const replicas = Number(fields("replicas"));
       await send("PATCH", `${pathTo(kind, thing)}/scale`, { spec: { replicas } }, MERGE);
-      return t("{name} is scaled to {count}.", { name, count: replicas });
+      return t("{name} was scaled to {count}.", { name, count: replicas });
     },
   });
 }
@@ -67,7 +67,7 @@ function restart({ kind, thing }: Subject): void {
   ask({
     title: t("Restart {name}", { name }),
     confirm: t("Restart"),
-    body: () => html`<p>${t("Its pods are replaced by new ones, as its update strategy says.")}</p>`,
+    body: () => html`<p>${t("Its pods are replaced according to its update strategy.")}</p>`,
     run: async () => {
       const annotations = { "kubectl.kubernetes.io/restartedAt": new Date().toISOString() };
       await send("PATCH", pathTo(kind, thing), { spec: { template: { metadata: { annotations } } } }, MERGE);
@@ -87,10 +87,10 @@ function remove({ kind, thing }: Subject): void {
     style: "danger",
     body: () =>
       sweeping
-        ? html`<p>${t("All that is in it goes with it. The data of volumes cannot be put back.")}</p>${field("name", t("Type its name to confirm"))}`
-        : html`<p>${t("What it owns goes with it. Under “Time” it can be put back.")}</p>`,
+        ? html`<p>${t("Everything it contains is deleted too. Volume data cannot be restored.")}</p>${field("name", t("Type its name to confirm"))}`
+        : html`<p>${t("Its dependents are deleted too. You can restore it from “History”.")}</p>`,
     run: async (fields) => {
-      if (sweeping && fields("name") !== name) throw new Error(t("That is not its name."));
+      if (sweeping && fields("name") !== name) throw new Error(t("The name does not match."));
       await send("DELETE", pathTo(kind, thing), { propagationPolicy: "Background", preconditions: { uid } });
       go(listAt(kind, { ns: namespace }));
       return t("{name} is being deleted.", { name });

@@ -5,10 +5,10 @@ import { get, STRATEGIC, send, url } from "../api/http";
 import { pathTo } from "../api/kinds";
 import { Live, once } from "../api/live";
 import type { List, Spec, Thing } from "../api/types";
+import { ask } from "../components/dialog";
+import { later } from "../components/later";
+import { Part, shown } from "../components/part";
 import type { Subject } from "../object/subject";
-import { ask } from "../part/dialog";
-import { later } from "../part/later";
-import { Part, shown } from "../part/part";
 import { t } from "../text/messages";
 import { ago } from "../text/units";
 

@@ -5,9 +5,9 @@ import { Fault, get, MERGE, pause, send, url } from "../api/http";
 import { Live, once } from "../api/live";
 import { podPath } from "../api/pods";
 import type { Health, List, Thing } from "../api/types";
-import { ask } from "../part/dialog";
-import { badge } from "../part/health";
-import { announce, Part, prose, shown, table } from "../part/part";
+import { ask } from "../components/dialog";
+import { badge } from "../components/health";
+import { announce, Part, prose, shown, table } from "../components/part";
 import { type Message, t } from "../text/messages";
 
 const AGAIN_MILLIS = 2000;
@@ -23,11 +23,11 @@ interface Tenant {
 
 /** In the order in which they are listed. */
 const VERDICTS: Record<Verdict, [Health, Message]> = {
-  refuses: ["failing", "refuses"],
-  loses: ["failing", "loses something"],
-  leaves: ["busy", "leaves"],
-  stays: ["idle", "stays"],
-  gone: ["ok", "has left"],
+  refuses: ["failing", "blocked"],
+  loses: ["failing", "needs confirmation"],
+  leaves: ["busy", "to be evicted"],
+  stays: ["idle", "skipped"],
+  gone: ["ok", "evicted"],
 };
 
 function close(node: string, unschedulable: boolean): Promise<unknown> {
@@ -36,10 +36,7 @@ function close(node: string, unschedulable: boolean): Promise<unknown> {
 
 export function cordon({ metadata: { name }, spec }: Thing): void {
   close(name, !spec?.unschedulable).then(
-    () =>
-      announce(
-        spec?.unschedulable ? t("{name} takes pods again.", { name }) : t("{name} takes no new pods.", { name }),
-      ),
+    () => announce(spec?.unschedulable ? t("{name} was uncordoned.", { name }) : t("{name} was cordoned.", { name })),
     (thrown: unknown) => announce(Fault.of(thrown).message),
   );
 }
@@ -55,9 +52,9 @@ function judge(pod: Thing): Tenant {
     return { pod, verdict: "stays", why: t("It is a static pod of the node.") };
   if (ended) return { pod, verdict: "leaves", why: "" };
   if (owner?.kind === "DaemonSet") return { pod, verdict: "stays", why: t("It belongs to a DaemonSet.") };
-  if (!owner) return { pod, verdict: "loses", why: t("Nothing would make it anew.") };
+  if (!owner) return { pod, verdict: "loses", why: t("No controller would recreate it.") };
   if (pod.spec?.volumes?.some((volume) => volume.emptyDir))
-    return { pod, verdict: "loses", why: t("What is in its emptyDir volumes would be lost.") };
+    return { pod, verdict: "loses", why: t("The data in its emptyDir volumes would be lost.") };
   return { pod, verdict: "leaves", why: "" };
 }
 
@@ -101,7 +98,9 @@ export class Drain extends Part {
   /** Ends when all have left, or the dialog is closed. Those that a budget holds back are asked again. */
   async run(losses: boolean, closed: AbortSignal): Promise<boolean> {
     const loses = (tenants: Tenant[]): boolean => !losses && tenants.some((one) => one.verdict === "loses");
-    const agreement = new Error(t("Some pods would lose something. Agree to that, or move them yourself."));
+    const agreement = new Error(
+      t("Some pods would lose data or not be recreated. Confirm that, or move them manually."),
+    );
     if (loses((await podsOn(this.node)).map(judge))) throw agreement;
     await close(this.node, true);
     const seen = new Map<string | undefined, Tenant>();
@@ -132,7 +131,7 @@ export class Drain extends Part {
         prose(why),
       ]);
       return html`${rows.length ? table("Pods", ["Pod", t("Outcome"), t("Reason")], rows) : html`<p>${t("No pod is on this node.")}</p>`}
-        ${preview.some((one) => judge(one.pod).verdict === "loses") ? html`<label><input type="checkbox" name="losses"> ${t("Evict those that lose something, too")}</label>` : nothing}`;
+        ${preview.some((one) => judge(one.pod).verdict === "loses") ? html`<label><input type="checkbox" name="losses"> ${t("Also evict pods that would lose data or not be recreated")}</label>` : nothing}`;
     });
   }
 }
@@ -143,11 +142,11 @@ export function drain({ metadata: { name } }: Thing): void {
     confirm: t("Drain"),
     style: "danger",
     wide: true,
-    body: () => html`<p>${t("The node is cordoned and its pods are evicted. That goes on for as long as this dialog is open.")}</p>
+    body: () => html`<p>${t("The node is cordoned and its pods are evicted. Draining continues while this dialog is open.")}</p>
       <nk-drain class="stack" .node=${name}></nk-drain><nk-what-if .spec=${{ drain: name }}></nk-what-if>`,
     run: async (fields, closed) =>
       (await dialog.querySelector<Drain>("nk-drain")?.run(Boolean(fields("losses")), closed))
-        ? t("{name} is drained.", { name })
-        : t("The drain is given up; {name} stays cordoned.", { name }),
+        ? t("{name} was drained.", { name })
+        : t("The drain was cancelled; {name} stays cordoned.", { name }),
   });
 }

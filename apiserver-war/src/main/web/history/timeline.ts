@@ -5,9 +5,9 @@ import { repeat } from "lit/directives/repeat.js";
 import { Fault, get, type Query, url } from "../api/http";
 import { Live } from "../api/live";
 import type { Change, Changes, Health } from "../api/types";
-import { badge } from "../part/health";
-import { announce, Part, prose, shown, toggle, typed } from "../part/part";
-import { linkTo } from "../part/places";
+import { badge } from "../components/health";
+import { announce, Part, prose, shown, toggle, typed } from "../components/part";
+import { linkTo } from "../components/places";
 import { type Message, t } from "../text/messages";
 import { clock, day, moment } from "../text/units";
 
@@ -40,7 +40,7 @@ function alarming(change: Change): boolean {
 function happening(change: Change): unknown {
   if (change.what === "object") return badge(DEEDS[change.type][0], t(DEEDS[change.type][1]));
   if (alarming(change)) return badge("failing", change.what === "restart" ? t("restarted") : t("warning"));
-  return html`<span class="quiet">${change.what === "event" ? t("event") : change.what === "status" ? t("status") : t("leads")}</span>`;
+  return html`<span class="quiet">${change.what === "event" ? t("event") : change.what === "status" ? t("status") : t("became leader")}</span>`;
 }
 
 function fieldsOf({ fields = [] }: Change): TemplateResult {
@@ -139,7 +139,7 @@ export class Timeline extends Part {
   override render(): unknown {
     return html`<div class="tools">
         ${Object.entries(SORTS).map(([sort, words]) => toggle(t(words), this.sorts.includes(sort), (on) => this.choose(sort, on)))}
-        <span class="gap"></span>${toggle(t("Only by people"), this.people, (on) => (this.people = on))}
+        <span class="gap"></span>${toggle(t("Only changes by users"), this.people, (on) => (this.people = on))}
         <label>${t("Before")} <input type="datetime-local" @change=${(event: Event) => (this.until = typed(event))}></label>
       </div>
       ${shown(this.newest, (newest) => this.line(this.held ?? newest))}`;
@@ -148,11 +148,11 @@ export class Timeline extends Part {
   private line(changes: Changes): TemplateResult {
     const { items, oldest } = changes;
     const days = Map.groupBy(items, (item) => day(item.time));
-    const heads = [t("When"), t("What"), t("Object"), t("Details"), t("Who")];
+    const heads = [t("Time"), t("Change"), t("Object"), t("Details"), t("User")];
     return html`<div class="card flush">
       ${
         items.length
-          ? html`${strip(items)}<div class="scrolls" tabindex="0" role="group" aria-label=${t("Time")}><table class="line">
+          ? html`${strip(items)}<div class="scrolls" tabindex="0" role="group" aria-label=${t("History")}><table class="line">
           <thead><tr>${heads.map((head) => html`<th scope="col">${head}</th>`)}<td></td></tr></thead>
           ${[...days].map(
             ([date, ofDay]) => html`<tbody><tr><th colspan="6" scope="rowgroup">${date}</th></tr>
@@ -163,10 +163,10 @@ export class Timeline extends Part {
             )}</tbody>`,
           )}
         </table></div>`
-          : html`<p class="quiet empty">${t("Nothing of this sort has happened.")}</p>`
+          : html`<p class="quiet empty">${t("No matching changes.")}</p>`
       }
       <footer class="pager">
-        ${oldest ? html`<span class="quiet">${t("The history begins {time}.", { time: moment(oldest) })}</span>` : nothing}
+        ${oldest ? html`<span class="quiet">${t("The history starts at {time}.", { time: moment(oldest) })}</span>` : nothing}
         ${changes.continue ? html`<button @click=${() => this.earlier(changes)}>${t("Earlier")}</button>` : nothing}
       </footer>
     </div>`;

@@ -55,9 +55,9 @@ public final class AdmissionPolicyKinds {
             Columns.NAME,
             Columns.number(
                     Character.toUpperCase(list.charAt(0)) + list.substring(1),
-                    "How many " + list + " it has",
+                    "Number of " + list,
                     o -> o.path("spec").path(list).size()),
-            Columns.text("ParamKind", "What its parameters are", AdmissionPolicyKinds::paramKind),
+            Columns.text("ParamKind", "The kind of its parameters", AdmissionPolicyKinds::paramKind),
             Columns.AGE
         };
     }
@@ -71,7 +71,7 @@ public final class AdmissionPolicyKinds {
         return new Column[] {
             Columns.NAME,
             Columns.text("PolicyName", "The policy that it binds", o -> JsonTree.text(o, "spec", "policyName")),
-            Columns.text("ParamRef", "Where its parameters are", AdmissionPolicyKinds::paramRef),
+            Columns.text("ParamRef", "Reference to its parameters", AdmissionPolicyKinds::paramRef),
             Columns.AGE
         };
     }

@@ -27,7 +27,7 @@ public final class WebhookConfigurationKinds {
                 .strategy(new WebhookConfigurationStrategy(mutating))
                 .columns(
                         Columns.NAME,
-                        Columns.number("Webhooks", "How many webhooks it has", o -> o.path("webhooks")
+                        Columns.number("Webhooks", "Number of webhooks", o -> o.path("webhooks")
                                 .size()),
                         Columns.AGE)
                 .build();

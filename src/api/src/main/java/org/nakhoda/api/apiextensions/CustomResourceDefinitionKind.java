@@ -37,7 +37,7 @@ public final class CustomResourceDefinitionKind {
                 "Created At",
                 "date",
                 "",
-                "When the kind was declared",
+                "When the CustomResourceDefinition was created",
                 0,
                 (object, now) -> Columns.node(JsonTree.text(object, "metadata", "creationTimestamp")));
     }

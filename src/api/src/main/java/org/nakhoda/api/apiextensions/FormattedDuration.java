@@ -39,7 +39,7 @@ public final class FormattedDuration {
      */
     public static Duration parse(String text) {
         if (text.length() > LONGEST) {
-            throw new IllegalArgumentException("a text of " + text.length() + " characters is no duration");
+            throw new IllegalArgumentException("a string of " + text.length() + " characters is not a duration");
         }
         boolean signed = text.startsWith("-") || text.startsWith("+");
         String rest = signed ? text.substring(1) : text;
@@ -50,7 +50,7 @@ public final class FormattedDuration {
             nanos = nanos.negate();
         }
         if (nanos == null || nanos.abs().compareTo(BigDecimal.valueOf(Long.MAX_VALUE)) > 0) {
-            throw new IllegalArgumentException("\"" + text + "\" is no duration");
+            throw new IllegalArgumentException("\"" + text + "\" is not a duration");
         }
         return Duration.ofNanos(nanos.longValue());
     }

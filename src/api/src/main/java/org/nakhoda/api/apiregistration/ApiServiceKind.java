@@ -23,7 +23,7 @@ public final class ApiServiceKind {
                 .columns(
                         Columns.NAME,
                         Columns.text("Service", "The service that serves it", ApiServiceKind::service),
-                        Columns.text("Available", "Whether it answers", ApiServiceKind::available),
+                        Columns.text("Available", "Whether the API is available", ApiServiceKind::available),
                         Columns.AGE)
                 .build();
     }

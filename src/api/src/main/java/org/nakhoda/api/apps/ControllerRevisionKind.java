@@ -18,8 +18,11 @@ public final class ControllerRevisionKind {
                 .strategy(new ControllerRevisionStrategy())
                 .columns(
                         Columns.NAME,
-                        Columns.text("Controller", "What it is a state of", ControllerRevisionKind::controller),
-                        Columns.number("Revision", "Number of the state", o -> JsonTree.number(o, "revision", 0))
+                        Columns.text(
+                                "Controller",
+                                "The controller that owns the revision",
+                                ControllerRevisionKind::controller),
+                        Columns.number("Revision", "Revision number", o -> JsonTree.number(o, "revision", 0))
                                 .as("string"),
                         Columns.AGE)
                 .build();

@@ -24,7 +24,7 @@ public final class DeploymentKind {
                         Columns.NAME,
                         Columns.text(
                                 "Ready",
-                                "Ready pods, of those wanted",
+                                "Ready pods out of the desired number",
                                 o -> JsonTree.number(o.path("status"), "readyReplicas", 0) + "/"
                                         + JsonTree.number(o.path("spec"), "replicas", 0)),
                         Columns.number(

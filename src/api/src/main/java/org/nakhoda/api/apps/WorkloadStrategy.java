@@ -138,7 +138,7 @@ abstract class WorkloadStrategy extends ObjectStrategy {
             errors.addAll(faults);
             if (!faults.isEmpty()) {
                 if (judgesSelector()) {
-                    errors.invalid(path, selector, "selects nothing, for it is no selector");
+                    errors.invalid(path, selector, "is not a valid label selector");
                 }
                 return;
             }

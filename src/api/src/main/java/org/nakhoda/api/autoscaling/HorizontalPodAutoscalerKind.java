@@ -44,21 +44,24 @@ public final class HorizontalPodAutoscalerKind {
             Columns.NAME,
             Columns.text(
                     "Reference",
-                    "What is scaled",
+                    "The scale target",
                     o -> JsonTree.text(o.path("spec").path("scaleTargetRef"), "kind") + "/"
                             + JsonTree.text(o.path("spec").path("scaleTargetRef"), "name")),
-            Columns.text("Targets", "What each metric is, and what it should be", MetricTargets::shown),
+            Columns.text("Targets", "Current and target value of each metric", MetricTargets::shown),
             Columns.text(
                     "MinPods",
-                    "Lower bound",
+                    "Minimum number of replicas",
                     o -> o.path("spec").has("minReplicas")
                             ? JsonTree.scalar(o.path("spec").path("minReplicas"))
                             : "<unset>"),
-            Columns.number("MaxPods", "Upper bound", o -> JsonTree.number(o.path("spec"), "maxReplicas", 0))
+            Columns.number(
+                            "MaxPods",
+                            "Maximum number of replicas",
+                            o -> JsonTree.number(o.path("spec"), "maxReplicas", 0))
                     .as("string"),
             Columns.number(
                             "Replicas",
-                            "How many there are",
+                            "Current number of replicas",
                             o -> JsonTree.number(o.path("status"), "currentReplicas", 0))
                     .as("string"),
             Columns.AGE

@@ -23,24 +23,24 @@ public final class CronJobKind {
                 .strategy(new CronJobStrategy())
                 .columns(
                         Columns.NAME,
-                        Columns.text("Schedule", "When it runs", o -> JsonTree.text(o, "spec", "schedule")),
+                        Columns.text("Schedule", "Cron schedule", o -> JsonTree.text(o, "spec", "schedule")),
                         Columns.text(
                                 "Timezone",
-                                "Zone of the schedule",
+                                "Time zone of the schedule",
                                 o -> Columns.orNone(JsonTree.text(o, "spec", "timeZone"))),
-                        Columns.text("Suspend", "Whether it pauses", CronJobKind::suspended)
+                        Columns.text("Suspend", "Whether it is suspended", CronJobKind::suspended)
                                 .as("boolean"),
-                        Columns.number("Active", "Jobs that run now", o -> o.path("status")
+                        Columns.number("Active", "Number of active jobs", o -> o.path("status")
                                 .path("active")
                                 .size()),
-                        Columns.timed("Last Schedule", "Time since it ran last", CronJobKind::lastSchedule),
+                        Columns.timed("Last Schedule", "Time since it was last scheduled", CronJobKind::lastSchedule),
                         Columns.AGE,
                         Columns.wide(
                                 "Containers", "Names of the containers", o -> WorkloadColumns.containers(template(o))),
                         Columns.wide("Images", "Images of the containers", o -> WorkloadColumns.images(template(o))),
                         Columns.wide(
                                 "Selector",
-                                "Which pods belong to its jobs",
+                                "Label selector of its jobs' pods",
                                 o -> Columns.selector(o.path("spec")
                                         .path("jobTemplate")
                                         .path("spec")

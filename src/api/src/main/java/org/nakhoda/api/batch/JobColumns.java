@@ -17,9 +17,9 @@ final class JobColumns {
     static Column[] columns() {
         return new Column[] {
             Columns.NAME,
-            Columns.text("Status", "How far it is", JobColumns::status),
-            Columns.text("Completions", "Pods that succeeded, of those wanted", JobColumns::completions),
-            Columns.timed("Duration", "How long it took, or has taken", JobColumns::duration),
+            Columns.text("Status", "Status of the job", JobColumns::status),
+            Columns.text("Completions", "Succeeded pods out of the desired completions", JobColumns::completions),
+            Columns.timed("Duration", "Run time of the job", JobColumns::duration),
             Columns.AGE,
             WorkloadColumns.CONTAINERS,
             WorkloadColumns.IMAGES,

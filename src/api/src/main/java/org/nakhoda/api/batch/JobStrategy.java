@@ -34,9 +34,8 @@ final class JobStrategy extends ObjectStrategy {
 
     @Override
     public List<String> deletionWarnings() {
-        return List.of(
-                "the pods of a job stay by default when it is deleted; send propagationPolicy=Background to delete "
-                        + "them, too, or Orphan to keep them without this warning");
+        return List.of("a job's pods are kept by default when it is deleted; send propagationPolicy=Background to"
+                + " delete them, too, or Orphan to keep them without this warning");
     }
 
     @Override
@@ -125,7 +124,7 @@ final class JobStrategy extends ObjectStrategy {
                 errors.invalid(
                         FieldPath.of("metadata").child("name"),
                         JsonTree.text(job, "metadata", "name"),
-                        "makes the host name " + last + " of a pod: " + NameValidation.label(last));
+                        "results in the invalid pod host name " + last + ": " + NameValidation.label(last));
             }
         }
     }

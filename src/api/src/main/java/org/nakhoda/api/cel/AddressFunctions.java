@@ -69,7 +69,7 @@ final class AddressFunctions {
         IpPrefix prefix = IpPrefix.tryParse(text)
                 .orElseThrow(() ->
                         new IllegalArgumentException("network address parse error during conversion from string: \""
-                                + text + "\" is no network in CIDR notation"));
+                                + text + "\" is not a network in CIDR notation"));
         rejectMapped(prefix.address(), text);
         return prefix;
     }

@@ -60,6 +60,6 @@ final class CelValueToJson {
             return of(optional.orElse(null));
         }
         throw new IllegalArgumentException(
-                "a value of " + value.getClass().getSimpleName() + " cannot stand in an object");
+                "a value of " + value.getClass().getSimpleName() + " cannot be converted to JSON");
     }
 }

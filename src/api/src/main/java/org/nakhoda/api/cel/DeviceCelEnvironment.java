@@ -118,7 +118,7 @@ public final class DeviceCelEnvironment {
                     instanceof Boolean selected) {
                 return selected;
             }
-            throw new ExpressionException("the result is no bool");
+            throw new ExpressionException("the result is not a bool");
         } catch (CompilationFault | EvaluationFailure e) {
             throw new ExpressionException(e.getMessage());
         }

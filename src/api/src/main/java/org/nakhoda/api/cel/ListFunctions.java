@@ -56,7 +56,7 @@ final class ListFunctions {
             } else if (element instanceof Number number && sum instanceof Number so) {
                 sum = so.doubleValue() + number.doubleValue();
             } else {
-                throw new IllegalArgumentException("no sum of such elements: " + element);
+                throw new IllegalArgumentException("cannot sum elements of this type: " + element);
             }
         }
         return sum;
@@ -110,6 +110,6 @@ final class ListFunctions {
         if (a instanceof Comparable comparable && a.getClass() == b.getClass()) {
             return comparable.compareTo(b);
         }
-        throw new IllegalArgumentException("elements that have no order: " + a + " and " + b);
+        throw new IllegalArgumentException("elements are not comparable: " + a + " and " + b);
     }
 }

@@ -99,7 +99,7 @@ final class RuleCompiler {
         DeclaredTypes types = new DeclaredTypes(schema, place.resource());
         CelType self = types.root();
         if (self == null) {
-            errors.invalid(path, schema.path(RULES), "rules need a schema that says of which type the value is");
+            errors.invalid(path, schema.path(RULES), "rules require a schema that specifies the value's type");
             return List.of();
         }
         SchemaSizeEstimates sizes = costs == null ? null : SchemaSizeEstimates.of(schema, place.resource());

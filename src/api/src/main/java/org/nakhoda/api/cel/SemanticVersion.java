@@ -24,7 +24,7 @@ record SemanticVersion(long major, long minor, long patch, List<String> preRelea
     static SemanticVersion parse(String text, boolean normalize) {
         Matcher parts = (normalize ? LOOSE : STRICT).matcher(text);
         if (!parts.matches()) {
-            throw new IllegalArgumentException("\"" + text + "\" is no semantic version");
+            throw new IllegalArgumentException("\"" + text + "\" is not a semantic version");
         }
         List<String> labels =
                 parts.group(4) == null ? List.of() : List.of(parts.group(4).split("\\."));
@@ -33,7 +33,7 @@ record SemanticVersion(long major, long minor, long patch, List<String> preRelea
                     && label.charAt(0) == '0'
                     && DIGITS.matcher(label).matches()) {
                 throw new IllegalArgumentException(
-                        "\"" + text + "\" is no semantic version: a number begins with zero");
+                        "\"" + text + "\" is not a semantic version: a number has a leading zero");
             }
         }
         return new SemanticVersion(number(parts.group(1)), number(parts.group(2)), number(parts.group(3)), labels);

@@ -129,14 +129,14 @@ final class TextFunctions {
         if (value instanceof UnsignedLong number && number.longValue() >= 0) {
             return number.longValue();
         }
-        throw new IllegalArgumentException("the clause %" + verb + " takes integers, and not " + value);
+        throw new IllegalArgumentException("the clause %" + verb + " requires an integer, not " + value);
     }
 
     private static double number(char verb, Object value) {
         if (value instanceof Number number) {
             return number.doubleValue();
         }
-        throw new IllegalArgumentException("the clause %" + verb + " takes numbers, and not " + value);
+        throw new IllegalArgumentException("the clause %" + verb + " requires a number, not " + value);
     }
 
     private static String text(Object value) {

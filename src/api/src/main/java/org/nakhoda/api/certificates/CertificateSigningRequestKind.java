@@ -24,13 +24,14 @@ public final class CertificateSigningRequestKind {
                 .columns(
                         Columns.NAME,
                         Columns.AGE,
-                        Columns.text("SignerName", "Who shall sign", o -> JsonTree.text(o, "spec", "signerName")),
-                        Columns.text("Requestor", "Who asks", o -> JsonTree.text(o, "spec", "username")),
+                        Columns.text("SignerName", "The requested signer", o -> JsonTree.text(o, "spec", "signerName")),
+                        Columns.text("Requestor", "The requesting user", o -> JsonTree.text(o, "spec", "username")),
                         Columns.text(
                                 "RequestedDuration",
-                                "How long the certificate shall be valid",
+                                "Requested validity of the certificate",
                                 CertificateSigningRequestKind::duration),
-                        Columns.text("Condition", "How far it is", CertificateSigningRequestKind::condition))
+                        Columns.text(
+                                "Condition", "Approval and issuance state", CertificateSigningRequestKind::condition))
                 .build();
     }
 

@@ -18,7 +18,10 @@ public final class LeaseKind {
                 .strategy(new LeaseStrategy())
                 .columns(
                         Columns.NAME,
-                        Columns.text("Holder", "Who holds it", o -> JsonTree.text(o.path("spec"), "holderIdentity")),
+                        Columns.text(
+                                "Holder",
+                                "Current holder of the lease",
+                                o -> JsonTree.text(o.path("spec"), "holderIdentity")),
                         Columns.AGE)
                 .build();
     }

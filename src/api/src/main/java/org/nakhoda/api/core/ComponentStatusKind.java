@@ -28,8 +28,8 @@ public final class ComponentStatusKind {
                                 "Status",
                                 "Healthy or Unhealthy",
                                 o -> health(o).equals("True") ? "Healthy" : "Unhealthy"),
-                        Columns.text("Message", "What it says", o -> of(o, "message")),
-                        Columns.text("Error", "What is wrong", o -> of(o, "error")))
+                        Columns.text("Message", "Health check message", o -> of(o, "message")),
+                        Columns.text("Error", "Health check error", o -> of(o, "error")))
                 .build();
     }
 

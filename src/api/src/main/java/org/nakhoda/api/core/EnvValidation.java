@@ -167,7 +167,7 @@ final class EnvValidation {
                 errors.invalid(path, key, fault);
             }
         } else if (!POD_FIELDS.contains(field)) {
-            errors.invalid(path.child("fieldPath"), field, "is no field of a pod that can be passed on");
+            errors.invalid(path.child("fieldPath"), field, "is not a pod field that the downward API supports");
         } else if (!supported.contains(field)) {
             errors.notSupported(path.child("fieldPath"), reference.path("fieldPath"), supported);
         }

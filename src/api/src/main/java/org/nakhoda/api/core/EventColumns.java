@@ -14,22 +14,25 @@ public final class EventColumns {
 
     public static Column[] columns() {
         return new Column[] {
-            Columns.timed("Last Seen", "Time since it happened last", EventColumns::lastSeen),
+            Columns.timed("Last Seen", "Time since the event was last seen", EventColumns::lastSeen),
             Columns.text("Type", "Normal or Warning", e -> JsonTree.text(e, "type")),
-            Columns.text("Reason", "Why, in one word", e -> JsonTree.text(e, "reason")),
-            Columns.text("Object", "What it happened to", EventColumns::object),
-            Columns.wide("Subobject", "Which part of it", e -> JsonTree.text(e.path("involvedObject"), "fieldPath")),
-            Columns.wide("Source", "Who reported it", EventColumns::source),
-            Columns.text(
-                    "Message", "What happened", e -> JsonTree.text(e, "message").strip()),
+            Columns.text("Reason", "Short reason for the event", e -> JsonTree.text(e, "reason")),
+            Columns.text("Object", "The involved object", EventColumns::object),
+            Columns.wide(
+                    "Subobject",
+                    "The involved part of the object",
+                    e -> JsonTree.text(e.path("involvedObject"), "fieldPath")),
+            Columns.wide("Source", "The reporting component", EventColumns::source),
+            Columns.text("Message", "Description of the event", e -> JsonTree.text(e, "message")
+                    .strip()),
             new Column(
                     "First Seen",
                     "string",
                     "",
-                    "Time since it happened first",
+                    "Time since the event was first seen",
                     1,
                     (event, now) -> Columns.node(firstSeen(event, now))),
-            Columns.wide("Count", "How often it happened", e -> Long.toString(count(e))),
+            Columns.wide("Count", "Number of occurrences", e -> Long.toString(count(e))),
             new Column(
                     "Name", "string", "name", "Name of the event", 1, (event, now) -> Columns.node(Columns.name(event)))
         };

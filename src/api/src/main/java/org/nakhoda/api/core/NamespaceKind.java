@@ -23,7 +23,7 @@ public final class NamespaceKind {
                         Columns.NAME,
                         Columns.text(
                                 "Status",
-                                "Active, or Terminating while it is being emptied",
+                                "Active, or Terminating while its content is being deleted",
                                 o -> JsonTree.text(o.path("status"), "phase")),
                         Columns.AGE)
                 .build();

@@ -18,12 +18,12 @@ final class NodeColumns {
     static Column[] columns() {
         return new Column[] {
             Columns.NAME,
-            Columns.text("Status", "Whether the node is ready and takes pods", NodeColumns::status),
-            Columns.text("Roles", "Roles that its labels state", NodeColumns::roles),
+            Columns.text("Status", "Whether the node is ready and schedulable", NodeColumns::status),
+            Columns.text("Roles", "Roles from the node's labels", NodeColumns::roles),
             Columns.AGE,
             Columns.text("Version", "Version of its agent", n -> info(n, "kubeletVersion")),
-            Columns.wide("Internal-IP", "Address within the cluster", n -> address(n, "InternalIP")),
-            Columns.wide("External-IP", "Address outside", n -> address(n, "ExternalIP")),
+            Columns.wide("Internal-IP", "Internal IP address", n -> address(n, "InternalIP")),
+            Columns.wide("External-IP", "External IP address", n -> address(n, "ExternalIP")),
             Columns.wide("OS-Image", "Its operating system", n -> known(info(n, "osImage"))),
             Columns.wide("Kernel-Version", "Its kernel", n -> known(info(n, "kernelVersion"))),
             Columns.wide("Container-Runtime", "Its container runtime", n -> known(info(n, "containerRuntimeVersion")))

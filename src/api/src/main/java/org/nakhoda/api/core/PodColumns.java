@@ -16,22 +16,22 @@ final class PodColumns {
     static Column[] columns() {
         return new Column[] {
             Columns.NAME,
-            Columns.text("Ready", "Containers that are ready, of all that run on", pod -> {
+            Columns.text("Ready", "Ready containers out of all long-running ones", pod -> {
                 PodSummary summary = PodSummary.of(pod);
                 return summary.ready() + "/" + summary.total();
             }),
             Columns.text("Status", "Phase, or why the pod is not running", pod -> PodSummary.of(pod)
                     .reason()),
-            Columns.timed("Restarts", "How often containers were restarted, and when last", PodColumns::restarts),
+            Columns.timed("Restarts", "Number of container restarts, and time since the last", PodColumns::restarts),
             Columns.AGE,
             Columns.wide("IP", "Address of the pod", PodColumns::ip),
             Columns.wide(
                     "Node", "Node that runs the pod", pod -> Columns.orNone(JsonTree.text(pod, "spec", "nodeName"))),
             Columns.wide(
                     "Nominated Node",
-                    "Node on which room is being made for the pod",
+                    "Node for which the pod is nominated by preemption",
                     pod -> Columns.orNone(JsonTree.text(pod, "status", "nominatedNodeName"))),
-            Columns.wide("Readiness Gates", "Gates that have opened, of all", PodColumns::gates)
+            Columns.wide("Readiness Gates", "Satisfied readiness gates out of all", PodColumns::gates)
         };
     }
 

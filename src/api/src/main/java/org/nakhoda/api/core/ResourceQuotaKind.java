@@ -22,8 +22,8 @@ public final class ResourceQuotaKind {
                 .strategy(new ResourceQuotaStrategy())
                 .columns(
                         Columns.NAME,
-                        Columns.text("Request", "Used and allowed, what is requested", o -> used(o, false)),
-                        Columns.text("Limit", "Used and allowed, limits", o -> used(o, true)),
+                        Columns.text("Request", "Used and hard amounts of requests", o -> used(o, false)),
+                        Columns.text("Limit", "Used and hard amounts of limits", o -> used(o, true)),
                         Columns.AGE)
                 .build();
     }

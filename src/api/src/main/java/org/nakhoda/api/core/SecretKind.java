@@ -17,7 +17,7 @@ public final class SecretKind {
                 .strategy(new SecretStrategy())
                 .columns(
                         Columns.NAME,
-                        Columns.text("Type", "What the data is for", o -> JsonTree.text(o, "type")),
+                        Columns.text("Type", "Type of the secret", o -> JsonTree.text(o, "type")),
                         Columns.number("Data", "Number of entries", o -> o.path("data")
                                         .size())
                                 .as("string"),

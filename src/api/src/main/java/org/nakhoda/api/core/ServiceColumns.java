@@ -14,17 +14,17 @@ final class ServiceColumns {
     static Column[] columns() {
         return new Column[] {
             Columns.NAME,
-            Columns.text("Type", "How the service is reached", s -> JsonTree.text(s, "spec", "type")),
+            Columns.text("Type", "Type of the service", s -> JsonTree.text(s, "spec", "type")),
             Columns.text(
                     "Cluster-IP",
                     "Address within the cluster",
                     s -> Columns.orNone(JsonTree.text(s, "spec", "clusterIP"))),
-            Columns.text("External-IP", "Addresses or name outside", ServiceColumns::external),
+            Columns.text("External-IP", "External addresses or name", ServiceColumns::external),
             Columns.text("Port(s)", "Ports, node ports after a colon", ServiceColumns::ports),
             Columns.AGE,
             Columns.wide(
                     "Selector",
-                    "Which pods answer",
+                    "Label selector of its pods",
                     s -> Columns.labels(s.path("spec").path("selector")))
         };
     }

@@ -22,10 +22,11 @@ final class VolumeColumns {
     private static final String UNSET = "<unset>";
     private static final Column VOLUME_MODE =
             Columns.wide("VolumeMode", "Filesystem or raw block", o -> JsonTree.text(o, "spec", "volumeMode"));
-    private static final Column ATTRIBUTES_CLASS = Columns.text("VolumeAttributesClass", "Attributes asked for", o -> {
-        String name = JsonTree.text(o, "spec", "volumeAttributesClassName");
-        return name.isEmpty() ? UNSET : name;
-    });
+    private static final Column ATTRIBUTES_CLASS =
+            Columns.text("VolumeAttributesClass", "Requested volume attributes class", o -> {
+                String name = JsonTree.text(o, "spec", "volumeAttributesClassName");
+                return name.isEmpty() ? UNSET : name;
+            });
 
     private VolumeColumns() {}
 
@@ -39,13 +40,13 @@ final class VolumeColumns {
             Columns.text("Access Modes", "How it can be mounted", v -> modes(v.path("spec"))),
             Columns.text(
                     "Reclaim Policy",
-                    "What happens when it is released",
+                    "What happens to the volume when it is released",
                     v -> JsonTree.text(v, "spec", "persistentVolumeReclaimPolicy")),
             Columns.text("Status", "Its phase", VolumeColumns::phase),
-            Columns.text("Claim", "The claim that has it", VolumeColumns::claim),
+            Columns.text("Claim", "The claim that it is bound to", VolumeColumns::claim),
             Columns.text("StorageClass", "Its storage class", VolumeColumns::storageClass),
             ATTRIBUTES_CLASS,
-            Columns.text("Reason", "Why it is in its phase", v -> JsonTree.text(v, "status", "reason")),
+            Columns.text("Reason", "Reason for its phase", v -> JsonTree.text(v, "status", "reason")),
             Columns.AGE,
             VOLUME_MODE
         };
@@ -55,11 +56,11 @@ final class VolumeColumns {
         return new Column[] {
             Columns.NAME,
             Columns.text("Status", "Its phase", VolumeColumns::phase),
-            Columns.text("Volume", "The volume that it has", c -> JsonTree.text(c, "spec", "volumeName")),
+            Columns.text("Volume", "The bound volume", c -> JsonTree.text(c, "spec", "volumeName")),
             Columns.text("Capacity", "Size of that volume", VolumeColumns::capacity),
             Columns.text(
                     "Access Modes", "How that volume can be mounted", c -> bound(c) ? modes(c.path("status")) : ""),
-            Columns.text("StorageClass", "The storage class asked for", VolumeColumns::storageClass),
+            Columns.text("StorageClass", "Requested storage class", VolumeColumns::storageClass),
             ATTRIBUTES_CLASS,
             Columns.AGE,
             VOLUME_MODE

@@ -9,9 +9,9 @@ import tools.jackson.databind.node.ObjectNode;
 /** Columns that all workloads with a pod template have. */
 public final class WorkloadColumns {
     public static final Column DESIRED_REPLICAS =
-            Columns.number("Desired", "Pods wanted", o -> JsonTree.number(o.path("spec"), "replicas", 0));
+            Columns.number("Desired", "Desired number of pods", o -> JsonTree.number(o.path("spec"), "replicas", 0));
     public static final Column CURRENT_REPLICAS =
-            Columns.number("Current", "Pods that exist", o -> JsonTree.number(o.path("status"), "replicas", 0));
+            Columns.number("Current", "Current number of pods", o -> JsonTree.number(o.path("status"), "replicas", 0));
     public static final Column READY_REPLICAS =
             Columns.number("Ready", "Pods that are ready", o -> JsonTree.number(o.path("status"), "readyReplicas", 0));
     public static final Column CONTAINERS =
@@ -20,7 +20,7 @@ public final class WorkloadColumns {
             Columns.wide("Images", "Images of the template's containers", o -> images(template(o)));
     public static final Column SELECTOR = Columns.wide(
             "Selector",
-            "Which pods belong to it",
+            "Label selector of its pods",
             o -> Columns.selector(o.path("spec").path("selector")));
 
     private WorkloadColumns() {}

@@ -61,7 +61,7 @@ final class AppliedFields {
         if (structure == MergeStructure.KEYED
                 && schema.listMapKeys().stream().allMatch(key -> PathElement.key(schema, item, key) == null)) {
             throw new InvalidConfigurationException(
-                    path, "an element of the list states none of its keys: " + String.join(", ", schema.listMapKeys()));
+                    path, "a list element has none of its key fields: " + String.join(", ", schema.listMapKeys()));
         }
         return structure.element(schema, item);
     }

@@ -92,7 +92,8 @@ final class PathElement {
         if (element.startsWith("i:") && element.substring(2).matches("[0-9]{1," + INDEX_DIGITS + "}")) {
             return element;
         }
-        throw new IllegalArgumentException("fieldsV1 has \"" + element + "\", which is no field, key, value or index");
+        throw new IllegalArgumentException(
+                "fieldsV1 has \"" + element + "\", which is not a field, key, value or index");
     }
 
     /** As people read it: {@code .name}, {@code [name="a"]}, {@code [="a"]}, {@code [0]}. */

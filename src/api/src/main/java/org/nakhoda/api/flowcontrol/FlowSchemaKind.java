@@ -25,12 +25,12 @@ public final class FlowSchemaKind {
                                 o -> JsonTree.text(o.path("spec").path("priorityLevelConfiguration"), "name")),
                         Columns.number(
                                         "MatchingPrecedence",
-                                        "The schema with the least number that matches is taken",
+                                        "The matching schema with the lowest value is used",
                                         o -> JsonTree.number(o.path("spec"), "matchingPrecedence", 0))
                                 .as("string"),
                         Columns.text(
                                 "DistinguisherMethod",
-                                "How its requests are told apart",
+                                "How its requests are grouped into flows",
                                 o -> Columns.orNone(JsonTree.text(o.path("spec").path("distinguisherMethod"), "type"))),
                         Columns.AGE,
                         Columns.text("MissingPL", "Whether the priority level is missing", FlowSchemaKind::dangling))

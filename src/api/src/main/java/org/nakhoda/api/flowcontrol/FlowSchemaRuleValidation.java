@@ -94,7 +94,7 @@ final class FlowSchemaRuleValidation {
         } else if (text.contains("//")) {
             errors.invalid(path, url, "must not contain an empty step");
         } else if (star >= 0 && (star < text.length() - 1 || text.charAt(star - 1) != '/')) {
-            errors.invalid(path, url, "a wildcard can only stand for everything below a path, such as /healthz/*");
+            errors.invalid(path, url, "a wildcard is allowed only as the last path segment, such as /healthz/*");
         }
     }
 }

@@ -27,7 +27,9 @@ public final class PriorityLevelConfigurationKind {
                                 o -> orNone(o.path("spec").path("limited").path("nominalConcurrencyShares"))),
                         Columns.text("Queues", "How many queues it has", o -> orNone(queuing(o, "queues"))),
                         Columns.text(
-                                "HandSize", "How many queues each flow is dealt", o -> orNone(queuing(o, "handSize"))),
+                                "HandSize",
+                                "Number of queues in each flow's shuffle shard",
+                                o -> orNone(queuing(o, "handSize"))),
                         Columns.text(
                                 "QueueLengthLimit",
                                 "How many requests a queue holds",

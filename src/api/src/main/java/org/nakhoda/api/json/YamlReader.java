@@ -49,7 +49,7 @@ final class YamlReader {
                 continue; // behind a last separator there may be nothing
             }
             if (next instanceof NodeEvent) {
-                throw fault(next, "a second document begins; exactly one is expected");
+                throw fault(next, "found a second document; exactly one is expected");
             }
         }
         return root;
@@ -87,13 +87,13 @@ final class YamlReader {
         }
         repeated += JsonExtent.size(anchored);
         if (repeated > Yaml.MAX_CHARACTERS) {
-            throw fault(alias, "the aliases stand for more than " + Yaml.MAX_CHARACTERS + " characters");
+            throw fault(alias, "the aliases expand to more than " + Yaml.MAX_CHARACTERS + " characters");
         }
         repeatedHeap += DecodedSize.of(anchored);
         if (repeatedHeap > DecodedSize.MAX_COPIED) {
             throw fault(
                     alias,
-                    "the aliases stand for more than " + (DecodedSize.MAX_COPIED >> 20) + " MiB of decoded values");
+                    "the aliases expand to more than " + (DecodedSize.MAX_COPIED >> 20) + " MiB of decoded values");
         }
         return anchored.deepCopy();
     }

@@ -57,7 +57,7 @@ final class YamlScalars {
 
     private static JsonNode numberOrText(String text) {
         if (NOT_FINITE.matcher(text).matches()) {
-            throw new YamlException(text + " has no JSON equivalent; write it in quotes if it is meant as text");
+            throw new YamlException(text + " has no JSON equivalent; quote it if it is a string");
         }
         String digits = text.replace("_", "");
         if (DECIMAL.matcher(digits).matches()) {

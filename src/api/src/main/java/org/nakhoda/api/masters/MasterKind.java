@@ -37,26 +37,27 @@ public final class MasterKind {
                 .subresources("join", TRANSFER)
                 .schema(HandWrittenSchema.kind(
                         "org.nakhoda.v1.Master",
-                        "A process that keeps the cluster's state and serves its API, alone or with others.",
+                        "A control-plane process that stores the cluster's state and serves its API, alone"
+                                + " or with other masters.",
                         Map.of(
-                                "spec", HandWrittenSchema.object("Where its parts are reached.", addresses()),
-                                "status", HandWrittenSchema.object("What is known of it.", status()))))
+                                "spec", HandWrittenSchema.object("The master's address and ports.", addresses()),
+                                "status", HandWrittenSchema.object("The observed state of the master.", status()))))
                 .strategy(new ObjectStrategy(Scope.CLUSTER, ObjectStrategy.Shape.PLAIN, NameValidation::subdomain))
                 .columns(
                         Columns.NAME,
                         Columns.text("Role", "Leader, Follower, Learner or Alone", o -> status(o, "role")),
                         Columns.text(
                                 "Primary",
-                                "Whether its database is the one that is written to",
+                                "Whether its database is the primary",
                                 o -> o.path("status").path("primary").asBoolean(false) ? "yes" : "no"),
-                        Columns.text("Epoch", "Which leadership it knows of", o -> status(o, "epoch")),
+                        Columns.text("Epoch", "The leadership epoch that it knows", o -> status(o, "epoch")),
                         Columns.text(
                                 "Lag",
-                                "How many bytes of the database's log it has still to receive",
+                                "Replication lag of its database, in bytes",
                                 o -> Columns.orNone(status(o, "lagBytes"))),
-                        Columns.text("Contact", "How long ago the leader heard of it", MasterKind::contact),
-                        Columns.text("Address", "Where its API answers", MasterKind::address),
-                        Columns.wide("Trouble", "What is wrong with it", o -> Columns.orNone(status(o, "trouble"))))
+                        Columns.text("Contact", "Time since its last contact with the leader", MasterKind::contact),
+                        Columns.text("Address", "Address of its API server", MasterKind::address),
+                        Columns.wide("Trouble", "Current problem, if any", o -> Columns.orNone(status(o, "trouble"))))
                 .build();
     }
 
@@ -65,7 +66,7 @@ public final class MasterKind {
         fields.put("address", HandWrittenSchema.text("An IP address or a host name that every other master reaches."));
         fields.put("apiPort", HandWrittenSchema.integer("The port of the API server."));
         fields.put("peerPort", HandWrittenSchema.integer("The port on which masters talk to each other."));
-        fields.put("raftPort", HandWrittenSchema.integer("The port of the masters' election."));
+        fields.put("raftPort", HandWrittenSchema.integer("The port for leader election (Raft)."));
         fields.put("databasePort", HandWrittenSchema.integer("The port of the database."));
         return fields;
     }
@@ -73,17 +74,19 @@ public final class MasterKind {
     private static Map<String, Schema> status() {
         Map<String, Schema> fields = new LinkedHashMap<>();
         fields.put("role", HandWrittenSchema.text("Leader, Follower, Learner (it does not vote yet) or Alone."));
-        fields.put("primary", HandWrittenSchema.flag("Whether its database is the one that is written to."));
-        fields.put("synchronous", HandWrittenSchema.flag("Whether its database confirms commits."));
+        fields.put("primary", HandWrittenSchema.flag("Whether its database is the primary."));
+        fields.put("synchronous", HandWrittenSchema.flag("Whether its database is a synchronous standby."));
         fields.put(
                 "epoch",
-                HandWrittenSchema.integer("The leadership that it leads or follows; 0 if it does neither yet."));
-        fields.put("lagBytes", HandWrittenSchema.integer("How much of the database's log it has still to receive."));
-        fields.put("lastContactSeconds", HandWrittenSchema.number("How long ago the leader heard of it."));
+                HandWrittenSchema.integer(
+                        "The leadership epoch in which it leads or follows; 0 if it does neither yet."));
+        fields.put("lagBytes", HandWrittenSchema.integer("Replication lag of its database, in bytes of WAL."));
+        fields.put("lastContactSeconds", HandWrittenSchema.number("Time since its last contact with the leader."));
         fields.put(
                 "featureLevel",
-                HandWrittenSchema.integer("Grows with releases that change how masters cooperate; 0 if unknown."));
-        fields.put("trouble", HandWrittenSchema.text("What is wrong with it."));
+                HandWrittenSchema.integer(
+                        "Increases with releases that change the protocol between masters; 0 if unknown."));
+        fields.put("trouble", HandWrittenSchema.text("The master's current problem, if any."));
         return fields;
     }
 

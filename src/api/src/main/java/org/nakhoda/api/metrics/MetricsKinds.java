@@ -19,7 +19,7 @@ public final class MetricsKinds {
     private static final String VERSION = "v1beta1";
     private static final String SCHEMAS = "io.k8s.metrics.pkg.apis.metrics.v1beta1.";
     private static final Column WINDOW =
-            Columns.text("Window", "Over which time CPU was measured", o -> JsonTree.text(o, "window"));
+            Columns.text("Window", "Window over which CPU usage was measured", o -> JsonTree.text(o, "window"));
 
     private MetricsKinds() {}
 
@@ -28,7 +28,7 @@ public final class MetricsKinds {
                 .plural("nodes")
                 .clusterScoped()
                 .verbs("get", "list")
-                .schema(schema("NodeMetrics", "What a node uses.", "usage", usage()))
+                .schema(schema("NodeMetrics", "Resource usage of a node.", "usage", usage()))
                 .strategy(new ObjectStrategy(Scope.CLUSTER, ObjectStrategy.Shape.PLAIN, NameValidation::subdomain))
                 .columns(
                         Columns.NAME,
@@ -40,16 +40,16 @@ public final class MetricsKinds {
 
     public static ResourceType declarePod() {
         Schema container = HandWrittenSchema.object(
-                "What a container uses.",
+                "Resource usage of a container.",
                 Map.of("name", HandWrittenSchema.text("The container's name."), "usage", usage()));
         return ResourceType.of(GROUP, VERSION, "PodMetrics")
                 .plural("pods")
                 .verbs("get", "list")
                 .schema(schema(
                         "PodMetrics",
-                        "What the containers of a pod use.",
+                        "Resource usage of a pod's containers.",
                         "containers",
-                        HandWrittenSchema.list("All that run.", container)))
+                        HandWrittenSchema.list("The running containers.", container)))
                 .strategy(new ObjectStrategy(ObjectStrategy.Shape.PLAIN))
                 .columns(
                         Columns.NAME,
@@ -65,9 +65,9 @@ public final class MetricsKinds {
                 description,
                 Map.of(
                         "timestamp",
-                        HandWrittenSchema.time("The end of the time over which it was measured."),
+                        HandWrittenSchema.time("The end of the measurement window."),
                         "window",
-                        HandWrittenSchema.text("The length of that time, such as 10.5s."),
+                        HandWrittenSchema.text("The length of the measurement window, such as 10.5s."),
                         field,
                         figures));
     }

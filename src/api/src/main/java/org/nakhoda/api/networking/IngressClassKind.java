@@ -20,7 +20,7 @@ public final class IngressClassKind {
                 .columns(
                         Columns.NAME,
                         Columns.text("Controller", "The controller", o -> JsonTree.text(o.path("spec"), "controller")),
-                        Columns.text("Parameters", "Where its parameters are", IngressClassKind::parameters),
+                        Columns.text("Parameters", "Reference to its parameters", IngressClassKind::parameters),
                         Columns.AGE)
                 .build();
     }

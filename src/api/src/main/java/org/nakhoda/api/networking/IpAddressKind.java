@@ -19,7 +19,10 @@ public final class IpAddressKind {
                 .clusterScoped()
                 .schema(BuiltinSchemas.of("io.k8s.api.networking.v1.IPAddress"))
                 .strategy(new IpAddressStrategy())
-                .columns(Columns.NAME, Columns.text("ParentRef", "Who holds it", IpAddressKind::parent), Columns.AGE)
+                .columns(
+                        Columns.NAME,
+                        Columns.text("ParentRef", "The object that it is allocated to", IpAddressKind::parent),
+                        Columns.AGE)
                 .build();
     }
 

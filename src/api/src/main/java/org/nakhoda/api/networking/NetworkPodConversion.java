@@ -67,6 +67,6 @@ final class NetworkPodConversion implements Conversion {
 
     @Override
     public ObjectNode toStorage(ObjectNode object) {
-        throw new UnsupportedOperationException("a pod cannot be made of what the network knows of it");
+        throw new UnsupportedOperationException("cannot be converted to a Pod");
     }
 }

@@ -28,7 +28,7 @@ public final class NetworkPodKind {
                 .conversion(new NetworkPodConversion())
                 .schema(HandWrittenSchema.kind(
                         "org.nakhoda.v1.NetworkPod",
-                        "What the network has to know of a pod: its labels, its node, its addresses and its named ports.",
+                        "The networking view of a pod: its labels, node, addresses and named ports.",
                         Map.of(
                                 "spec", HandWrittenSchema.object("As in the pod.", spec()),
                                 "status", HandWrittenSchema.object("As in the pod.", status()))))
@@ -52,22 +52,23 @@ public final class NetworkPodKind {
 
     private static Map<String, Schema> spec() {
         Schema port = HandWrittenSchema.object(
-                "A port that has a name.",
+                "A named port.",
                 Map.of(
-                        "name", HandWrittenSchema.text("How policies and services may call it."),
+                        "name", HandWrittenSchema.text("The name by which policies and services refer to the port."),
                         "protocol", HandWrittenSchema.text("TCP, UDP or SCTP."),
                         "containerPort", HandWrittenSchema.integer("Its number.")));
         Schema container = HandWrittenSchema.object(
-                "A container.", Map.of("ports", HandWrittenSchema.list("Those with names.", port)));
+                "A container.", Map.of("ports", HandWrittenSchema.list("The named ports.", port)));
         return Map.of(
-                "nodeName", HandWrittenSchema.text("Where it runs."),
-                "hostNetwork", HandWrittenSchema.flag("Whether its addresses are its node's."),
-                "containers", HandWrittenSchema.list("Those that have named ports, sidecars among them.", container));
+                "nodeName", HandWrittenSchema.text("The node that runs the pod."),
+                "hostNetwork", HandWrittenSchema.flag("Whether the pod uses the node's network."),
+                "containers",
+                        HandWrittenSchema.list("The containers with named ports, including sidecars.", container));
     }
 
     private static Map<String, Schema> status() {
-        Schema address =
-                HandWrittenSchema.object("An address.", Map.of("ip", HandWrittenSchema.text("Of either family.")));
+        Schema address = HandWrittenSchema.object(
+                "An address.", Map.of("ip", HandWrittenSchema.text("An IPv4 or IPv6 address.")));
         return Map.of(
                 "phase", HandWrittenSchema.text("Pending, Running, Succeeded, Failed or Unknown."),
                 "podIPs", HandWrittenSchema.list("Its addresses.", address));

@@ -18,7 +18,7 @@ public final class NetworkPolicyKind {
                         Columns.NAME,
                         Columns.text(
                                 "Pod-Selector",
-                                "The pods that it is about",
+                                "The pods that it applies to",
                                 o -> Columns.selector(o.path("spec").path("podSelector"))),
                         Columns.AGE)
                 .build();

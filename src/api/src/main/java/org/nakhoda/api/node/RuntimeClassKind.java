@@ -20,7 +20,9 @@ public final class RuntimeClassKind {
                 .columns(
                         Columns.NAME,
                         Columns.text(
-                                "Handler", "What the container runtime calls it", o -> JsonTree.text(o, "handler")),
+                                "Handler",
+                                "The handler name in the container runtime",
+                                o -> JsonTree.text(o, "handler")),
                         Columns.AGE)
                 .build();
     }

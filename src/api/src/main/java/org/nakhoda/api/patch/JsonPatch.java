@@ -76,7 +76,7 @@ public final class JsonPatch implements Patch {
                 throw new PatchException(
                         Fault.MALFORMED,
                         where,
-                        "\"" + name + "\" is no operation; there are add, remove, replace, move, copy and test");
+                        "unknown operation \"" + name + "\"; supported: add, remove, replace, move, copy and test");
         }
         return new Operation(
                 index, name, path, from, node.has("value") ? node.get("value").deepCopy() : null);
@@ -192,7 +192,7 @@ public final class JsonPatch implements Patch {
                 return most;
             }
             if (++looks > MAX_LOOKS) {
-                throw op.fails(Fault.TOO_LARGE, "the patch moves too many values of a document that is nested so deep");
+                throw op.fails(Fault.TOO_LARGE, "the patch moves too many values in a deeply nested document");
             }
             int depth = JsonExtent.depth(value);
             deepest = Math.max(JsonExtent.depth(root), op.path().length() + depth);
@@ -206,14 +206,14 @@ public final class JsonPatch implements Patch {
                 throw op.fails(
                         Fault.NOT_APPLICABLE,
                         "testing value " + op.path() + " failed: "
-                                + (actual == null ? "there is none" : "it is " + shortened(actual)));
+                                + (actual == null ? "the value does not exist" : "it is " + shortened(actual)));
             }
         }
 
         private JsonNode existing(Operation op, PatchPointer path) {
             JsonNode found = find(op, path);
             if (found == null) {
-                throw op.fails(Fault.NOT_APPLICABLE, "there is no " + path);
+                throw op.fails(Fault.NOT_APPLICABLE, path + " does not exist");
             }
             return found;
         }

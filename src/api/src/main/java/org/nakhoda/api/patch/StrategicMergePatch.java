@@ -150,6 +150,6 @@ public final class StrategicMergePatch implements Patch {
         return new PatchException(
                 Fault.MALFORMED,
                 child(path, DIRECTIVE),
-                directive + " is no directive; there are \"replace\", \"delete\" and \"merge\"");
+                "unknown directive " + directive + "; supported: \"replace\", \"delete\" and \"merge\"");
     }
 }

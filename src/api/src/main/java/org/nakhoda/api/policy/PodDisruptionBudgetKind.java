@@ -21,10 +21,13 @@ public final class PodDisruptionBudgetKind {
                 .columns(
                         Columns.NAME,
                         Columns.text("Min Available", "How many must stay", o -> bound(o, "minAvailable")),
-                        Columns.text("Max Unavailable", "How many may go", o -> bound(o, "maxUnavailable")),
+                        Columns.text(
+                                "Max Unavailable",
+                                "Maximum number of unavailable pods",
+                                o -> bound(o, "maxUnavailable")),
                         Columns.number(
                                 "Allowed Disruptions",
-                                "How many may be evicted now",
+                                "Number of pods that may be evicted now",
                                 o -> JsonTree.number(o.path("status"), "disruptionsAllowed", 0)),
                         Columns.AGE)
                 .build();

@@ -32,7 +32,7 @@ public final class ProtobufDecoder {
      */
     public static ObjectNode decode(byte[] body) {
         if (body.length < PREFIX.length || !Arrays.equals(body, 0, PREFIX.length, PREFIX, 0, PREFIX.length)) {
-            throw WireReader.malformed("the body does not begin with the prefix of a Kubernetes object");
+            throw WireReader.malformed("the body does not start with the prefix of a Kubernetes object");
         }
         String apiVersion = "";
         String kind = "";

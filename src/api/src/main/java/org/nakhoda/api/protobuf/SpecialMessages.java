@@ -50,7 +50,7 @@ final class SpecialMessages {
             }
         }
         if (type != 0 && type != 1) {
-            throw WireReader.malformed("an int-or-string is neither: its type is " + type);
+            throw WireReader.malformed("an int-or-string has the invalid type " + type);
         }
         return type == 0 ? NODES.numberNode(number) : NODES.stringNode(text);
     }

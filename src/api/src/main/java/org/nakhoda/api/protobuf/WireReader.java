@@ -36,7 +36,7 @@ final class WireReader {
         long tag = varint();
         long number = tag >>> 3;
         if (number == 0 || number > 0x1FFF_FFFF) {
-            throw malformed("a field has an impossible number");
+            throw malformed("a field has an invalid number");
         }
         field = (int) number;
         wireType = (int) (tag & 7);
@@ -136,21 +136,21 @@ final class WireReader {
         expect(DELIMITED);
         long length = varint();
         if (length < 0 || length > end - position) {
-            throw malformed("field " + field + " reaches beyond its message");
+            throw malformed("field " + field + " extends beyond its message");
         }
         return (int) length;
     }
 
     private int available(int count) {
         if (count > end - position) {
-            throw malformed("it ends in the middle of a value");
+            throw malformed("the message is truncated in the middle of a value");
         }
         return count;
     }
 
     private void expect(int wanted) {
         if (wireType != wanted) {
-            throw malformed("field " + field + " has the wire type " + wireType + " in place of " + wanted);
+            throw malformed("field " + field + " has the wire type " + wireType + " instead of " + wanted);
         }
     }
 

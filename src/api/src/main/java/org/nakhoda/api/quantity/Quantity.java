@@ -108,7 +108,9 @@ public final class Quantity implements Comparable<Quantity> {
             return of(number.scaleByPowerOfTen(exponent(text, suffix.substring(1))), Format.DECIMAL_EXPONENT);
         }
         throw new InvalidQuantityException(
-                text, "\"" + suffix + "\" is none of the suffixes n u m k M G T P E Ki Mi Gi Ti Pi Ei or an exponent");
+                text,
+                "\"" + suffix + "\" is neither an exponent nor one of the suffixes n u m k M G T P E Ki Mi Gi Ti"
+                        + " Pi Ei");
     }
 
     /** Exponents outside the range of a quantity all mean the same, so they are cut before they cost memory. */

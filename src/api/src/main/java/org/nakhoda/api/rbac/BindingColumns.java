@@ -15,7 +15,7 @@ final class BindingColumns {
             Columns.NAME,
             Columns.text(
                     "Role",
-                    "The role that it gives",
+                    "The role that it grants",
                     b -> JsonTree.text(b.path("roleRef"), "kind") + "/" + JsonTree.text(b.path("roleRef"), "name")),
             Columns.AGE,
             Columns.wide("Users", "Users that have the role", b -> subjects(b, "User")),

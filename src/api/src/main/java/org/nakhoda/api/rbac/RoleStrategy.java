@@ -41,7 +41,7 @@ final class RoleStrategy extends ObjectStrategy {
                 SelectorValidation.selector(selector, path.index(position), faults);
                 if (!faults.isEmpty()) {
                     errors.addAll(faults);
-                    errors.invalid(path.index(position), selector, "is no selector");
+                    errors.invalid(path.index(position), selector, "is not a valid label selector");
                 }
                 position++;
             }

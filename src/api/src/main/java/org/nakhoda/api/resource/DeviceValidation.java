@@ -43,7 +43,9 @@ final class DeviceValidation {
         int size = attributes.size() + capacity.size();
         if (size > MOST_ATTRIBUTES) {
             errors.invalid(
-                    path, size + " items", "may have " + MOST_ATTRIBUTES + " attributes and capacities together");
+                    path,
+                    size + " items",
+                    "may have at most " + MOST_ATTRIBUTES + " attributes and capacities in total");
         }
         int values = 0;
         for (Map.Entry<String, JsonNode> attribute : attributes.properties()) {
@@ -56,7 +58,7 @@ final class DeviceValidation {
                             .sum());
         }
         if (values > MOST_VALUES) {
-            errors.invalid(path, values + " items", "may have " + MOST_VALUES + " values in its attributes together");
+            errors.invalid(path, values + " items", "may have at most " + MOST_VALUES + " attribute values in total");
         }
         boolean shared = JsonTree.flag(device, "allowMultipleAllocations");
         for (Map.Entry<String, JsonNode> one : capacity.properties()) {
@@ -159,9 +161,8 @@ final class DeviceValidation {
         if (device.has("allNodes") && !JsonTree.flag(device, "allNodes")) {
             errors.invalid(path.child("allNodes"), device.path("allNodes"), "must be either unset or set to true");
         }
-        String rule =
-                "exactly one of `nodeName`, `nodeSelector` and `allNodes` is required, for the slice leaves it to its "
-                        + "devices";
+        String rule = "exactly one of `nodeName`, `nodeSelector` and `allNodes` is required, because the slice"
+                + " sets `perDeviceNodeSelection`";
         if (said == 0) {
             errors.required(path, rule);
         } else if (said > 1) {

@@ -23,7 +23,7 @@ public final class ResourceClaimKind {
                 .strategy(new ResourceClaimStrategy())
                 .columns(
                         Columns.NAME,
-                        Columns.text("State", "What has happened to the claim", ResourceClaimKind::state),
+                        Columns.text("State", "State of the claim", ResourceClaimKind::state),
                         Columns.AGE)
                 .build();
     }

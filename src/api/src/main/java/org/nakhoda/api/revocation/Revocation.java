@@ -73,7 +73,7 @@ public record Revocation(String serialNumber, String user, String reason, Instan
             byte[] hash = MessageDigest.getInstance("SHA-256").digest(user.getBytes(StandardCharsets.UTF_8));
             return "user-" + HexFormat.of().formatHex(hash, 0, NAME_HASH_BYTES);
         } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("every Java platform has SHA-256", e);
+            throw new IllegalStateException("SHA-256 is not available", e);
         }
     }
 

@@ -36,10 +36,7 @@ public final class RevocationKind {
                 "serialNumber",
                 HandWrittenSchema.text(
                         "The certificate's serial number, in lower-case hexadecimal without leading zeros."));
-        spec.put(
-                "user",
-                HandWrittenSchema.text(
-                        "The user whose certificates are revoked, as far as they were issued until revokedAt."));
+        spec.put("user", HandWrittenSchema.text("The user whose certificates, issued up to revokedAt, are revoked."));
         spec.put("reason", HandWrittenSchema.text("A note for other administrators."));
         spec.put(
                 "revokedAt",

@@ -27,7 +27,7 @@ public final class PodSchedulingKind {
                 .subresourceOnly()
                 .schema(HandWrittenSchema.kind(
                         "org.nakhoda.v1." + KIND,
-                        "The scheduler's last decisions about a pod. The leading master keeps them in memory only.",
+                        "The scheduler's most recent decisions about a pod. The leader keeps them in memory only.",
                         Map.of("decisions", list("The newest first. An update adds to them.", decision()))))
                 .build();
     }
@@ -36,18 +36,16 @@ public final class PodSchedulingKind {
         Map<String, Schema> fields = new LinkedHashMap<>();
         fields.put("time", time("When it was made."));
         fields.put("scheduler", text("The name of the profile that made it."));
-        fields.put("node", text("The node that the pod got."));
-        fields.put("message", text("Why it got none."));
+        fields.put("node", text("The node that was selected."));
+        fields.put("message", text("Why no node was selected."));
         fields.put("nodes", integer("How many nodes the cluster had."));
-        fields.put(
-                "feasible",
-                integer("How many were found that the pod fits on; the search ends when there are enough."));
-        fields.put("candidates", list("The best of those, best first.", candidate()));
-        fields.put("refusals", list("The nodes that were looked at and refused, by reason.", refusal()));
-        fields.put("nominatedNode", text("Where room is being made for the pod."));
-        fields.put("victims", list("The pods that are deleted for that.", text("")));
+        fields.put("feasible", integer("The number of feasible nodes found; the search stops when there are enough."));
+        fields.put("candidates", list("The highest-scoring feasible nodes, best first.", candidate()));
+        fields.put("refusals", list("The nodes that were evaluated and rejected, by reason.", refusal()));
+        fields.put("nominatedNode", text("The node for which preemption nominated the pod."));
+        fields.put("victims", list("The pods that are preempted.", text("")));
         fields.put("queue", queue());
-        return object("One attempt to place the pod.", fields);
+        return object("One scheduling attempt.", fields);
     }
 
     private static Schema candidate() {
@@ -55,7 +53,7 @@ public final class PodSchedulingKind {
         fields.put("node", text("Its name."));
         fields.put("total", integer("The sum of its scores."));
         fields.put("scores", HandWrittenSchema.map("Each plugin's score, times the plugin's weight.", integer("")));
-        return object("A node that the pod fits on.", fields);
+        return object("A feasible node.", fields);
     }
 
     private static Schema refusal() {
@@ -63,22 +61,24 @@ public final class PodSchedulingKind {
         node.put("name", text("Its name."));
         node.put("remedy", text("What would have to change."));
         Map<String, Schema> fields = new LinkedHashMap<>();
-        fields.put("plugin", text("The first that refused them."));
-        fields.put("reasons", list("In Kubernetes' words.", text("")));
-        fields.put("count", integer("How many they are."));
-        fields.put("nodes", list("Those that come nearest to fitting.", object("One of them.", node)));
-        return object("Nodes that were refused for the same reasons.", fields);
+        fields.put("plugin", text("The first plugin that rejected the nodes."));
+        fields.put("reasons", list("The reasons, as Kubernetes reports them.", text("")));
+        fields.put("count", integer("The number of nodes."));
+        fields.put("nodes", list("The nodes that come closest to fitting.", object("A rejected node.", node)));
+        return object("Nodes that were rejected for the same reasons.", fields);
     }
 
     private static Schema queue() {
         Map<String, Schema> fields = new LinkedHashMap<>();
-        fields.put("attempts", integer("How often no node was found for the pod."));
-        fields.put("ready", integer("How many pods were about to be tried."));
-        fields.put("next", list("The first of those.", text("")));
-        fields.put("waiting", integer("How many others had been refused, too."));
-        fields.put("wakesOn", list("The changes at which the pod is tried again.", text("")));
-        fields.put("notBefore", time("Until then it is tried only while no other pod is ready."));
-        fields.put("notAfter", time("Then it is tried even if nothing has changed."));
-        return object("Where the pod stood in the queue afterwards.", fields);
+        fields.put("attempts", integer("The number of failed scheduling attempts."));
+        fields.put("ready", integer("The number of pods in the active queue."));
+        fields.put("next", list("The first pods in the active queue.", text("")));
+        fields.put("waiting", integer("The number of other unschedulable pods."));
+        fields.put("wakesOn", list("The cluster events that trigger a retry.", text("")));
+        fields.put(
+                "notBefore",
+                time("The end of the backoff. Until then the pod is retried only while no other pod is ready."));
+        fields.put("notAfter", time("The time at which the pod is retried even if nothing has changed."));
+        return object("The state of the scheduling queue after the attempt.", fields);
     }
 }

@@ -27,7 +27,7 @@ public final class PriorityClassKind {
                         Columns.AGE,
                         Columns.text(
                                 "PreemptionPolicy",
-                                "Whether its pods may push others out",
+                                "Whether its pods may preempt others",
                                 o -> JsonTree.text(o, "preemptionPolicy")))
                 .build();
     }

@@ -37,7 +37,7 @@ final class PriorityClassStrategy extends ObjectStrategy {
         if (name.startsWith("system-")) {
             if (!SYSTEM.contains(name)) {
                 errors.forbidden(
-                        "metadata.name", "names with the prefix 'system-' are kept for the system's own classes");
+                        "metadata.name", "names with the prefix 'system-' are reserved for system priority classes");
             }
         } else if (JsonTree.number(priorityClass, "value", 0) > HIGHEST_FOR_USERS) {
             errors.forbidden("value", "maximum allowed value of a user defined priority is " + HIGHEST_FOR_USERS);

@@ -31,7 +31,8 @@ public final class WhatIfKind {
                 .subresources("status")
                 .schema(HandWrittenSchema.kind(
                         "org.nakhoda.v1.WhatIf",
-                        "What would become of the pods after a change. The scheduler answers once, and deletes it after ten minutes.",
+                        "A simulation of how a change would affect the pods. The scheduler evaluates it"
+                                + " once, and deletes it after ten minutes.",
                         new TreeMap<>(Map.of("spec", spec(), "status", status()))))
                 .strategy(new WhatIfStrategy())
                 .columns(
@@ -42,7 +43,7 @@ public final class WhatIfKind {
                                 one -> Columns.orNone(JsonTree.text(one, "status", "phase"))),
                         Columns.number(
                                 "Waits",
-                                "How many pods would find no node",
+                                "Number of pods that would be unschedulable",
                                 one -> JsonTree.number(one.path("status"), "waits", 0)),
                         Columns.AGE)
                 .build();
@@ -56,9 +57,9 @@ public final class WhatIfKind {
         scale.put("replicas", integer("How many pods it would have."));
         Map<String, Schema> fields = new LinkedHashMap<>();
         fields.put("drain", text("A node that would be drained."));
-        fields.put("addNodeLike", text("A node of which there would be one more."));
+        fields.put("addNodeLike", text("A node of which a copy would be added."));
         fields.put("removeZone", text("A zone whose nodes would be lost."));
-        fields.put("scale", object("A workload that would have another size.", scale));
+        fields.put("scale", object("A workload that would be scaled.", scale));
         return object("The change: exactly one of these.", fields);
     }
 
@@ -68,16 +69,20 @@ public final class WhatIfKind {
         pod.put("namespace", text("Its namespace."));
         pod.put("name", text("Its name, or that of the pod which it would replace."));
         pod.put("from", text("The node that it is on."));
-        pod.put("to", text("The node that it would get."));
+        pod.put("to", text("The node that it would be scheduled to."));
         pod.put("message", text("Why."));
         Map<String, Schema> fields = new LinkedHashMap<>();
-        fields.put("phase", text("Answered or Failed; empty until the scheduler has seen to it."));
-        fields.put("message", text("Why it has failed."));
-        fields.put("waits", integer("How many pods would find no node."));
-        fields.put("evicted", integer("How many would be preempted, scaled away, or lost for good."));
-        fields.put("moves", integer("How many would be made anew on another node."));
-        fields.put("starts", integer("How many would get a node that have none, or do not exist yet."));
-        fields.put("pods", list("The first thousand of all these, the worst fates first.", object("One pod.", pod)));
-        return object("The answer.", fields);
+        fields.put("phase", text("Answered or Failed; empty until the scheduler has evaluated it."));
+        fields.put("message", text("Why the simulation failed."));
+        fields.put("waits", integer("The number of pods that would be unschedulable."));
+        fields.put(
+                "evicted",
+                integer("The number of pods that would be preempted, removed by scaling, or not recreated."));
+        fields.put("moves", integer("The number of pods that would be recreated on another node."));
+        fields.put("starts", integer("The number of pending or new pods that would be scheduled."));
+        fields.put(
+                "pods",
+                list("The first thousand affected pods, the most severely affected first.", object("One pod.", pod)));
+        return object("The result of the simulation.", fields);
     }
 }

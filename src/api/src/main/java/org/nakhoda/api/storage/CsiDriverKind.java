@@ -27,12 +27,12 @@ public final class CsiDriverKind {
                                 .as("boolean"),
                         Columns.text(
                                         "PodInfoOnMount",
-                                        "Whether the driver is told about the pod",
+                                        "Whether the driver receives pod information on mount",
                                         o -> JsonTree.scalar(o.path("spec").path("podInfoOnMount")))
                                 .as("boolean"),
                         Columns.text(
                                         "StorageCapacity",
-                                        "Whether the scheduler looks at capacity",
+                                        "Whether the scheduler considers storage capacity",
                                         o -> JsonTree.scalar(o.path("spec").path("storageCapacity")))
                                 .as("boolean"),
                         Columns.text(
@@ -41,7 +41,7 @@ public final class CsiDriverKind {
                                 CsiDriverKind::audiences),
                         Columns.text(
                                         "RequiresRepublish",
-                                        "Whether volumes are published again from time to time",
+                                        "Whether volumes are republished periodically",
                                         o -> Boolean.toString(JsonTree.flag(o.path("spec"), "requiresRepublish")))
                                 .as("boolean"),
                         Columns.text(

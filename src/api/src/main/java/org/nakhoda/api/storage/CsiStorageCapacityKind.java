@@ -21,7 +21,7 @@ public final class CsiStorageCapacityKind {
                                 "StorageClassName",
                                 "The storage class that the capacity is for",
                                 o -> JsonTree.text(o, "storageClassName")),
-                        Columns.text("Capacity", "What is left", o -> JsonTree.scalar(o.path("capacity"))))
+                        Columns.text("Capacity", "Available capacity", o -> JsonTree.scalar(o.path("capacity"))))
                 .build();
     }
 }

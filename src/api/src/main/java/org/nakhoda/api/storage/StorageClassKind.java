@@ -25,7 +25,8 @@ public final class StorageClassKind {
                                 "Name of the class, marked if it is the default",
                                 0,
                                 (o, now) -> Columns.node(StorageClassStrategy.shownName(o))),
-                        Columns.text("Provisioner", "What provides the volumes", o -> JsonTree.text(o, "provisioner")),
+                        Columns.text(
+                                "Provisioner", "The provisioner of the volumes", o -> JsonTree.text(o, "provisioner")),
                         Columns.text(
                                 "ReclaimPolicy",
                                 "What happens to released volumes",

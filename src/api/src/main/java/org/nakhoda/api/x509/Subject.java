@@ -57,7 +57,7 @@ public record Subject(String commonName, List<String> organizations, List<Attrib
     public static Subject ofClient(X509Certificate certificate) throws CertificateParsingException {
         Subject subject = of(certificate);
         if (subject.commonName().isEmpty()) {
-            throw new CertificateParsingException("the subject has no common name to take the user from");
+            throw new CertificateParsingException("the subject has no common name for the user name");
         }
         if (subject.organizations().contains(ADMINISTRATORS) && isFromSigningController(certificate)) {
             throw new CertificateParsingException(

@@ -142,13 +142,13 @@ class YamlTest {
         }
         assertThatThrownBy(() -> Yaml.parse(laughs.toString()))
                 .isInstanceOf(YamlException.class)
-                .hasMessageContaining("the aliases stand for more than");
+                .hasMessageContaining("the aliases expand to more than");
     }
 
     @Test
     void aliasesOfOneLongTextAreRefused() {
         String text = "a: &a " + "x".repeat(1_000_000) + "\nb: [*a, *a, *a, *a]\n";
-        assertThatThrownBy(() -> Yaml.parse(text)).hasMessageContaining("the aliases stand for more than");
+        assertThatThrownBy(() -> Yaml.parse(text)).hasMessageContaining("the aliases expand to more than");
     }
 
     @Test

@@ -51,8 +51,8 @@ class MalformedProtobufTest {
 
     @Test
     void refusesWhatHasNoPrefix() {
-        refused(new byte[0], "does not begin with the prefix");
-        refused("{\"kind\":\"Pod\"}".getBytes(StandardCharsets.UTF_8), "does not begin with the prefix");
+        refused(new byte[0], "does not start with the prefix");
+        refused("{\"kind\":\"Pod\"}".getBytes(StandardCharsets.UTF_8), "does not start with the prefix");
     }
 
     @Test
@@ -78,7 +78,7 @@ class MalformedProtobufTest {
         ByteString metadataOfTwoGigabytes =
                 ByteString.copyFrom(new byte[] {0x0A, (byte) 0xFF, (byte) 0xFF, (byte) 0xFF, (byte) 0xFF, 0x07});
 
-        refused(Envelope.of("v1", "Pod", metadataOfTwoGigabytes), "reaches beyond its message");
+        refused(Envelope.of("v1", "Pod", metadataOfTwoGigabytes), "extends beyond its message");
     }
 
     @Test

@@ -140,7 +140,7 @@ final class DescriptorReader {
         if (field.isMapField()) {
             Descriptor entry = field.getMessageType();
             if (entry.findFieldByNumber(1).getType() != FieldDescriptor.Type.STRING) {
-                throw new IllegalStateException("a map whose keys are no strings: " + field.getFullName());
+                throw new IllegalStateException("a map whose keys are not strings: " + field.getFullName());
             }
             return "{}" + type(entry.findFieldByNumber(2));
         }

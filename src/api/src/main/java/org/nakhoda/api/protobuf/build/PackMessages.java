@@ -15,7 +15,7 @@ public final class PackMessages {
 
     public static void main(String[] arguments) throws IOException {
         if (arguments.length != 1) {
-            throw new IllegalArgumentException("give the output folder");
+            throw new IllegalArgumentException("specify the output directory");
         }
         Path file = Files.createDirectories(Path.of(arguments[0])).resolve("messages.json");
         byte[] bytes = Json.bytes(new DescriptorReader().readAll());

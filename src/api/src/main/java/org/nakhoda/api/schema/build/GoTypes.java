@@ -80,7 +80,7 @@ public final class GoTypes {
     private Map<String, Field> fields(String message) {
         Map<String, Field> fields = messages.get(message);
         if (fields == null) {
-            throw new IllegalStateException("go-types.txt does not know " + message + ": print it anew");
+            throw new IllegalStateException("go-types.txt does not contain " + message + ": regenerate it");
         }
         return fields;
     }

@@ -16,7 +16,7 @@ public final class PackSchemas {
 
     public static void main(String[] arguments) throws IOException, ReflectiveOperationException {
         if (arguments.length != 2) {
-            throw new IllegalArgumentException("give the output folder and the version of client-java-api");
+            throw new IllegalArgumentException("specify the output directory and the version of client-java-api");
         }
         Path folder = Files.createDirectories(Path.of(arguments[0]));
         ModelReader reader = new ModelReader();

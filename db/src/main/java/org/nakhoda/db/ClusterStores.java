@@ -54,7 +54,7 @@ public final class ClusterStores {
             }
         } catch (IOException e) {
             throw new StoreException(
-                    Reason.UNAVAILABLE, "this master cannot take part in its group: " + e.getMessage(), e);
+                    Reason.UNAVAILABLE, "this master cannot join its Raft group: " + e.getMessage(), e);
         }
         DatabaseServer server =
                 external.map(ClusterStores::tried).orElseGet(() -> embedded(settings.dataDir(), options));
@@ -148,10 +148,11 @@ public final class ClusterStores {
             server.close();
             throw new StoreException(
                     Reason.UNAVAILABLE,
-                    server.description() + " calls itself \"" + findings.product()
-                            + "\" and cannot hold a cluster: it lacks, or refuses to this user, "
+                    server.description() + " identifies itself as \"" + findings.product()
+                            + "\" and cannot store a cluster: it lacks, or denies this user, "
                             + String.join("; ", findings.lacks())
-                            + ". Name a PostgreSQL 15 or later in which its user may create, by " + waysTo(server),
+                            + ". Specify a PostgreSQL 15 or later in which the user has the CREATE privilege, with "
+                            + waysTo(server),
                     null);
         }
         return server;
@@ -185,8 +186,8 @@ public final class ClusterStores {
         }
         return new StoreException(
                 Reason.UNAVAILABLE,
-                "the cluster store cannot be opened over " + server.description() + ": " + DatabaseErrors.describe(e)
-                        + "; check that it runs and that all is right in " + waysTo(server),
+                "cannot open the cluster store in " + server.description() + ": " + DatabaseErrors.describe(e)
+                        + "; check that it is running, and check " + waysTo(server),
                 e);
     }
 

@@ -60,7 +60,7 @@ final class DatabaseProbe {
             current().get(deadline.toMillis(), TimeUnit.MILLISECONDS);
             return Optional.empty();
         } catch (TimeoutException e) {
-            return Optional.of(server.description() + " did not answer within " + deadline.toMillis() + " ms");
+            return Optional.of(server.description() + " did not respond within " + deadline.toMillis() + " ms");
         } catch (ExecutionException e) {
             return Optional.of(server.description() + " failed: " + DatabaseErrors.describe(e.getCause()));
         } catch (RejectedExecutionException e) {
@@ -92,7 +92,7 @@ final class DatabaseProbe {
                 write(kept);
                 return;
             } catch (SQLException e) {
-                LOG.debug("the probe failed on the connection that was kept; trying a new one", e);
+                LOG.debug("Database probe failed on the cached connection, trying a new one", e);
             }
         }
         write(server.dataSource().getConnection());
@@ -139,7 +139,7 @@ final class DatabaseProbe {
         try {
             connection.close();
         } catch (SQLException e) {
-            LOG.debug("a connection that is broken did not close", e);
+            LOG.debug("Failed to close a broken connection", e);
         }
     }
 }

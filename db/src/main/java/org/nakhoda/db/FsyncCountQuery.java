@@ -55,7 +55,7 @@ final class FsyncCountQuery {
         try {
             return Optional.of(question().get(DEADLINE.toMillis(), TimeUnit.MILLISECONDS));
         } catch (TimeoutException | ExecutionException | RejectedExecutionException e) {
-            LOG.debug("the database does not tell its fsyncs", e);
+            LOG.debug("Database does not report fsync statistics", e);
             return Optional.empty();
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();

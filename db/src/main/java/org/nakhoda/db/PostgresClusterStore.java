@@ -218,7 +218,8 @@ final class PostgresClusterStore implements ClusterStore, RoleSwitchableStore {
             writer = next;
             next.start();
             LOG.info(
-                    "leading in epoch {} at revision {} with {} objects from {}: connect {} ms, epoch {} ms, memory {} ms",
+                    "Opened the store as leader in epoch {} at revision {} with {} objects from {}:"
+                            + " connect {} ms, epoch {} ms, memory {} ms",
                     epoch,
                     feed.state().revision(),
                     feed.state().size(),
@@ -448,7 +449,7 @@ final class PostgresClusterStore implements ClusterStore, RoleSwitchableStore {
             try {
                 step.run();
             } catch (RuntimeException e) {
-                LOG.warn("a part of the store did not close", e);
+                LOG.warn("Failed to close a component of the store", e);
             }
         }
     }

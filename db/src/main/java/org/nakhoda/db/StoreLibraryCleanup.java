@@ -19,7 +19,7 @@ public final class StoreLibraryCleanup {
             try {
                 Driver.deregister();
             } catch (SQLException e) {
-                throw new IllegalStateException("the database's driver stays registered", e);
+                throw new IllegalStateException("failed to deregister the JDBC driver", e);
             }
         }
     }

@@ -166,7 +166,7 @@ final class StoreMasters implements MasterAccess {
             files.survived();
         } catch (IOException e) {
             // it is done once more at the next start, which does no harm
-            LOG.warn("what has been done after the loss of the others cannot be noted in {}", files.directory(), e);
+            LOG.warn("Failed to record the quorum recovery in {}", files.directory(), e);
         }
     }
 
@@ -177,7 +177,7 @@ final class StoreMasters implements MasterAccess {
             store.keys().require();
             if (System.nanoTime() - said > WORD.toNanos()) {
                 said = System.nanoTime();
-                LOG.info("waiting for a leader among the masters, or for its state");
+                LOG.info("Waiting for a leader to be elected, or for its state");
             }
             Thread.sleep(POLL.toMillis());
         }
@@ -222,7 +222,7 @@ final class StoreMasters implements MasterAccess {
             if (group != null || closed) {
                 return;
             }
-            LOG.info("another master is to come: this one becomes the first of a group");
+            LOG.info("Another master is joining: converting this master to high availability");
             try {
                 store.depose();
                 store.settle();
@@ -233,11 +233,10 @@ final class StoreMasters implements MasterAccess {
                 join(id, replica);
                 awaitLeading();
             } catch (IOException | RuntimeException e) {
-                LOG.error("this master could not become the first of a group", e);
+                LOG.error("Failed to convert this master to high availability", e);
                 throw new MastersException(
                         Reason.FAILED,
-                        "this master could not become the first of several: " + e.getMessage()
-                                + "; it has to be started again");
+                        "failed to convert this master to high availability: " + e.getMessage() + "; restart it");
             } catch (InterruptedException e) {
                 Thread.currentThread().interrupt();
                 throw new MastersException(Reason.FAILED, "interrupted");
@@ -249,7 +248,8 @@ final class StoreMasters implements MasterAccess {
         long deadline = System.nanoTime() + OPENING.toNanos();
         while (group.role() != MasterGroup.Role.LEADING) {
             if (System.nanoTime() > deadline) {
-                throw new MastersException(Reason.FAILED, "this master does not lead its own group yet; try again");
+                throw new MastersException(
+                        Reason.FAILED, "this master is not the leader of its Raft group yet; try again");
             }
             Thread.sleep(POLL.toMillis());
         }
@@ -272,7 +272,7 @@ final class StoreMasters implements MasterAccess {
                     store.epoch().orElse(0L),
                     Optional.empty(),
                     Optional.empty(),
-                    store.epoch().isPresent() ? Optional.empty() : Optional.of("its store takes no writes"),
+                    store.epoch().isPresent() ? Optional.empty() : Optional.of("its store does not accept writes"),
                     MasterKind.FEATURE_LEVEL));
         }
 
@@ -299,9 +299,9 @@ final class StoreMasters implements MasterAccess {
 
         private MastersException alone(String name) {
             return name.equals(self.name())
-                    ? new MastersException(Reason.CONFLICT, "master " + name + " is the only one")
+                    ? new MastersException(Reason.CONFLICT, "master " + name + " is the only master")
                     : new MastersException(
-                            Reason.NOT_FOUND, "there is no master " + name + "; " + self.name() + " is the only one");
+                            Reason.NOT_FOUND, "master " + name + " not found; " + self.name() + " is the only master");
         }
 
         @Override

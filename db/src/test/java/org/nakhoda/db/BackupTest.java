@@ -212,7 +212,8 @@ class BackupTest extends BackupFixture {
 
         place(backup, "");
 
-        assertThatThrownBy(() -> open(OPTIONS)).hasMessageContaining("holds a cluster, which is not overwritten");
+        assertThatThrownBy(() -> open(OPTIONS))
+                .hasMessageContaining("already contains a cluster, which is not overwritten");
         assertThat(waiting()).exists();
     }
 

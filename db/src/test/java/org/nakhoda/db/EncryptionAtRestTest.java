@@ -146,7 +146,7 @@ class EncryptionAtRestTest extends BackupFixture {
             TestServers.execute(server, "update nakhoda.leadership set epoch = epoch + 1");
 
             assertThatThrownBy(() -> rewriting.step(connection, epoch, store.revision()))
-                    .hasMessageContaining("is over");
+                    .hasMessageContaining("has ended");
         }
 
         assertThat(forms(server)).containsOnly("old", "new");
@@ -205,7 +205,7 @@ class EncryptionAtRestTest extends BackupFixture {
 
         committed(create(secret("b"), "without the plugin"));
         assertThat(forms(server)).containsOnly("vault");
-        assertThatThrownBy(() -> reopen(provider)).hasMessageContaining("does not tell its status");
+        assertThatThrownBy(() -> reopen(provider)).hasMessageContaining("failed to report its status");
     }
 
     @Test

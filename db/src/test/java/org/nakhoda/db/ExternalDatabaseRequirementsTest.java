@@ -59,7 +59,8 @@ class ExternalDatabaseRequirementsTest {
                 .isInstanceOf(StoreException.class)
                 .hasMessageContainingAll(
                         "\"PostgreSQL 18",
-                        "a schema and tables, made in a transaction (ERROR: permission denied for database postgres)",
+                        "transactional creation of a schema and tables (ERROR: permission denied for"
+                                + " database postgres)",
                         "advisory locks (ERROR: permission denied for function pg_try_advisory_xact_lock)",
                         "clock_timestamp() and intervals (ERROR: permission denied",
                         "database-url",

@@ -100,7 +100,7 @@ class HaKeyRotationTest {
         TestServers.execute(masters.get("m2").server(), "select pg_wal_replay_pause()");
         rewriteAtFirst(secrets(IDENTITY, OLD));
 
-        assertThat(masters.compare("m2", "m1")).containsOnly("the documents are being rewritten");
+        assertThat(masters.compare("m2", "m1")).containsOnly("the documents are being re-encrypted");
 
         rewriteAtFirst(secrets(OLD));
         TestServers.execute(masters.get("m2").server(), "select pg_wal_replay_resume()");

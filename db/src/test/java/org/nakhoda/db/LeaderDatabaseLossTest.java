@@ -75,7 +75,7 @@ class LeaderDatabaseLossTest {
     void andOneThatIsInNoRosterCannotRobIt() throws Exception {
         assertThatThrownBy(() -> masters.ask("stranger", PeerRequest.of("fence").with("term", term + 100)))
                 .isInstanceOf(PeerException.class)
-                .hasMessage("stranger is no member of this group");
+                .hasMessage("stranger is not a member of this group");
 
         assertThat(promised()).isEqualTo(term);
         assertThat(leader.epoch()).hasValue(epoch);

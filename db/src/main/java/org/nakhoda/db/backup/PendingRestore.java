@@ -78,8 +78,9 @@ public final class PendingRestore {
                 if (target.empty()) {
                     fill(target);
                 } else if (!target.madeFrom(sha256())) {
-                    throw new IOException(server.description() + " holds a cluster, which is not overwritten; move "
-                            + backup + " away to go on with that cluster, or restore into an empty database");
+                    throw new IOException(
+                            server.description() + " already contains a cluster, which is not overwritten; move "
+                                    + backup + " away to keep that cluster, or restore into an empty database");
                 }
                 connection.commit();
             } catch (IOException | SQLException | RuntimeException e) {
@@ -92,11 +93,12 @@ public final class PendingRestore {
     }
 
     private void fill(BackupImport target) throws IOException, SQLException {
-        LOG.info("restoring {}", backup);
+        LOG.info("Restoring {}", backup);
         try (InputStream in = Files.newInputStream(backup)) {
             BackupImport.Imported imported = target.run(in, asked());
             LOG.info(
-                    "restored {} objects as of revision {} from a backup of revision {}; revisions go on after {}",
+                    "Restored {} objects as of revision {} from a backup of revision {}; new revisions"
+                            + " start after {}",
                     imported.objects(),
                     imported.asOf(),
                     imported.revision(),

@@ -32,14 +32,14 @@ final class Ciphers {
                     .put(text)
                     .array();
         } catch (GeneralSecurityException e) {
-            throw new IllegalStateException("every Java has AES", e);
+            throw new IllegalStateException("AES is not available", e);
         }
     }
 
     static byte[] decrypt(EncryptionKey key, ResourceKey object, byte[] message) throws GeneralSecurityException {
         int nonce = nonceBytes(key);
         if (message.length < nonce + BLOCK) {
-            throw new GeneralSecurityException("the message is cut off");
+            throw new GeneralSecurityException("the ciphertext is truncated");
         }
         byte[] text = Arrays.copyOfRange(message, nonce, message.length);
         return apply(Cipher.DECRYPT_MODE, key, object, Arrays.copyOf(message, nonce), text);

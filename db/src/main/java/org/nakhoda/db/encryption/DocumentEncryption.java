@@ -110,7 +110,7 @@ public final class DocumentEncryption {
     }
 
     private static EncryptionException damaged(ResourceKey object) {
-        return new EncryptionException("a stored document of " + object
-                + " cannot be decrypted, for it was changed after it was written: restore a backup, or delete its row");
+        return new EncryptionException("cannot decrypt a stored document of " + object
+                + ", because it was modified after it was written: restore a backup, or delete its row");
     }
 }

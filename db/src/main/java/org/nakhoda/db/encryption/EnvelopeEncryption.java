@@ -40,7 +40,7 @@ final class EnvelopeEncryption {
         new SecureRandom().nextBytes(secret);
         Wrapped wrapped = new KmsClient(plugin).wrap(secret);
         if (!MessageDigest.isEqual(dataKey(plugin, wrapped).secret(), secret)) {
-            throw new KmsException(plugin, "does not give back what it has encrypted");
+            throw new KmsException(plugin, "does not decrypt what it has encrypted");
         }
         return wrapped;
     }
@@ -60,14 +60,14 @@ final class EnvelopeEncryption {
         ByteBuffer parts = ByteBuffer.wrap(message);
         int length = parts.remaining() < Integer.BYTES ? -1 : parts.getInt();
         if (length < 0 || length > parts.remaining()) {
-            throw new GeneralSecurityException("the message is cut off");
+            throw new GeneralSecurityException("the ciphertext is truncated");
         }
         EncryptionKey dataKey = dataKey(plugin, new Wrapped(key, ByteString.copyFrom(parts, length)));
         try {
             return Ciphers.decrypt(dataKey, object, Arrays.copyOfRange(message, parts.position(), message.length));
         } catch (AEADBadTagException e) {
             // not taken for damage: a plugin with the wrong key may answer with nonsense instead of refusing
-            throw new KmsException(plugin, "gives a data key that does not open " + object);
+            throw new KmsException(plugin, "returns a data key that does not decrypt " + object);
         }
     }
 
@@ -77,10 +77,10 @@ final class EnvelopeEncryption {
             try {
                 secret = new KmsClient(plugin).unwrap(unknown);
             } catch (InvalidProtocolBufferException e) {
-                throw new IllegalArgumentException("this is no wrapped key", e);
+                throw new IllegalArgumentException("not a wrapped key", e);
             }
             if (secret.length != SECRET_BYTES) {
-                throw new KmsException(plugin, "does not give back what it has encrypted");
+                throw new KmsException(plugin, "does not decrypt what it has encrypted");
             }
             return new EncryptionKey(EncryptionProvider.AESGCM, plugin.name(), secret);
         });

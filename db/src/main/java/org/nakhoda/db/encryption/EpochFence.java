@@ -23,7 +23,7 @@ record EpochFence(Connection connection, long epoch) {
             }
             try (ResultSet led = statement.executeQuery()) {
                 if (!led.next()) {
-                    throw new SQLException("epoch " + epoch + " is over");
+                    throw new SQLException("epoch " + epoch + " has ended");
                 }
             }
             if (statement.getWarnings() != null) {

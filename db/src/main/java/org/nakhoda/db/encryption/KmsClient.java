@@ -49,7 +49,7 @@ record KmsClient(KmsPlugin plugin) {
                 call("Encrypt", request(ByteString.copyFrom(secret)).build(), "encrypt");
         String keyId = value(answer, ENCRYPTED_KEY_ID).toStringUtf8();
         if (keyId.isEmpty()) {
-            throw new KmsException(plugin, "names no key_id");
+            throw new KmsException(plugin, "returns no key_id");
         }
         return new Wrapped(plugin.key(keyId), answer.toByteString());
     }
@@ -65,7 +65,7 @@ record KmsClient(KmsPlugin plugin) {
     }
 
     private void requireHealth() {
-        UnknownFieldSet status = call("Status", UnknownFieldSet.getDefaultInstance(), "tell its status");
+        UnknownFieldSet status = call("Status", UnknownFieldSet.getDefaultInstance(), "report its status");
         String version = value(status, STATUS_VERSION).toStringUtf8();
         String health = value(status, STATUS_HEALTH).toStringUtf8();
         if (!Set.of("v2", "v2beta1").contains(version) || !health.equals("ok")) {
@@ -89,7 +89,7 @@ record KmsClient(KmsPlugin plugin) {
             return ClientCalls.blockingUnaryCall(channel, method, options, message)
                     .getUnknownFields();
         } catch (StatusRuntimeException e) {
-            throw new KmsException(plugin, "does not " + purpose + " (" + e.getMessage() + ")");
+            throw new KmsException(plugin, "failed to " + purpose + " (" + e.getMessage() + ")");
         } finally {
             channel.shutdownNow();
             loop.shutdownGracefully();

@@ -9,6 +9,6 @@ final class KmsException extends EncryptionException {
 
     KmsException(KmsPlugin plugin, String what) {
         super("the kms plugin \"" + plugin.name() + "\" at " + plugin.socket() + " " + what
-                + "; see that it runs and may use the cluster's keys");
+                + "; check that it is running and can use the cluster's keys");
     }
 }

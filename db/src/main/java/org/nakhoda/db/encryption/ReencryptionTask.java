@@ -84,7 +84,7 @@ public final class ReencryptionTask {
         note(new EncryptionStateRow(both, Optional.empty()), new EpochFence(connection, epoch));
         columns.addAll(List.of(DocumentColumn.values()));
         pending = true;
-        LOG.info("the encryption configuration has changed: rewriting the stored objects and their history");
+        LOG.info("Encryption configuration changed: re-encrypting the stored objects and their history");
     }
 
     /** How long until the next step, zero if it is due; empty if all is done. */
@@ -162,7 +162,7 @@ public final class ReencryptionTask {
         } catch (KmsException e) {
             throw e;
         } catch (EncryptionException e) {
-            LOG.error("revision {} is not rewritten: {}", row.revision(), e.getMessage());
+            LOG.error("Failed to re-encrypt revision {}: {}", row.revision(), e.getMessage());
             return Optional.empty();
         }
     }
@@ -172,7 +172,7 @@ public final class ReencryptionTask {
         note(goal, fence);
         pending = false;
         LOG.info(
-                "rewrote {} stored documents; the database now needs {}",
+                "Re-encrypted {} stored documents; the database now needs {}",
                 rewritten,
                 goal.keys().isEmpty() ? "no key" : "only " + KeyId.inWords(goal.keys()));
     }

@@ -69,7 +69,7 @@ final class ChangeStreamReceiver {
             if (thread != null) {
                 return;
             }
-            thread = new Thread(this::run, "masters-feed");
+            thread = new Thread(this::run, "masters-change-stream");
             thread.setDaemon(true);
             thread.start();
         }
@@ -146,11 +146,11 @@ final class ChangeStreamReceiver {
                     read(member.get(), backoff::reset);
                 }
             } catch (PeerException e) {
-                LOG.debug("the feed ended: {}", e.getMessage());
+                LOG.debug("Change stream from the leader ended: {}", e.getMessage());
             } catch (IOException e) {
-                LOG.debug("the feed broke", e);
+                LOG.debug("Change stream from the leader failed", e);
             } catch (RuntimeException e) {
-                LOG.error("the leader's feed cannot be followed; trying again", e);
+                LOG.error("Failed to follow the leader's change stream, retrying", e);
             }
             lost();
             try {
@@ -203,7 +203,7 @@ final class ChangeStreamReceiver {
                             currentAt = content.path("revision").asLong();
                             connected = Optional.of(member);
                             LOG.info(
-                                    "following the changes of {} from revision {}",
+                                    "Following the change stream of {} from revision {}",
                                     member.name(),
                                     feed.state().revision());
                         }
@@ -230,7 +230,7 @@ final class ChangeStreamReceiver {
         feed.reset(
                 ClusterState.of(revision, objects),
                 new Revision(mark.path("compactedTo").asLong(0)));
-        LOG.info("took over the whole state of {} objects at revision {}", objects.size(), revision);
+        LOG.info("Loaded a snapshot of {} objects at revision {} from the leader", objects.size(), revision);
     }
 
     /** Keeps the copy that is in memory already, so that replacing the state does not need the heap twice. */

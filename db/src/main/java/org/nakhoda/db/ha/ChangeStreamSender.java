@@ -60,7 +60,7 @@ final class ChangeStreamSender {
                 sent = changes.get().get(changes.get().size() - 1).revision();
             }
         }
-        throw new PeerException("this master does not lead any more");
+        throw new PeerException("this master is no longer the leader");
     }
 
     private Revision sendState() throws IOException {

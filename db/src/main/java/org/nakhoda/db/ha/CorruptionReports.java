@@ -52,7 +52,7 @@ final class CorruptionReports {
                 caller,
                 new Happening(
                         "DatabaseDamaged",
-                        "The database of master " + self + ", which leads, is damaged; it has to hand over: " + what,
+                        "The database of the leader " + self + " is corrupt; it must transfer leadership: " + what,
                         self,
                         true));
     }
@@ -71,7 +71,7 @@ final class CorruptionReports {
                 try {
                     group.masters().transfer(caller);
                 } catch (MastersException e) {
-                    LOG.error("the leadership stays with a damaged database: {}", e.getMessage());
+                    LOG.error("Failed to transfer leadership away from a corrupt database: {}", e.getMessage());
                 } finally {
                     handingOver.set(false);
                 }

@@ -86,7 +86,7 @@ final class Fencing {
         long deadline = System.nanoTime() + LIMIT.toNanos();
         while (!enough()) {
             if (!holds.test(term)) {
-                throw new FencedException("term " + term + " is over");
+                throw new FencedException("term " + term + " has ended");
             }
             Answer answer = nextAnswer(deadline - System.nanoTime());
             if (answer != null) {
@@ -95,7 +95,7 @@ final class Fencing {
                 askNext();
             } else {
                 throw new FencedException("only " + fenced.keySet() + " of " + voters
-                        + " could be fenced with a complete copy, " + promised + " promised the term");
+                        + " could be fenced with a complete replica; " + promised + " acknowledged the term");
             }
         }
         return fenced;
@@ -136,7 +136,7 @@ final class Fencing {
         if (answer.position() != null) {
             promise(answer.name(), answer.position());
         } else {
-            LOG.info("{} is not fenced: {}", answer.name(), String.valueOf(answer.failure()));
+            LOG.info("Failed to fence {}: {}", answer.name(), String.valueOf(answer.failure()));
         }
     }
 }

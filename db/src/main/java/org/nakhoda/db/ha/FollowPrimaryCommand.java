@@ -37,7 +37,7 @@ record FollowPrimaryCommand(long term, Member primary, MembershipState agreed) {
         try {
             peers.ask(to, order, ANSWER);
         } catch (IOException e) {
-            LOG.debug("{} cannot be told to follow", to.name(), e);
+            LOG.debug("Failed to tell {} to follow the primary", to.name(), e);
         }
     }
 

@@ -78,7 +78,7 @@ final class FollowerTasks implements AutoCloseable {
         try {
             replica.renewCertificate();
         } catch (SQLException | RuntimeException e) {
-            LOG.warn("the database has not taken over the master's new certificate yet; trying again", e);
+            LOG.warn("Failed to load the master's new certificate into the database, retrying", e);
         }
     }
 
@@ -91,7 +91,7 @@ final class FollowerTasks implements AutoCloseable {
         try {
             check.look(leader.get());
         } catch (RuntimeException e) {
-            LOG.warn("the database could not be compared; trying again", e);
+            LOG.warn("Failed to check the database replica for consistency, retrying", e);
         }
     }
 
@@ -115,10 +115,10 @@ final class FollowerTasks implements AutoCloseable {
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         } catch (IOException e) {
-            LOG.info("warming up to lead failed", e);
+            LOG.info("Leader warm-up failed", e);
         } catch (SQLException | RuntimeException e) {
             warmUps.failed();
-            LOG.debug("warming up to lead is not possible yet", e);
+            LOG.debug("Leader warm-up is not possible yet", e);
         }
     }
 

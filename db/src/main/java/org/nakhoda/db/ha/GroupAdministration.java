@@ -98,7 +98,7 @@ final class GroupAdministration implements MasterAdministration {
             return view.get().trouble();
         }
         if (!view.get().streaming()) {
-            return Optional.of("its database does not receive");
+            return Optional.of("its database is not replicating");
         }
         return view.get().complete() ? Optional.empty() : Optional.of("its database is still catching up");
     }
@@ -137,11 +137,11 @@ final class GroupAdministration implements MasterAdministration {
         LeaderTerm tenure = requireLeading();
         requireKnown(name);
         if (name.equals(group.self().name())) {
-            throw new MastersException(Reason.CONFLICT, "master " + name + " leads already");
+            throw new MastersException(Reason.CONFLICT, "master " + name + " is already the leader");
         }
         if (!group.consensus().voters().contains(name)) {
             throw new MastersException(
-                    Reason.CONFLICT, "master " + name + " does not vote yet: wait until it is up to date");
+                    Reason.CONFLICT, "master " + name + " is not a voter yet: wait until it is up to date");
         }
         if (tenure.lag(name).orElse(Long.MAX_VALUE) > NEAR_BYTES
                 || tenure.view(name).filter(MemberReport::complete).isEmpty()) {
@@ -162,7 +162,7 @@ final class GroupAdministration implements MasterAdministration {
         requireKnown(name);
         if (name.equals(group.self().name())) {
             throw new MastersException(
-                    Reason.CONFLICT, "master " + name + " leads: transfer the leadership to another one first");
+                    Reason.CONFLICT, "master " + name + " is the leader: transfer leadership to another master first");
         }
         long voters =
                 group.consensus().voters().stream().filter(v -> !v.equals(name)).count();
@@ -175,7 +175,7 @@ final class GroupAdministration implements MasterAdministration {
             throw new MastersException(
                     Reason.CONFLICT,
                     "without " + name + " only " + alive + " of " + voters
-                            + " masters would be well: no write would be possible. Bring another one up first");
+                            + " masters would be healthy, which is not a quorum. Start another master first");
         }
         record(roster -> new MembershipChange.Left(roster.version(), name));
         awaitGone(name);
@@ -190,7 +190,8 @@ final class GroupAdministration implements MasterAdministration {
                     || group.roster().synchronous().contains(name)) {
                 if (System.nanoTime() > deadline) {
                     throw new MastersException(
-                            Reason.FAILED, "master " + name + " is on its way out, which takes longer than usual");
+                            Reason.FAILED,
+                            "master " + name + " is still being removed, which is taking longer than usual");
                 }
                 Thread.sleep(20);
             }
@@ -211,19 +212,20 @@ final class GroupAdministration implements MasterAdministration {
                 requireLeading();
             }
         } catch (ConsensusException e) {
-            throw new MastersException(Reason.FAILED, "the masters did not agree: " + e.getMessage());
+            throw new MastersException(Reason.FAILED, "the masters did not reach consensus: " + e.getMessage());
         }
     }
 
     private LeaderTerm requireLeading() throws MastersException {
-        return group.tenure().orElseThrow(() -> new MastersException(Reason.NOT_LEADING, "this master does not lead"));
+        return group.tenure()
+                .orElseThrow(() -> new MastersException(Reason.NOT_LEADING, "this master is not the leader"));
     }
 
     private void requireKnown(String name) throws MastersException {
         if (!group.roster().members().containsKey(name)) {
             throw new MastersException(
                     Reason.NOT_FOUND,
-                    "there is no master " + name + "; there are "
+                    "master " + name + " not found; the masters are "
                             + String.join(", ", group.roster().members().keySet()));
         }
     }

@@ -71,7 +71,7 @@ public record GroupFiles(Path directory) {
     private void write(Properties properties) throws IOException {
         Path incoming = directory.resolve("group.new");
         try (Writer out = Files.newBufferedWriter(incoming)) {
-            properties.store(out, "To which group of masters this one belongs.");
+            properties.store(out, "The Raft group to which this master belongs.");
         }
         Files.move(incoming, properties(), StandardCopyOption.ATOMIC_MOVE);
     }

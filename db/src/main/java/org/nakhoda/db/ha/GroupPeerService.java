@@ -101,7 +101,7 @@ final class GroupPeerService implements PeerService {
                 delegate();
                 yield Json.object();
             }
-            default -> throw new PeerException("this master knows no question " + question.name());
+            default -> throw new PeerException("this master does not support the peer request " + question.name());
         };
     }
 
@@ -153,7 +153,7 @@ final class GroupPeerService implements PeerService {
                 keeper.follow(order.term(), order.agreed().epoch(), order.primary(), order.agreed());
                 followBackoff.reset();
             } catch (FencedException e) {
-                LOG.info("not following {}: {}", name, e.getMessage());
+                LOG.info("Not following {}: {}", name, e.getMessage());
             } catch (IOException | SQLException | RuntimeException e) {
                 LOG.warn(
                         "Failed to follow {}, retrying in {} ms",
@@ -200,14 +200,14 @@ final class GroupPeerService implements PeerService {
         long revision = store.feed().state().revision().value();
         if (!tenure.lease().require()
                 || group.tenure().filter(now -> now == tenure).isEmpty()) {
-            throw new PeerException("this master cannot say whether it leads");
+            throw new PeerException("this master cannot confirm that it is the leader");
         }
         return Json.object().put("revision", revision);
     }
 
     /** Who asks a master that has just been elected hears of it as soon as it leads, and need not ask again and again. */
     private LeaderTerm beginning(Duration patience) throws PeerException, InterruptedException {
-        return group.tenureWithin(patience).orElseThrow(() -> new PeerException("this master does not lead"));
+        return group.tenureWithin(patience).orElseThrow(() -> new PeerException("this master is not the leader"));
     }
 
     private ObjectNode hash(String caller, Revision from, Revision to) throws PeerException {

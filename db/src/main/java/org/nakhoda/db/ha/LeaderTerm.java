@@ -86,7 +86,7 @@ final class LeaderTerm implements AutoCloseable {
     }
 
     void start() {
-        daemon(this::care, "masters-care");
+        daemon(this::care, "masters-membership");
         daemon(this::probe, "masters-probe");
     }
 
@@ -137,7 +137,7 @@ final class LeaderTerm implements AutoCloseable {
                 // the same trouble over and over is said once
                 if (!String.valueOf(e.getMessage()).equals(lastFailure)) {
                     lastFailure = String.valueOf(e.getMessage());
-                    LOG.warn("the masters could not be put in order; trying again", e);
+                    LOG.warn("Failed to reconcile control-plane membership, retrying", e);
                 }
             } catch (InterruptedException e) {
                 return;
@@ -171,10 +171,10 @@ final class LeaderTerm implements AutoCloseable {
                 heardAt.put(member.name(), System.nanoTime());
                 if (silent.remove(member.name())) {
                     observer.accept(new MasterAdministration.Happening(
-                            "MasterReachable", "Master " + member.name() + " answers again", member.name(), false));
+                            "MasterReachable", "Master " + member.name() + " responds again", member.name(), false));
                 }
             } catch (IOException e) {
-                LOG.debug("{} does not answer", member.name(), e);
+                LOG.debug("Master {} does not respond", member.name(), e);
                 noteSilence(member);
             } finally {
                 asking.remove(member.name());
@@ -187,7 +187,7 @@ final class LeaderTerm implements AutoCloseable {
         if (last != null && System.nanoTime() - last > LATELY.toNanos() && silent.add(member.name())) {
             observer.accept(new MasterAdministration.Happening(
                     "MasterUnreachable",
-                    "Master " + member.name() + " has not answered for " + LATELY.toSeconds() + " s",
+                    "Master " + member.name() + " has not responded for " + LATELY.toSeconds() + " s",
                     member.name(),
                     true));
         }
@@ -226,14 +226,14 @@ final class LeaderTerm implements AutoCloseable {
             consensus.promote(vote.member(), AGREEING);
             observer.accept(new MasterAdministration.Happening(
                     "MasterJoined",
-                    "Master " + vote.member().name() + " is up to date and votes",
+                    "Master " + vote.member().name() + " is up to date and is now a voter",
                     vote.member().name(),
                     false));
         } else if (step instanceof Step.Remove remove) {
             consensus.remove(remove.name(), AGREEING);
             views.remove(remove.name());
             observer.accept(new MasterAdministration.Happening(
-                    "MasterRemoved", "Master " + remove.name() + " is no master any more", remove.name(), false));
+                    "MasterRemoved", "Master " + remove.name() + " was removed", remove.name(), false));
         }
     }
 
@@ -275,7 +275,7 @@ final class LeaderTerm implements AutoCloseable {
             Optional<String> trouble = store.probe();
             if (trouble.isPresent() && !over) {
                 if (!trouble.equals(logged)) {
-                    LOG.warn("the database of this leader is not well: {}", trouble.get());
+                    LOG.warn("Leader's database is unhealthy: {}", trouble.get());
                 }
                 unwell.run();
             }

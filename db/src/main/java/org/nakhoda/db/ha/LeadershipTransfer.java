@@ -32,7 +32,7 @@ final class LeadershipTransfer {
             transfer(name);
             return true;
         } catch (ConsensusException e) {
-            LOG.warn("leadership could not be handed to {}", name, e);
+            LOG.warn("Failed to transfer leadership to {}", name, e);
             return false;
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
@@ -57,7 +57,7 @@ final class LeadershipTransfer {
             transfer(name);
         } catch (SQLException | ConsensusException e) {
             throw new MastersException(
-                    MastersException.Reason.FAILED, "leadership did not go to " + name + ": " + e.getMessage());
+                    MastersException.Reason.FAILED, "failed to transfer leadership to " + name + ": " + e.getMessage());
         } finally {
             underWay = false;
         }
@@ -100,7 +100,7 @@ final class LeadershipTransfer {
                         || consensus.get().leadingTerm().isEmpty()) {
                     throw e;
                 }
-                LOG.debug("leadership could not be handed to {} yet", name, e);
+                LOG.debug("Failed to transfer leadership to {}, retrying", name, e);
                 Thread.sleep(20);
             }
         }

@@ -62,8 +62,8 @@ final class LinearizableReads {
         }
         throw new StoreException(
                 Reason.UNAVAILABLE,
-                "it cannot be said whether what this master knows is current, for no leader of a majority of the masters"
-                        + " answers: try again, or read with resourceVersion=0",
+                "cannot serve a consistent read, because no leader with a quorum responds: try again, or"
+                        + " read with resourceVersion=0",
                 null);
     }
 

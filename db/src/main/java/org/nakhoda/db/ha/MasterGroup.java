@@ -86,7 +86,7 @@ public final class MasterGroup implements AutoCloseable {
     public MasterGroup(
             GroupFiles files, Member self, SSLContext tls, Replica replica, RoleSwitchableStore store, Opening opening)
             throws IOException {
-        this.id = files.group().orElseThrow(() -> new IOException(files.directory() + " names no group"));
+        this.id = files.group().orElseThrow(() -> new IOException(files.directory() + " contains no Raft group ID"));
         this.self = self;
         StandbyManager keeper =
                 new StandbyManager(replica, FencingRecord.in(files.directory()), files.directory(), self.name());
@@ -119,7 +119,7 @@ public final class MasterGroup implements AutoCloseable {
         follower.start();
         changes.start();
         access.start();
-        chores.start(DaemonThreadFactory.named("masters-chores"), this::reopenConsensus);
+        chores.start(DaemonThreadFactory.named("masters-tasks"), this::reopenConsensus);
     }
 
     /** A disk that was full, or failed for a moment, does not keep a member away for good. */
@@ -132,10 +132,10 @@ public final class MasterGroup implements AutoCloseable {
         try {
             consensus = opening.open(changes);
             reopenings.reset();
-            LOG.info("{} takes part in the masters' consensus again", self.name());
+            LOG.info("Master {} rejoined the Raft group", self.name());
         } catch (IOException | RuntimeException e) {
             reopenings.failed();
-            LOG.warn("{} cannot take part in the masters' consensus yet; trying again", self.name(), e);
+            LOG.warn("Master {} failed to rejoin the Raft group, retrying", self.name(), e);
         }
     }
 
@@ -143,7 +143,7 @@ public final class MasterGroup implements AutoCloseable {
     Optional<String> trouble() {
         Consensus opened = consensus;
         return opened != null && opened.failed()
-                ? Optional.of("what the masters agree on cannot be written to its disk: see whether that is full")
+                ? Optional.of("its Raft log cannot be written: check whether its disk is full")
                 : Optional.empty();
     }
 
@@ -266,7 +266,7 @@ public final class MasterGroup implements AutoCloseable {
             try {
                 part.close();
             } catch (Exception e) {
-                LOG.warn("a part of the masters' group did not close", e);
+                LOG.warn("Failed to close a component of the master group", e);
             }
         }
         end(work);
@@ -277,7 +277,7 @@ public final class MasterGroup implements AutoCloseable {
         executor.shutdownNow();
         try {
             if (!executor.awaitTermination(ENDING.toSeconds(), TimeUnit.SECONDS)) {
-                LOG.warn("a thread of the masters' group does not end");
+                LOG.warn("A thread of the master group did not stop");
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();

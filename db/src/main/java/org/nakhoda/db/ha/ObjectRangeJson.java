@@ -43,12 +43,12 @@ final class ObjectRangeJson {
     /** @throws IOException if it is no such answer: nothing must be taken for a difference by mistake */
     static ObjectRange read(ObjectNode answer) throws IOException {
         if (!answer.path("asOf").isNumber() || !answer.path("rows").isArray()) {
-            throw new IOException("no range of objects: " + answer.propertyNames());
+            throw new IOException("invalid object range: " + answer.propertyNames());
         }
         List<ObjectRange.Row> rows = new ArrayList<>();
         for (JsonNode row : answer.path("rows")) {
             rows.add(new ObjectRange.Row(
-                    key(row).orElseThrow(() -> new IOException("no row of a range of objects: " + row)),
+                    key(row).orElseThrow(() -> new IOException("invalid row in an object range: " + row)),
                     new Revision(row.path(4).asLong()),
                     row.path(5).asString("")));
         }

@@ -53,8 +53,8 @@ public final class PostgresReplica implements Replica {
                 return new Position(!here.inRecovery(), here.epoch(), here.received());
             }
             if (System.nanoTime() > deadline) {
-                throw new SQLException("the database has applied its log up to " + here.replayed() + " of "
-                        + here.received() + " only: where it is cannot be said yet");
+                throw new SQLException("the database has replayed its WAL only up to " + here.replayed() + " of "
+                        + here.received() + ": its position is not known yet");
             }
             Thread.sleep(20);
         }

@@ -86,12 +86,12 @@ final class Promotion {
                 if (there.epoch() > here.epoch() || !caughtUp(best, there, term)) {
                     return new Outcome.HandOver(best);
                 }
-                here = own.fence(term).orElseThrow(() -> new FencedException("the copy here is not complete"));
+                here = own.fence(term).orElseThrow(() -> new FencedException("the local replica is incomplete"));
             }
             long ready = System.nanoTime();
             Optional<MembershipState> recorded = record(term, here);
             if (recorded.isEmpty()) {
-                return new Outcome.Abandoned("term " + term + " is over");
+                return new Outcome.Abandoned("term " + term + " has ended");
             }
             MembershipState roster = recorded.get();
             long noted = System.nanoTime();
@@ -101,8 +101,8 @@ final class Promotion {
             long promoted = System.nanoTime();
             awaitEndOfLease(ended, begin);
             LOG.info(
-                    "promoted in term {} for epoch {} at {}: fence {} ms, catch up {} ms, record {} ms, promote {} ms,"
-                            + " lease of the leader before {} ms",
+                    "Promoted the database in term {} for epoch {} at {}: fence {} ms, catch up {} ms,"
+                            + " record {} ms, promote {} ms, previous leader's lease {} ms",
                     term,
                     roster.epoch(),
                     here.end(),
@@ -113,7 +113,7 @@ final class Promotion {
                     (System.nanoTime() - promoted) / 1_000_000);
             return new Outcome.Promoted(roster.epoch());
         } catch (IOException | SQLException | ConsensusException | FencedException e) {
-            LOG.warn("the promotion in term {} came to nothing", term, e);
+            LOG.warn("Failed to promote the database in term {}", term, e);
             return new Outcome.Abandoned(e.getMessage());
         }
     }
@@ -128,7 +128,7 @@ final class Promotion {
         }
         return roster.primaryMember()
                 .map(member -> others.yield(member, term))
-                .orElseGet(() -> CompletableFuture.failedFuture(new IllegalStateException("it is no member any more")));
+                .orElseGet(() -> CompletableFuture.failedFuture(new IllegalStateException("it is no longer a member")));
     }
 
     /** Of one that does not say that it has ended it is known by the time. */
@@ -137,7 +137,7 @@ final class Promotion {
         try {
             ended.get(Math.max(0, over - System.nanoTime()), TimeUnit.NANOSECONDS);
         } catch (ExecutionException | TimeoutException e) {
-            LOG.debug("the leader before does not say that it has ended", e);
+            LOG.debug("Previous leader did not confirm that it has stepped down", e);
             TimeUnit.NANOSECONDS.sleep(over - System.nanoTime());
         }
     }
@@ -163,7 +163,7 @@ final class Promotion {
         if (member == null) {
             return false;
         }
-        LOG.info("catching up with {}, which is at {}", name, there);
+        LOG.info("Catching up with {}, which is at {}", name, there);
         replica.follow(member);
         long deadline = System.nanoTime() + CATCHING_UP.toNanos();
         while (replica.position().end() < there.end()) {
@@ -199,7 +199,7 @@ final class Promotion {
 
     private void require(long term) throws FencedException {
         if (!holds(term)) {
-            throw new FencedException("term " + term + " is over");
+            throw new FencedException("term " + term + " has ended");
         }
     }
 

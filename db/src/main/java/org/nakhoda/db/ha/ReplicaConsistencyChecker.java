@@ -58,7 +58,7 @@ final class ReplicaConsistencyChecker {
     void look(Member leader) {
         if (distrusted) {
             distrusted = false;
-            report(leader, "DatabaseMadeAnew", self, "The database of master " + self + " has been made anew", false);
+            report(leader, "DatabaseMadeAnew", self, "The database of master " + self + " has been rebuilt", false);
         }
         for (ReplicaDivergence.Round round : rounds) {
             if (!distrusted) {
@@ -78,8 +78,8 @@ final class ReplicaConsistencyChecker {
         } catch (IOException | SQLException | RuntimeException e) {
             CorruptionErrors.in(e)
                     .ifPresentOrElse(
-                            what -> distrust("the database is damaged: " + what, leader),
-                            () -> LOG.debug("the database could not be compared", e));
+                            what -> distrust("the database is corrupt: " + what, leader),
+                            () -> LOG.debug("Failed to check the database replica for consistency", e));
         }
     }
 
@@ -92,7 +92,7 @@ final class ReplicaConsistencyChecker {
             if (CorruptionErrors.in(e).isEmpty()) {
                 throw e;
             }
-            LOG.warn("the database is read once more, for it seems to be damaged", e);
+            LOG.warn("Database appears to be corrupt, reading it again", e);
             return round.next(leader);
         }
     }
@@ -101,16 +101,16 @@ final class ReplicaConsistencyChecker {
         switch (judge(difference.part(), leader)) {
             case HERE -> distrust(difference.what(), leader);
             case LEADER -> {
-                String message = "The database of master " + leader.name()
-                        + ", which leads, is not what most others have; it has to hand over. Found by " + self + ": "
+                String message = "The database of the leader " + leader.name()
+                        + " differs from the majority; it must transfer leadership. Found by " + self + ": "
                         + difference.what();
                 LOG.error(message);
                 report(leader, "DatabaseDamaged", leader.name(), message, true);
             }
             case UNKNOWN -> {
                 String message = "The databases of masters " + self + " and " + leader.name()
-                        + " are not the same, and too few other masters can be asked which is right: bring them up. "
-                        + "Found by " + self + ": " + difference.what();
+                        + " differ, and too few other masters are reachable to decide which is correct:"
+                        + " start them. Found by " + self + ": " + difference.what();
                 LOG.error(message);
                 report(leader, "DatabasesDiffer", self, message, true);
             }
@@ -132,7 +132,7 @@ final class ReplicaConsistencyChecker {
                     agreeing++;
                 }
             } catch (IOException e) {
-                LOG.warn("{} cannot say whose database is right", name, e);
+                LOG.warn("Failed to ask {} which database is correct", name, e);
             }
         }
         return DivergenceResolver.of(holders.size(), agreeing, disagreeing);
@@ -141,7 +141,7 @@ final class ReplicaConsistencyChecker {
     private void distrust(String why, Member leader) {
         distrusted = true;
         keeper.distrust(why);
-        String message = "The database of master " + self + " is not what the others have, and is made anew: " + why;
+        String message = "The database of master " + self + " differs from the others and is being rebuilt: " + why;
         report(leader, "DatabaseDamaged", self, message, true);
     }
 
@@ -151,7 +151,7 @@ final class ReplicaConsistencyChecker {
         try {
             peers.ask(leader, CorruptionReports.question(happening), ANSWER);
         } catch (IOException e) {
-            LOG.info("{} was not told: {}", leader.name(), e.getMessage());
+            LOG.info("Failed to notify {}: {}", leader.name(), e.getMessage());
         }
     }
 }

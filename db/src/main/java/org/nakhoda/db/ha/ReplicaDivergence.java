@@ -35,7 +35,7 @@ record ReplicaDivergence(String what, Part part) {
      */
     static void requireComparable(long rewritesHere, long rewritesThere) throws IOException {
         if (rewritesHere != rewritesThere) {
-            throw new IOException("the documents are being rewritten");
+            throw new IOException("the documents are being re-encrypted");
         }
     }
 

@@ -43,7 +43,7 @@ final class ReplicationAccessControl implements AutoCloseable {
         try {
             timer.execute(this::apply);
         } catch (RejectedExecutionException e) {
-            LOG.debug("The database's access rules are not updated, because the master is stopping");
+            LOG.debug("Not updating the database's access rules: the master is stopping");
         }
     }
 

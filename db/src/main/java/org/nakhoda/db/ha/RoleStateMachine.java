@@ -103,7 +103,7 @@ final class RoleStateMachine implements Consensus.Listener, AutoCloseable {
 
     @Override
     public void leading(long term) {
-        LOG.info("elected in term {}", term);
+        LOG.info("Elected leader in term {}", term);
         lookSoon();
     }
 
@@ -113,7 +113,7 @@ final class RoleStateMachine implements Consensus.Listener, AutoCloseable {
         if (now == Role.CLOSED) {
             return;
         }
-        LOG.info("following {}", leader.orElse("nobody yet"));
+        LOG.info("Following the leader {}", leader.orElse("(none yet)"));
         if (now != Role.FOLLOWING) {
             store.depose();
             long held = keeper.primaryTerm();
@@ -125,7 +125,7 @@ final class RoleStateMachine implements Consensus.Listener, AutoCloseable {
 
     @Override
     public void agreed(MembershipState roster) {
-        LOG.debug("agreed: {}", roster);
+        LOG.debug("Committed the membership change {}", roster);
     }
 
     private void lookSoon() {
@@ -168,7 +168,7 @@ final class RoleStateMachine implements Consensus.Listener, AutoCloseable {
             Thread.currentThread().interrupt();
         } catch (RuntimeException e) {
             retry.failed();
-            LOG.error("this master's role could not be changed; trying again", e);
+            LOG.error("Failed to change this master's role, retrying", e);
         }
     }
 
@@ -181,15 +181,15 @@ final class RoleStateMachine implements Consensus.Listener, AutoCloseable {
         current.mended();
         Promotion.Outcome outcome = enlisted()
                 ? new Promotion(self, consensus(), replica, keeper, others).run(term)
-                : new Promotion.Outcome.Abandoned("the masters did not agree in time");
+                : new Promotion.Outcome.Abandoned("the masters did not reach consensus in time");
         store.settle();
         if (outcome instanceof Promotion.Outcome.Promoted promoted) {
             open(term, promoted.epoch(), begin);
         } else if (outcome instanceof Promotion.Outcome.HandOver handOver) {
-            LOG.info("{} knows more: it is to lead", handOver.name());
+            LOG.info("Master {} has more recent data, transferring leadership to it", handOver.name());
             transfer.atOnce(handOver.name());
         } else if (outcome instanceof Promotion.Outcome.Abandoned abandoned) {
-            LOG.info("not leading in term {}: {}", term, abandoned.why());
+            LOG.info("Not becoming the leader in term {}: {}", term, abandoned.why());
         }
         if (current.is(Role.TAKING_OVER) && consensus().leadingTerm().equals(OptionalLong.of(term))) {
             handOverIfDisconnected();
@@ -203,7 +203,7 @@ final class RoleStateMachine implements Consensus.Listener, AutoCloseable {
     private void handOverIfDisconnected() {
         if (replica.shared()) {
             retry.successor(consensus().voters()).ifPresent(name -> {
-                LOG.warn("This master cannot write to the database, but {} can: handing over leadership", name);
+                LOG.warn("This master cannot write to the database, but {} can: transferring leadership", name);
                 transfer.atOnce(name);
             });
         }
@@ -229,7 +229,7 @@ final class RoleStateMachine implements Consensus.Listener, AutoCloseable {
             }
             return true;
         } catch (ConsensusException e) {
-            LOG.warn("this master could not enter itself", e);
+            LOG.warn("Failed to record this master's membership", e);
             return false;
         }
     }
@@ -249,22 +249,26 @@ final class RoleStateMachine implements Consensus.Listener, AutoCloseable {
         try {
             store.lead(epoch, self.name());
         } catch (EncryptionException e) {
-            LOG.error("this master cannot lead: {}", e.getMessage());
+            LOG.error("This master cannot become the leader: {}", e.getMessage());
             current.broke();
             handToAnyOther();
             retry.failed();
             return;
         } catch (SQLException | RuntimeException e) {
-            LOG.warn("epoch {} could not begin", epoch, e);
+            LOG.warn("Failed to start epoch {}", epoch, e);
             current.broke();
             return;
         }
         retry.reset();
         current.lead(begun);
         begun.start();
-        LOG.info("leading in term {} and epoch {} after {} ms", term, epoch, (System.nanoTime() - begin) / 1_000_000);
+        LOG.info(
+                "Became the leader in term {} and epoch {} after {} ms",
+                term,
+                epoch,
+                (System.nanoTime() - begin) / 1_000_000);
         group.happened(new MasterAdministration.Happening(
-                "LeaderElected", "Master " + self.name() + " leads in epoch " + epoch, self.name(), false));
+                "LeaderElected", "Master " + self.name() + " became the leader in epoch " + epoch, self.name(), false));
     }
 
     /** Who has the keys is not known here. By chance, so that two who lack them do not pass it between themselves for ever. */
@@ -302,7 +306,7 @@ final class RoleStateMachine implements Consensus.Listener, AutoCloseable {
         try {
             keeper.stepDown(held);
         } catch (IOException | SQLException e) {
-            LOG.warn("the database could not be made a standby; it is tried again before it follows", e);
+            LOG.warn("Failed to demote the database to a standby, retrying before it follows a primary", e);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
@@ -312,7 +316,7 @@ final class RoleStateMachine implements Consensus.Listener, AutoCloseable {
         if (!current.is(Role.LEADING)) {
             return;
         }
-        LOG.warn("the database of this leader died");
+        LOG.warn("Leader's database crashed");
         Optional<LeaderTerm> ended = current.latest();
         loseDatabase();
         ended.flatMap(LeaderTerm::successor).ifPresent(transfer::atOnce);
@@ -352,7 +356,7 @@ final class RoleStateMachine implements Consensus.Listener, AutoCloseable {
     /** See {@link LeadershipTransfer#planned}. */
     void handOver(String name) throws MastersException, InterruptedException {
         if (current.tenure().isEmpty()) {
-            throw new MastersException(MastersException.Reason.NOT_LEADING, "this master does not lead");
+            throw new MastersException(MastersException.Reason.NOT_LEADING, "this master is not the leader");
         }
         try {
             transfer.planned(name, this::loseDatabase);
@@ -375,7 +379,7 @@ final class RoleStateMachine implements Consensus.Listener, AutoCloseable {
                 handOver(successor.get());
             }
         } catch (MastersException e) {
-            LOG.warn("leadership was not handed on: {}", e.getMessage());
+            LOG.warn("Failed to transfer leadership: {}", e.getMessage());
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }

@@ -131,7 +131,7 @@ final class StandbyManager {
 
     private void promise(long term) throws FencedException, IOException {
         if (!promise.make(term)) {
-            throw new FencedException("term " + term + " is over: term " + promise.term() + " has the promise");
+            throw new FencedException("term " + term + " has ended: this master is fenced for term " + promise.term());
         }
     }
 
@@ -229,7 +229,7 @@ final class StandbyManager {
                         && fork.equals(agreed.forks().get(0));
                 boolean past = here.end() > fork.position();
                 if (past || unknown) {
-                    LOG.info("the database here, at {}, does not lead to epoch {}: it is made anew", here, fork);
+                    LOG.info("Local database, at {}, has diverged from epoch {}: rebuilding it", here, fork);
                 }
                 return !past && !unknown;
             }
@@ -239,7 +239,7 @@ final class StandbyManager {
 
     /** What is here is not what the leader has: the next order to follow makes it anew. */
     void distrust(String why) {
-        LOG.error("{}; the database here is made anew", why);
+        LOG.error("Rebuilding the local database: {}", why);
         distrusted = true;
         followedEpoch = 0;
         trouble = Optional.of(why);
@@ -259,7 +259,7 @@ final class StandbyManager {
         toldLast = now;
         boolean stuck = now - stuckSince > STUCK.toNanos();
         if (stuck) {
-            LOG.warn("the database here does not get on with its primary: it is made anew");
+            LOG.warn("Local database cannot replicate from its primary: rebuilding it");
         }
         return stuck;
     }
@@ -275,12 +275,12 @@ final class StandbyManager {
             distrusted = false;
             stuckSince = System.nanoTime();
             LOG.info(
-                    "copied {} bytes of the database from {} in {} ms",
+                    "Copied {} bytes of the database from {} in {} ms",
                     copied.get(),
                     source.name(),
                     (System.nanoTime() - begin) / 1_000_000);
         } catch (IOException | SQLException e) {
-            trouble = Optional.of("the database cannot be copied from " + source.name() + ": " + e.getMessage());
+            trouble = Optional.of("failed to copy the database from " + source.name() + ": " + e.getMessage());
             throw e;
         } finally {
             copied.set(-1);

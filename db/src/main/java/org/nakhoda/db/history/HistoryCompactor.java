@@ -162,7 +162,7 @@ public final class HistoryCompactor {
         }
         usage = new Usage(usage.bytes, usage.trims + 1);
         LOG.info(
-                "The history exceeds history-size: removed events before revision {} of {}",
+                "History exceeds history-size: removed events before revision {} of {}",
                 plan.to(),
                 plan.removed().stream()
                         .flatMap(removal -> removal.accounts().stream())

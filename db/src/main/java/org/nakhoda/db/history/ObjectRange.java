@@ -132,20 +132,21 @@ public record ObjectRange(Revision asOf, List<Row> rows, Set<ResourceKey> delete
         for (Row here : rows) {
             Row same = there.remove(here.key());
             if (here.revision().isAfter(asOf)) {
-                return Optional.of(here.key() + " has revision " + here.revision() + " here, which was never given");
+                return Optional.of(
+                        here.key() + " has revision " + here.revision() + " locally, which was never assigned");
             }
             if (!here.revision().isAfter(other.asOf()) && !here.equals(same)) {
                 return Optional.of(here.key() + " at revision " + here.revision() + " "
                         + (same == null
-                                ? "is here only"
+                                ? "exists only locally"
                                 : same.revision().equals(here.revision())
-                                        ? "is another one here"
-                                        : "is here, and revision " + same.revision() + " there"));
+                                        ? "has different content locally"
+                                        : "exists locally, but the other master has revision " + same.revision()));
             }
         }
         return there.values().stream()
                 .filter(row -> !deleted.contains(row.key()))
                 .findFirst()
-                .map(row -> row.key() + " at revision " + row.revision() + " is not here");
+                .map(row -> row.key() + " at revision " + row.revision() + " is missing locally");
     }
 }

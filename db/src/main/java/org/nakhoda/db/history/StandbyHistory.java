@@ -45,7 +45,7 @@ public final class StandbyHistory implements EventHistory {
             }
             return page;
         } catch (SQLException e) {
-            throw new IllegalStateException("the database here cannot be read: " + e.getMessage(), e);
+            throw new IllegalStateException("failed to read the local database: " + e.getMessage(), e);
         }
     }
 
@@ -56,7 +56,7 @@ public final class StandbyHistory implements EventHistory {
         try (Connection connection = dataSource.getConnection()) {
             awaitReplayed(connection, upTo);
         } catch (SQLException e) {
-            throw new IllegalStateException("the database here cannot be read: " + e.getMessage(), e);
+            throw new IllegalStateException("failed to read the local database: " + e.getMessage(), e);
         }
     }
 
@@ -68,7 +68,7 @@ public final class StandbyHistory implements EventHistory {
         try (Statement statement = connection.createStatement()) {
             while (!replayed(statement, upTo) && upTo.isAfter(EventPartitions.compactedTo(connection))) {
                 if (System.nanoTime() > deadline) {
-                    throw new IllegalStateException("the database here has not received revision " + upTo + " yet");
+                    throw new IllegalStateException("the local database has not received revision " + upTo + " yet");
                 }
                 Thread.sleep(10);
             }

@@ -47,7 +47,7 @@ public final class MasterIdentity {
         } catch (GeneralSecurityException e) {
             throw new IOException(
                     "the masters' certificates in " + pki + " cannot be used: " + e.getMessage()
-                            + "; it has to hold masters-ca.crt, and master.crt and master.key of that authority",
+                            + "; it must contain masters-ca.crt, and master.crt and master.key issued by that CA",
                     e);
         }
     }

@@ -97,7 +97,7 @@ public final class RenewedIdentity extends X509ExtendedKeyManager {
                 return pair;
             }
         }
-        throw new GeneralSecurityException("this Java manages no X.509 keys");
+        throw new GeneralSecurityException("no X.509 key manager is available");
     }
 
     /** How often the certificate has been another one: who keeps connections knows by it when to make new ones. */
@@ -111,7 +111,7 @@ public final class RenewedIdentity extends X509ExtendedKeyManager {
             Version version = Version.of(file);
             return version.equals(known.version()) ? known : renewed(version);
         } catch (IOException e) {
-            LOG.debug("{} cannot be looked at, going on with what it held", file, e);
+            LOG.debug("Failed to check {} for a new certificate, keeping the current one", file, e);
             return known;
         }
     }
@@ -126,12 +126,12 @@ public final class RenewedIdentity extends X509ExtendedKeyManager {
                 Latest renewed = new Latest(version, before.number() + 1, source.read());
                 pairs.put(Integer.toString(renewed.number()), renewed.pair());
                 latest = renewed;
-                LOG.info("the certificate in {} is new; new connections show it", file);
+                LOG.info("Loaded the new certificate in {}; new connections use it", file);
                 return renewed;
             } catch (IOException | GeneralSecurityException e) {
                 if (!version.equals(refused)) {
                     refused = version;
-                    LOG.error("the new certificate in {} cannot be used, going on with the one before", file, e);
+                    LOG.error("Failed to load the new certificate in {}, keeping the previous one", file, e);
                 }
                 return before;
             }

@@ -48,7 +48,7 @@ public final class ChangeStreamInput implements AutoCloseable {
             case PeerFrame.OBJECTS -> new Part.Objects(ChangeCodec.objects(frame, indexer));
             case PeerFrame.EVENTS -> new Part.Changes(withPredecessors(ChangeCodec.events(frame, indexer), before));
             case PeerFrame.REFUSED -> throw PeerConnection.refusal(frame);
-            default -> throw new IOException("a frame of an unknown kind: " + frame.kind());
+            default -> throw new IOException("unknown frame kind: " + frame.kind());
         };
     }
 

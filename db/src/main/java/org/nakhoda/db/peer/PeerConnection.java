@@ -52,9 +52,9 @@ final class PeerConnection implements AutoCloseable {
             socket.setSSLParameters(parameters);
             socket.startHandshake();
             // the authority signs for masters only, so who is there matters more than under which address
-            String there = MasterIdentity.nameOf(socket.getSession()).orElse("no master");
+            String there = MasterIdentity.nameOf(socket.getSession()).orElse("not a master");
             if (!there.equals(name)) {
-                throw new IOException("at " + address + ":" + port + " is " + there + ", not " + name);
+                throw new IOException("the peer at " + address + ":" + port + " is " + there + ", not " + name);
             }
             return new PeerConnection(plain, socket);
         } catch (IOException | RuntimeException e) {
@@ -94,7 +94,9 @@ final class PeerConnection implements AutoCloseable {
         return switch (answer.kind()) {
             case PeerFrame.WORK -> answer.payload();
             case PeerFrame.REFUSED -> throw refusal(answer);
-            default -> throw new IOException("a frame of kind " + answer.kind() + " is no answer to work");
+            default ->
+                throw new IOException(
+                        "unexpected frame of kind " + answer.kind() + " in response to a forwarded request");
         };
     }
 

@@ -51,7 +51,7 @@ record PeerFrame(byte kind, byte[] payload) {
         int length = in.readInt();
         if (length < 1 || length > largest) {
             throw new IOException(
-                    "a frame of " + length + " bytes: the other side does not speak the masters' protocol");
+                    "invalid frame length of " + length + " bytes: the peer does not use the masters' protocol");
         }
         byte kind = in.readByte();
         byte[] payload = new byte[length - 1];
@@ -66,8 +66,8 @@ record PeerFrame(byte kind, byte[] payload) {
                 return document;
             }
         } catch (JacksonException e) {
-            throw new IOException("a frame with broken JSON: " + e.getOriginalMessage(), e);
+            throw new IOException("invalid JSON in a frame: " + e.getOriginalMessage(), e);
         }
-        throw new IOException("a frame of kind " + kind + " in which there is no JSON object");
+        throw new IOException("a frame of kind " + kind + " contains no JSON object");
     }
 }

@@ -80,7 +80,7 @@ public final class PeerServer implements AutoCloseable {
         } catch (IOException e) {
             listener.close();
             throw new IOException(
-                    "the masters' port " + address + ":" + port + " cannot be opened: " + e.getMessage()
+                    "cannot listen on the peer port " + address + ":" + port + ": " + e.getMessage()
                             + "; choose another with peer-port, or an address of this machine with node-address",
                     e);
         }
@@ -107,7 +107,7 @@ public final class PeerServer implements AutoCloseable {
                 return;
             } catch (IOException e) {
                 if (!closed) {
-                    LOG.warn("a connection to the masters' port was lost before it was made", e);
+                    LOG.warn("Peer connection was lost before it was established", e);
                     // it may go on like this, as when the process has too many files open
                     LockSupport.parkNanos(backoff.failed().toNanos());
                 }
@@ -124,7 +124,7 @@ public final class PeerServer implements AutoCloseable {
             Optional<String> name = MasterIdentity.nameOf(socket.getSession());
             if (name.isEmpty()) {
                 LOG.warn(
-                        "refused {} at the masters' port: no master",
+                        "Rejected a peer connection from {}: not a master",
                         socket.getSession().getPeerPrincipal());
                 return;
             }
@@ -143,7 +143,7 @@ public final class PeerServer implements AutoCloseable {
                 }
             }
         } catch (IOException | RuntimeException e) {
-            LOG.debug("the connection of {} ended", caller, e);
+            LOG.debug("Peer connection from {} closed", caller, e);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         } finally {
@@ -156,8 +156,8 @@ public final class PeerServer implements AutoCloseable {
         if (service.knows(caller)) {
             return true;
         }
-        LOG.warn("refused {} at the masters' port: no member of this group", caller);
-        refuse(out, caller + " is no member of this group");
+        LOG.warn("Rejected a peer connection from {}: not a member of this group", caller);
+        refuse(out, caller + " is not a member of this group");
         return false;
     }
 
@@ -167,7 +167,7 @@ public final class PeerServer implements AutoCloseable {
         while (!closed) {
             PeerFrame work = PeerFrame.read(in, PeerFrame.LARGEST_QUESTION);
             if (work.kind() != PeerFrame.WORK) {
-                throw new IOException("a frame of kind " + work.kind() + " where work was to come");
+                throw new IOException("unexpected frame of kind " + work.kind() + " instead of a forwarded request");
             }
             if (!knows(caller, out)) {
                 return;
@@ -178,7 +178,7 @@ public final class PeerServer implements AutoCloseable {
                 refuse(out, e.getMessage());
                 return;
             } catch (RuntimeException e) {
-                LOG.warn("{} had something done here, which failed", caller, e);
+                LOG.warn("Failed to process a request forwarded by {}", caller, e);
                 return;
             }
         }
@@ -198,7 +198,7 @@ public final class PeerServer implements AutoCloseable {
         } catch (PeerException e) {
             refuse(out, e.getMessage());
         } catch (RuntimeException e) {
-            LOG.warn("{} asked for {}, which failed", caller, question.name(), e);
+            LOG.warn("Failed to process a peer request from {}: {}", caller, question.name(), e);
             refuse(out, e.toString());
         }
         return false;
@@ -215,13 +215,13 @@ public final class PeerServer implements AutoCloseable {
         try {
             listener.close();
         } catch (IOException e) {
-            LOG.debug("the masters' port did not close", e);
+            LOG.debug("Failed to close the peer port", e);
         }
         for (SSLSocket socket : connections) {
             try {
                 socket.close();
             } catch (IOException e) {
-                LOG.debug("a connection at the masters' port did not close", e);
+                LOG.debug("Failed to close a peer connection", e);
             }
         }
         threads.shutdownNow();

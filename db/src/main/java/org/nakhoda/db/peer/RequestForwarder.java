@@ -101,7 +101,7 @@ public final class RequestForwarder implements AutoCloseable {
         this.connecting = connecting;
         this.farewell = farewell;
         this.looks = Executors.newSingleThreadScheduledExecutor(work -> {
-            Thread thread = new Thread(work, "masters-delegations");
+            Thread thread = new Thread(work, "masters-forwarding");
             thread.setDaemon(true);
             return thread;
         });

@@ -89,7 +89,7 @@ final class BaseBackup implements Closeable {
                 .inheritIO()
                 .start();
         if (sync.waitFor() != 0) {
-            throw new IOException("the base backup in " + directory + " cannot be brought to disk");
+            throw new IOException("failed to sync the base backup in " + directory + " to disk");
         }
     }
 
@@ -126,7 +126,7 @@ final class BaseBackup implements Closeable {
         if (archives > 1) {
             String names = new String(body, 1, Math.max(0, body.length - END_OF_NAMES), StandardCharsets.UTF_8);
             throw new IOException(
-                    "the source has tablespaces of its own, which are not copied: " + names.replace('\0', ' '));
+                    "the source has custom tablespaces, which are not copied: " + names.replace('\0', ' '));
         }
     }
 
@@ -135,7 +135,7 @@ final class BaseBackup implements Closeable {
         try {
             close();
         } catch (IOException e) {
-            LOG.debug("the base backup's connection does not close", e);
+            LOG.debug("Failed to close the base backup connection", e);
         }
     }
 

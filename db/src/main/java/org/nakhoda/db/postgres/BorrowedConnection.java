@@ -27,7 +27,7 @@ final class BorrowedConnection implements InvocationHandler {
     private static final String SESSION =
             "select current_setting('statement_timeout'), current_setting('synchronous_commit'), current_setting('lock_timeout')";
     private static final String CUT_OFF =
-            ", and PostgreSQL reports a commit that is cut off as done, replicated or not; ";
+            ", and PostgreSQL reports a cancelled commit as successful even if it was not replicated; ";
 
     private final Connection connection;
     private final boolean autoCommit;
@@ -59,10 +59,10 @@ final class BorrowedConnection implements InvocationHandler {
         try {
             String product = pooled.getMetaData().getDatabaseProductName();
             if (!product.equals("PostgreSQL")) {
-                throw new Refused("its database is " + product + "; name one of PostgreSQL 15 or later");
+                throw new Refused("its database is " + product + "; use PostgreSQL 15 or later");
             }
             if (pooled.isReadOnly()) {
-                throw new Refused("its connections may only read; name one that may write");
+                throw new Refused("its connections are read-only; use a writable data source");
             }
             loan = new BorrowedConnection(pooled, socketTimeout);
             loan.examine();
@@ -86,15 +86,15 @@ final class BorrowedConnection implements InvocationHandler {
             // some pools set it only when a statement is executed
             if (statement.getQueryTimeout() > 0) {
                 throw new Refused("it cancels statements after " + statement.getQueryTimeout() + " s" + CUT_OFF
-                        + "take the pool's query or statement timeout away");
+                        + "remove the pool's query or statement timeout");
             }
             if (!session.getString(1).equals("0")) {
                 throw new Refused(
                         "its sessions have a statement_timeout of " + session.getString(1) + CUT_OFF + "set it to 0");
             }
             if (session.getString(2).equals("off")) {
-                throw new Refused(
-                        "its sessions have synchronous_commit off, so that a crash loses what was acknowledged; set it to on");
+                throw new Refused("its sessions have synchronous_commit off, so a crash can lose acknowledged"
+                        + " writes; set it to on");
             }
         }
     }
@@ -129,7 +129,7 @@ final class BorrowedConnection implements InvocationHandler {
             connection.setAutoCommit(autoCommit);
             connection.setNetworkTimeout(TIMEOUTS, networkTimeout);
         } catch (SQLException e) {
-            LOG.debug("a connection goes back to its pool broken", e);
+            LOG.debug("Returning a broken connection to its pool", e);
         }
     }
 }

@@ -20,7 +20,7 @@ record ConnectionSource(Opener opener) implements DataSource {
 
     @Override
     public Connection getConnection(String user, String password) throws SQLException {
-        throw new SQLFeatureNotSupportedException("the store has one user");
+        throw new SQLFeatureNotSupportedException("the store does not support per-connection credentials");
     }
 
     @Override
@@ -46,7 +46,7 @@ record ConnectionSource(Opener opener) implements DataSource {
 
     @Override
     public <T> T unwrap(Class<T> type) throws SQLException {
-        throw new SQLException("this wraps no " + type.getName());
+        throw new SQLException("not a wrapper for " + type.getName());
     }
 
     @Override

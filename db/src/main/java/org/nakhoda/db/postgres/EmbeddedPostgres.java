@@ -51,7 +51,7 @@ public final class EmbeddedPostgres implements DatabaseServer {
             server.life.keepFromNowOn();
             return server;
         } catch (IOException e) {
-            throw new PostgresStartException("the embedded PostgreSQL in " + home + " cannot be started", e);
+            throw new PostgresStartException("failed to start the embedded PostgreSQL in " + home, e);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new PostgresStartException("interrupted while starting the embedded PostgreSQL", e);
@@ -94,7 +94,7 @@ public final class EmbeddedPostgres implements DatabaseServer {
         dataSource.setPortNumbers(new int[] {port});
         LOG.info(
                 "{} PostgreSQL, process {}, on 127.0.0.1:{} after {} ms",
-                adopted ? "adopted" : "started",
+                adopted ? "Adopted" : "Started",
                 ready.process().pid(),
                 port,
                 (System.nanoTime() - begin) / 1_000_000);
@@ -117,7 +117,7 @@ public final class EmbeddedPostgres implements DatabaseServer {
                 probe.bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), last));
                 return last;
             } catch (IOException taken) {
-                LOG.info("port {} is taken by another program; choosing a new one", last);
+                LOG.info("Port {} is in use by another program, choosing a new one", last);
             }
         }
         int port = FreePorts.on("127.0.0.1");

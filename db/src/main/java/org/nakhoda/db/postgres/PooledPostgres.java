@@ -43,8 +43,8 @@ public final class PooledPostgres implements DatabaseServer {
         } catch (NamingException e) {
             found = e.getMessage();
         }
-        throw new InvalidSettingsException(List.of(
-                "data-source: the server has no data source " + name + " (" + found + "); give the JNDI name of one"));
+        throw new InvalidSettingsException(List.of("data-source: the server has no data source " + name + " (" + found
+                + "); specify the JNDI name of an existing one"));
     }
 
     /**
@@ -59,13 +59,13 @@ public final class PooledPostgres implements DatabaseServer {
             }
             return Optional.empty();
         } catch (BorrowedConnection.Refused e) {
-            return Optional.of(description() + " is refused: " + e.getMessage());
+            return Optional.of(description() + " cannot be used: " + e.getMessage());
         } catch (SQLException e) {
             if (held.isEmpty()) {
                 throw e;
             }
-            return Optional.of(description() + " is refused: it gives " + held.size() + " connections at once ("
-                    + e.getMessage() + "); allow " + CONNECTIONS + " or more");
+            return Optional.of(description() + " cannot be used: it provides only " + held.size()
+                    + " connections at once (" + e.getMessage() + "); allow " + CONNECTIONS + " or more");
         } finally {
             for (Connection connection : held) {
                 connection.close();

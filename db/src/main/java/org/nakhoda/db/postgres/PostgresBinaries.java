@@ -57,7 +57,7 @@ final class PostgresBinaries {
             make(target, PostgresBinaries::unpackInto);
             return true;
         } catch (IOException e) {
-            LOG.debug("PostgreSQL is not kept in {}: {}", cache, e.toString());
+            LOG.debug("Failed to cache the PostgreSQL binaries in {}: {}", cache, e.toString());
             return false;
         }
     }
@@ -83,7 +83,11 @@ final class PostgresBinaries {
         } finally {
             delete(incoming);
         }
-        LOG.info("PostgreSQL {} is in {} after {} ms", version(), target, (System.nanoTime() - begin) / 1_000_000);
+        LOG.info(
+                "Installed PostgreSQL {} in {} after {} ms",
+                version(),
+                target,
+                (System.nanoTime() - begin) / 1_000_000);
     }
 
     private static void run(String... command) throws IOException, InterruptedException {

@@ -40,7 +40,7 @@ record PostgresDirectory(Path home, PostgresOsUser account, PostgresBinaries bin
         try (RandomAccessFile file =
                         new RandomAccessFile(home.resolve("prepare.lock").toFile(), "rw");
                 var lock = file.getChannel().lock()) {
-            LOG.debug("preparing programs in {} under {}", home, lock);
+            LOG.debug("Preparing the PostgreSQL binaries in {} under {}", home, lock);
             PostgresBinaries.under(home, cache);
         }
     }
@@ -78,7 +78,7 @@ record PostgresDirectory(Path home, PostgresOsUser account, PostgresBinaries bin
         try (RandomAccessFile file =
                         new RandomAccessFile(home.resolve("prepare.lock").toFile(), "rw");
                 var lock = file.getChannel().lock()) {
-            LOG.debug("preparing {} under {}", home, lock);
+            LOG.debug("Preparing {} under {}", home, lock);
             PostgresDirectory folder = new PostgresDirectory(home, account, PostgresBinaries.under(home, cache));
             preparation.of(folder);
             return folder;
@@ -155,7 +155,7 @@ record PostgresDirectory(Path home, PostgresOsUser account, PostgresBinaries bin
         Path main = incoming.resolve("postgresql.conf");
         Files.writeString(main, Files.readString(main) + "\ninclude 'nakhoda.conf'\n");
         acceptData();
-        LOG.info("made a new database in {} in {} ms", data(), (System.nanoTime() - begin) / 1_000_000);
+        LOG.info("Initialized a new database in {} in {} ms", data(), (System.nanoTime() - begin) / 1_000_000);
     }
 
     private void writePassword() throws IOException {

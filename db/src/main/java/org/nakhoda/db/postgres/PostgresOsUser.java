@@ -67,7 +67,7 @@ final class PostgresOsUser {
         } catch (IOException e) {
             throw new PostgresStartException("cannot read /etc/passwd", e);
         }
-        throw new PostgresStartException("the user " + user + " does not stand in /etc/passwd");
+        throw new PostgresStartException("the user " + user + " is not in /etc/passwd");
     }
 
     void own(Path path) throws IOException {
@@ -91,9 +91,10 @@ final class PostgresOsUser {
                 boolean passable = attributes.permissions().contains(PosixFilePermission.OTHERS_EXECUTE)
                         || attributes.owner().getName().equals(switchTo.get());
                 if (!passable) {
-                    throw new PostgresStartException("PostgreSQL runs as the user " + switchTo.get()
-                            + ", who may not enter " + parent + ": choose a data-dir elsewhere (such as"
-                            + " /var/lib/nakhoda), or open that directory with `chmod o+x " + parent + "`");
+                    throw new PostgresStartException(
+                            "PostgreSQL runs as the user " + switchTo.get() + ", who cannot access " + parent
+                                    + ": choose a data-dir elsewhere (such as /var/lib/nakhoda), or allow access"
+                                    + " with `chmod o+x " + parent + "`");
                 }
             } catch (IOException e) {
                 throw new PostgresStartException("cannot read the permissions of " + parent, e);

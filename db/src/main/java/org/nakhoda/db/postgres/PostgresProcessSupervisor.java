@@ -84,7 +84,7 @@ final class PostgresProcessSupervisor {
         this.log = log;
         this.again = again;
         this.restarted = restarted;
-        this.keeper = new Thread(this::keep, "postgres-keeper");
+        this.keeper = new Thread(this::keep, "postgres-supervisor");
         this.keeper.setDaemon(true);
     }
 
@@ -131,7 +131,7 @@ final class PostgresProcessSupervisor {
             return awaitReady(begin, () -> {
                 if (!server.isAlive() && Postmaster.of(folder.data()).isEmpty()) {
                     throw new PostgresStartException(
-                            "PostgreSQL ended at its start: " + said.reason() + "; its log is " + log);
+                            "PostgreSQL exited during startup: " + said.reason() + "; its log is " + log);
                 }
             });
         } catch (InterruptedException e) {
@@ -154,7 +154,7 @@ final class PostgresProcessSupervisor {
                 .redirectOutput(ProcessBuilder.Redirect.appendTo(log.toFile()))
                 .redirectErrorStream(true)
                 .start();
-        server.onExit().thenAccept(dead -> LOG.debug("PostgreSQL process ended with status {}", dead.exitValue()));
+        server.onExit().thenAccept(dead -> LOG.debug("PostgreSQL process exited with status {}", dead.exitValue()));
         return server;
     }
 
@@ -211,8 +211,8 @@ final class PostgresProcessSupervisor {
             }
             asked = orphans;
             if (System.nanoTime() > deadline) {
-                throw new PostgresStartException("processes of an earlier PostgreSQL still work in " + folder.data()
-                        + ": stop " + orphans + " with `kill -9`");
+                throw new PostgresStartException("processes of an earlier PostgreSQL are still running in "
+                        + folder.data() + ": stop " + orphans + " with `kill -9`");
             }
             Thread.sleep(20);
         }
@@ -248,7 +248,7 @@ final class PostgresProcessSupervisor {
                         "PostgreSQL in " + folder.data() + ", process " + server.pid() + ", does not stop");
             }
         }
-        LOG.info("stopped PostgreSQL, process {}", server.pid());
+        LOG.info("Stopped PostgreSQL, process {}", server.pid());
     }
 
     private static boolean ends(ProcessHandle server, Duration limit) throws InterruptedException {
@@ -264,7 +264,7 @@ final class PostgresProcessSupervisor {
             } catch (TimeoutException e) {
                 // only a child's end is told at once
             } catch (ExecutionException e) {
-                throw new PostgresStartException("the process " + server.pid() + " cannot be waited for", e);
+                throw new PostgresStartException("failed to wait for the process " + server.pid(), e);
             }
         }
         return true;
@@ -288,7 +288,7 @@ final class PostgresProcessSupervisor {
                 }
             }
         } catch (InterruptedException e) {
-            LOG.debug("PostgreSQL in {} is no longer watched", folder.data());
+            LOG.debug("Stopped supervising PostgreSQL in {}", folder.data());
         }
     }
 
@@ -311,11 +311,11 @@ final class PostgresProcessSupervisor {
                     return Duration.ZERO;
                 }
             }
-            LOG.warn("PostgreSQL, process {}, died; starting it again", dead.pid());
+            LOG.warn("PostgreSQL, process {}, died; restarting it", dead.pid());
             begin(again.run());
         } catch (IOException | PostgresStartException e) {
             Duration pause = restarts.failed();
-            LOG.error("PostgreSQL cannot be started again; trying once more in {} ms", pause.toMillis(), e);
+            LOG.error("Failed to restart PostgreSQL, retrying in {} ms", pause.toMillis(), e);
             return pause;
         } finally {
             operating.unlock();

@@ -51,7 +51,7 @@ final class ReplicaRebuilder {
             throws IOException, InterruptedException {
         synchronized (lock) {
             if (copy.isPresent()) {
-                throw new ReplicationException(Reason.SERVER, "the database is being rebuilt already");
+                throw new ReplicationException(Reason.SERVER, "the database is already being rebuilt");
             }
             copy = Optional.of(new Copy(Optional.empty(), true));
         }
@@ -61,7 +61,7 @@ final class ReplicaRebuilder {
                 begun.accept(replaceData(stream, source, bytes));
                 return null;
             });
-            LOG.info("rebuilt from {} in {} ms", source, (System.nanoTime() - begin) / 1_000_000);
+            LOG.info("Rebuilt the database from {} in {} ms", source, (System.nanoTime() - begin) / 1_000_000);
         } finally {
             synchronized (lock) {
                 copy = Optional.empty();
@@ -79,7 +79,7 @@ final class ReplicaRebuilder {
 
     private static ReplicationException noCopy(ReplicationSource source, IOException e) {
         return new ReplicationException(
-                Reason.SOURCE, "no copy of the database at " + source + ": " + e.getMessage(), e);
+                Reason.SOURCE, "failed to copy the database from " + source + ": " + e.getMessage(), e);
     }
 
     private boolean replaceData(BaseBackup stream, ReplicationSource source, Consumer<Long> bytes)

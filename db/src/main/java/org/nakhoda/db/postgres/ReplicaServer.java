@@ -77,12 +77,12 @@ final class ReplicaServer {
                 && running.get().port() == replica.port()
                 && files.upToDate();
         if (adoptable) {
-            begin(running.get(), "adopted");
+            begin(running.get(), "Adopted");
             try {
                 replication.detach();
                 return;
             } catch (ReplicationException e) {
-                LOG.warn("the running PostgreSQL does not detach; it is restarted", e);
+                LOG.warn("Failed to detach PostgreSQL from replication, restarting it", e);
             }
         }
         restartDetached();
@@ -121,7 +121,7 @@ final class ReplicaServer {
             throw new PostgresStartException("PostgreSQL cannot listen on " + first + ":" + replica.port()
                     + ": is that an address of this machine, and is the port free?");
         }
-        tell(server, "started");
+        tell(server, "Started");
         return server;
     }
 

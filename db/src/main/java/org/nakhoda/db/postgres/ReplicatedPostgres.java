@@ -114,7 +114,7 @@ public final class ReplicatedPostgres implements DatabaseServer {
             database.server.keepFromNowOn();
             return database;
         } catch (IOException e) {
-            throw new PostgresStartException("the embedded PostgreSQL in " + home + " cannot be started", e);
+            throw new PostgresStartException("failed to start the embedded PostgreSQL in " + home, e);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new PostgresStartException("interrupted while starting the embedded PostgreSQL", e);
@@ -184,7 +184,7 @@ public final class ReplicatedPostgres implements DatabaseServer {
                     replication.detach();
                     return;
                 } catch (ReplicationException e) {
-                    LOG.warn("PostgreSQL does not detach; it is restarted", e);
+                    LOG.warn("Failed to detach PostgreSQL from replication, restarting it", e);
                 }
             }
             server.restartDetached();
@@ -223,7 +223,7 @@ public final class ReplicatedPostgres implements DatabaseServer {
             unread = true;
             replication.reload();
             unread = false;
-            LOG.info("PostgreSQL has the master's new certificate");
+            LOG.info("PostgreSQL loaded the master's new certificate");
         });
     }
 
@@ -347,7 +347,7 @@ public final class ReplicatedPostgres implements DatabaseServer {
         try {
             order.carryOut();
         } catch (IOException | PostgresStartException e) {
-            throw new ReplicationException(Reason.SERVER, "the own PostgreSQL: " + e.getMessage(), e);
+            throw new ReplicationException(Reason.SERVER, "the local PostgreSQL: " + e.getMessage(), e);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new ReplicationException(Reason.SERVER, "interrupted", e);
@@ -366,7 +366,7 @@ public final class ReplicatedPostgres implements DatabaseServer {
             try {
                 return primary() && !replication.isHeard() ? Stop.IMMEDIATE : Stop.FAST;
             } catch (ReplicationException e) {
-                LOG.debug("PostgreSQL does not answer before it is stopped", e);
+                LOG.debug("PostgreSQL does not respond, stopping it anyway", e);
                 return Stop.IMMEDIATE;
             }
         });

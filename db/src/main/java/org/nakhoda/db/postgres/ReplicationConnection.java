@@ -66,7 +66,7 @@ final class ReplicationConnection implements Closeable {
         out.writeInt(SSL_REQUEST);
         out.flush();
         if (plain.getInputStream().read() != 'S') {
-            throw new IOException(server + " does not speak TLS");
+            throw new IOException(server + " does not support TLS");
         }
         SSLSocket secure = (SSLSocket) tls.getSocketFactory().createSocket(plain, server.host(), server.port(), true);
         SSLParameters checks = secure.getSSLParameters();
@@ -136,7 +136,7 @@ final class ReplicationConnection implements Closeable {
         byte[] body = new byte[length];
         in.readFully(body);
         if (type == 'E') {
-            throw new IOException("the server refuses: " + text(body));
+            throw new IOException("the server returned an error: " + text(body));
         }
         return new Message(type, body);
     }

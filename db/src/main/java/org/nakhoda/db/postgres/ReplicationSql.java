@@ -69,7 +69,7 @@ final class ReplicationSql {
         try {
             return work(work, connections.getConnection());
         } catch (SQLException e) {
-            throw new ReplicationException(Reason.SERVER, "the own PostgreSQL: " + e.getMessage(), e);
+            throw new ReplicationException(Reason.SERVER, "the local PostgreSQL: " + e.getMessage(), e);
         }
     }
 
@@ -101,7 +101,7 @@ final class ReplicationSql {
         try {
             connection.close();
         } catch (SQLException e) {
-            LOG.debug("a session that is broken did not close", e);
+            LOG.debug("Failed to close a broken session", e);
         }
     }
 
@@ -125,7 +125,8 @@ final class ReplicationSql {
 
     private static void await(Duration limit, String what, Check check) throws SQLException, InterruptedException {
         if (!tryUntil(limit, check)) {
-            throw new ReplicationException(Reason.TIMEOUT, "not within " + limit.toMillis() + " ms: " + what);
+            throw new ReplicationException(
+                    Reason.TIMEOUT, "timed out after " + limit.toMillis() + " ms waiting for " + what);
         }
     }
 
@@ -204,7 +205,7 @@ final class ReplicationSql {
     private static void passStartupProcess(Statement statement) throws SQLException, InterruptedException {
         statement.execute("select pg_wal_replay_pause()");
         try {
-            await(LIMIT, "a pause of the replay", () -> "paused"
+            await(LIMIT, "WAL replay to pause", () -> "paused"
                     .equals(value(statement, "select pg_get_wal_replay_pause_state()")));
         } finally {
             statement.execute("select pg_wal_replay_resume()");
@@ -214,7 +215,7 @@ final class ReplicationSql {
     private static void awaitNoReceiver(Statement statement) throws SQLException, InterruptedException {
         await(
                 LIMIT,
-                "the end of the receiver",
+                "the WAL receiver to stop",
                 () -> yes(
                         statement,
                         "not exists (select from pg_stat_wal_receiver) and not exists"
@@ -345,7 +346,7 @@ final class ReplicationSql {
                 statement.execute("select pg_terminate_backend(pid) from pg_stat_replication where pid in " + those);
                 await(
                         LIMIT,
-                        "the end of the senders",
+                        "the WAL senders to stop",
                         () -> yes(statement, "not exists (select from pg_stat_activity where pid in " + those + ")"));
             }
             return null;

@@ -61,7 +61,7 @@ public final class ElectionWarmUp {
             open.addLast(leader);
             record(awaitLeader(List.of(open.getFirst())), other);
         } catch (ConsensusException | ExecutionException | TimeoutException e) {
-            throw new IOException("warming up to lead failed: " + e.getMessage(), e);
+            throw new IOException("leader warm-up failed: " + e.getMessage(), e);
         } finally {
             open.forEach(Consensus::close);
             delete(directory);
@@ -108,7 +108,7 @@ public final class ElectionWarmUp {
             }
             Thread.sleep(POLL.toMillis());
         }
-        throw new TimeoutException("nobody was elected");
+        throw new TimeoutException("no leader was elected");
     }
 
     private static void delete(Path directory) throws IOException {

@@ -140,7 +140,7 @@ final class FollowerContacts {
             first = current;
             second = next;
         }
-        IOException reason = new IOException("This master does not lead any more");
+        IOException reason = new IOException("This master is no longer the leader");
         if (first != null) {
             complete(() -> first.result.completeExceptionally(reason));
         }

@@ -71,7 +71,7 @@ final class GrpcReconnector {
                 leaderless();
             }
         } catch (RuntimeException e) {
-            LOG.warn("Could not look after the connections to the other masters", e);
+            LOG.warn("Failed to check the Raft connections to the other masters", e);
         }
     }
 
@@ -80,7 +80,7 @@ final class GrpcReconnector {
         if (!gone) {
             gone = true;
             LOG.warn(
-                    "{} takes no part in the masters' consensus any more: it was removed, or its log cannot be used",
+                    "Master {} no longer takes part in the Raft group: it was removed, or its log is unusable",
                     division.getId());
         }
     }
@@ -105,11 +105,11 @@ final class GrpcReconnector {
             if (!isSilent(peer)) {
                 if (before != null) {
                     silent.remove(peer);
-                    LOG.info("Master {} answers again", peer);
+                    LOG.info("Master {} responds again", peer);
                 }
             } else if (before == null || now - before >= SILENT.toNanos()) {
                 if (before == null) {
-                    LOG.warn("Master {} has not answered for {} s", peer, SILENT.toSeconds());
+                    LOG.warn("Master {} has not responded for {} s", peer, SILENT.toSeconds());
                 }
                 silent.put(peer, now);
                 drop(peer);
@@ -134,6 +134,6 @@ final class GrpcReconnector {
     }
 
     private void drop(RaftPeerId peer) {
-        server.getServerRpc().handleException(peer, new IOException("Connecting anew"), true);
+        server.getServerRpc().handleException(peer, new IOException("Reconnecting"), true);
     }
 }

@@ -60,7 +60,10 @@ final class LeaderFailureDetector implements Runnable {
             method.setAccessible(true);
             return method;
         } catch (ReflectiveOperationException | RuntimeException e) {
-            LOG.warn("This Ratis notices dead leaders in its own time: it has no way to stand for election at once", e);
+            LOG.warn(
+                    "Fast leader failure detection is disabled: this Ratis version cannot start an"
+                            + " election immediately",
+                    e);
             return null;
         }
     }
@@ -77,7 +80,7 @@ final class LeaderFailureDetector implements Runnable {
                 try {
                     wait = slept - wait > OVERSLEPT_MILLIS && !tripped ? IDLE_MILLIS : look(tripped);
                 } catch (RuntimeException e) {
-                    LOG.debug("Could not look at how the leader is", e);
+                    LOG.debug("Failed to check the leader's health", e);
                     wait = IDLE_MILLIS;
                 }
             }
@@ -112,7 +115,7 @@ final class LeaderFailureDetector implements Runnable {
             if (left > 0) {
                 return Math.min(left, PROBE_EVERY_MILLIS);
             }
-            stand(leader.get().getId() + " is gone", true);
+            stand("leader " + leader.get().getId() + " disconnected", true);
             return IDLE_MILLIS;
         }
         goneSince = 0;
@@ -123,7 +126,7 @@ final class LeaderFailureDetector implements Runnable {
         if (left > 0) {
             return Math.min(left, PROBE_EVERY_MILLIS);
         }
-        stand(leader.get().getId() + " has been silent for " + silent + " ms", false);
+        stand("leader " + leader.get().getId() + " has been silent for " + silent + " ms", false);
         return IDLE_MILLIS;
     }
 
@@ -136,7 +139,7 @@ final class LeaderFailureDetector implements Runnable {
         leaderlessSince = leaderlessSince == 0 ? now : leaderlessSince;
         if (Duration.ofNanos(now - leaderlessSince).toMillis() >= LEADERLESS_MILLIS + turn(null)) {
             leaderlessSince = 0;
-            stand("nobody has been elected", false);
+            stand("no leader has been elected", false);
         }
     }
 
@@ -173,10 +176,10 @@ final class LeaderFailureDetector implements Runnable {
     private void stand(String why, boolean certain) {
         try {
             way.invoke(division, certain);
-            LOG.info("{}: standing for election", why);
+            LOG.info("Starting a leader election: {}", why);
         } catch (ReflectiveOperationException e) {
             // it has become something else meanwhile
-            LOG.debug("Not standing for election", e);
+            LOG.debug("Not starting a leader election", e);
         }
     }
 }

@@ -101,11 +101,11 @@ final class LeadershipState {
                 try {
                     event.run();
                 } catch (RuntimeException e) {
-                    LOG.error("What follows from a change of leadership or roster failed", e);
+                    LOG.error("Failed to handle a change of leadership or membership", e);
                 }
             });
         } catch (RejectedExecutionException e) {
-            LOG.debug("Nobody listens any more", e);
+            LOG.debug("Dropped a leadership notification: the listener is closed", e);
         }
     }
 }

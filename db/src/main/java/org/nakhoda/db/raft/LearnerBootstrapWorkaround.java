@@ -32,7 +32,7 @@ final class LearnerBootstrapWorkaround {
                 end.invoke(follower);
             } catch (ReflectiveOperationException | RuntimeException e) {
                 if (TOLD.compareAndSet(false, true)) {
-                    LOG.warn("Cannot tell Ratis that {} is no new member any more", follower.getId(), e);
+                    LOG.warn("Failed to tell Ratis that {} has finished bootstrapping", follower.getId(), e);
                 }
             }
         }

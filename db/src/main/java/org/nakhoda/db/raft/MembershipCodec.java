@@ -154,7 +154,7 @@ final class MembershipCodec {
     private static String text(JsonNode json, String field) {
         JsonNode value = json.path(field);
         if (!value.isString()) {
-            throw new IllegalArgumentException("No text in " + field);
+            throw new IllegalArgumentException("Field " + field + " is not a string");
         }
         return value.asString();
     }
@@ -162,7 +162,7 @@ final class MembershipCodec {
     private static long number(JsonNode json, String field) {
         JsonNode value = json.path(field);
         if (!value.canConvertToLong()) {
-            throw new IllegalArgumentException("No number in " + field);
+            throw new IllegalArgumentException("Field " + field + " is not a number");
         }
         return value.asLong();
     }

@@ -191,7 +191,7 @@ final class MembershipStateMachine extends BaseStateMachine {
      */
     @Override
     public void notifyLogFailed(Throwable cause, LogEntryProto failedEntry) {
-        LOG.error("The masters' consensus cannot write its log", cause);
+        LOG.error("Failed to write the Raft log", cause);
         failed = true;
         // not on this thread, for closing waits for it
         Thread closing = new Thread(this::leave, getId() + "-consensus-leaving");
@@ -208,7 +208,7 @@ final class MembershipStateMachine extends BaseStateMachine {
         try {
             getServer().join().getDivision(getGroupId()).close();
         } catch (IOException e) {
-            LOG.debug("Left already", e);
+            LOG.debug("Already left the Raft group", e);
         }
     }
 

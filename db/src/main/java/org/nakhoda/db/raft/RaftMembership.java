@@ -58,13 +58,13 @@ final class RaftMembership {
     }
 
     void learner(Member member, Duration limit) throws ConsensusException {
-        change("take in " + reachable(member), limit, conf -> conf.withLearner(peer(member, RaftPeerRole.LISTENER)));
+        change("add " + reachable(member), limit, conf -> conf.withLearner(peer(member, RaftPeerRole.LISTENER)));
     }
 
     void voter(Member member, Duration limit) throws ConsensusException {
         promoted.add(member.name());
         change(
-                "give a vote to " + reachable(member),
+                "promote " + reachable(member) + " to voter",
                 limit,
                 conf -> conf.withVoter(peer(member, RaftPeerRole.FOLLOWER)));
     }
@@ -91,8 +91,8 @@ final class RaftMembership {
     }
 
     private static String reachable(Member member) {
-        return member.name() + ", which has to answer at " + RaftSettings.target(member)
-                + " with a certificate of the masters' authority";
+        return member.name() + ", which must respond at " + RaftSettings.target(member)
+                + " with a certificate from the masters' CA";
     }
 
     void remove(String name, Duration limit) throws ConsensusException {
@@ -134,7 +134,8 @@ final class RaftMembership {
         try {
             locked = changing.tryLock(limit.toNanos(), TimeUnit.NANOSECONDS);
             if (!locked) {
-                throw new ConsensusException("Could not " + what + ": another change takes too long", null);
+                throw new ConsensusException(
+                        "Could not " + what + ": another membership change is still in progress", null);
             }
             while (!attempt(what, step, until)) {
                 TimeUnit.MILLISECONDS.sleep(PAUSE.toMillis());
@@ -173,7 +174,7 @@ final class RaftMembership {
         } catch (ExecutionException e) {
             return later(what, e.getCause(), until);
         } catch (TimeoutException e) {
-            throw new ConsensusException("Not in time: could not " + what, e);
+            throw new ConsensusException("Timed out: could not " + what, e);
         }
     }
 

@@ -122,8 +122,7 @@ public final class RatisConsensus implements Consensus {
                 return opening.start(directory, pace, self, founders(self, founding), tls);
             } catch (IOException | RuntimeException | LinkageError e) {
                 opening.close();
-                throw new IOException(
-                        "Cannot take part in the masters' consensus at " + self.raft() + ": " + e.getMessage(), e);
+                throw new IOException("Failed to start the Raft server at " + self.raft() + ": " + e.getMessage(), e);
             }
         } finally {
             thread.setContextClassLoader(before);
@@ -144,8 +143,8 @@ public final class RatisConsensus implements Consensus {
         try (Stream<Path> entries = Files.list(directory)) {
             for (Path entry : entries.filter(Files::isDirectory).toList()) {
                 if (isOther(entry.getFileName().toString(), group)) {
-                    throw new IOException(
-                            "Not this group's: " + entry + ". Remove it if this master has left its group");
+                    throw new IOException("Raft directory of a different group: " + entry
+                            + ". Remove it if this master has left that group");
                 }
             }
         }
@@ -241,7 +240,7 @@ public final class RatisConsensus implements Consensus {
         try {
             server.close();
         } catch (IOException | RuntimeException e) {
-            LOG.warn("The masters' consensus did not close cleanly", e);
+            LOG.warn("Failed to close the Raft server cleanly", e);
         }
     }
 
@@ -296,7 +295,7 @@ public final class RatisConsensus implements Consensus {
     public CompletableFuture<Void> confirmLeading() {
         OptionalLong term = leadingTerm();
         if (term.isEmpty()) {
-            return CompletableFuture.failedFuture(new ConsensusException("This master does not lead", null));
+            return CompletableFuture.failedFuture(new ConsensusException("This master is not the leader", null));
         }
         var conf = division.getRaftConf();
         boolean alone =
@@ -357,7 +356,7 @@ public final class RatisConsensus implements Consensus {
     @Override
     public void remove(String name, Duration limit) throws ConsensusException {
         if (name.equals(self.toString())) {
-            throw new IllegalArgumentException("A leader does not remove itself");
+            throw new IllegalArgumentException("The leader cannot remove itself");
         }
         membership.remove(name, limit);
     }
@@ -365,10 +364,10 @@ public final class RatisConsensus implements Consensus {
     @Override
     public void transferTo(String name, Duration limit) throws ConsensusException {
         if (name.equals(self.toString())) {
-            throw new IllegalArgumentException("This master leads already");
+            throw new IllegalArgumentException("This master is already the leader");
         }
         answer(
-                "make " + name + " lead",
+                "transfer leadership to " + name,
                 () -> server.transferLeadershipAsync(requests.transfer(name, limit)),
                 limit.plus(MARGIN));
     }
@@ -389,7 +388,7 @@ public final class RatisConsensus implements Consensus {
         try {
             vote.settle(self, division.getInfo().getCurrentTerm());
         } catch (IOException e) {
-            LOG.warn("{} cannot write down its vote; closing it again tries again: {}", self, e.toString());
+            LOG.warn("Master {} failed to persist its vote; the next close retries: {}", self, e.toString());
         }
     }
 }

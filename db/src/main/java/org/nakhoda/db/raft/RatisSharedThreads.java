@@ -39,7 +39,7 @@ public final class RatisSharedThreads {
                 SharedResourceHolder.release(resource, shared);
             }
         } catch (IllegalStateException noUserLeft) {
-            LOG.debug("{} has no users any more", resource);
+            LOG.debug("Releasing {}, which has no more users", resource);
         }
     }
 
@@ -53,7 +53,7 @@ public final class RatisSharedThreads {
             for (List<Thread> left = grpcThreads(); !left.isEmpty(); left = grpcThreads()) {
                 long patience = deadline - System.nanoTime();
                 if (patience <= 0) {
-                    LOG.warn("Threads of the masters' consensus have not ended: {}", left);
+                    LOG.warn("Some Raft threads did not stop: {}", left);
                     return;
                 }
                 TimeUnit.NANOSECONDS.timedJoin(left.get(0), patience);
@@ -80,7 +80,7 @@ public final class RatisSharedThreads {
                 }
             }
         } catch (ReflectiveOperationException e) {
-            throw new IllegalStateException("the timers of Ratis stay", e);
+            throw new IllegalStateException("failed to stop the Ratis timers", e);
         }
     }
 }

@@ -28,7 +28,7 @@ final class RoleThreads {
                 method(role, "shutdownLeaderState", boolean.class).invoke(role, true);
             }
         } catch (ReflectiveOperationException | RuntimeException e) {
-            LOG.warn("Could not stop the threads of the closed Raft server {}", division.getId(), e);
+            LOG.warn("Failed to stop the threads of the closed Raft server {}", division.getId(), e);
         }
     }
 

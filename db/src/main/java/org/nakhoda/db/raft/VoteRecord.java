@@ -37,9 +37,9 @@ final class VoteRecord {
     /** @throws IOException if it was lost by a member that ended before it could be made whole; says what to do */
     void require(String member) throws IOException {
         if (isLost()) {
-            throw new IOException("its disk was full, and whom it voted for is not written down in " + file
-                    + ": if there is space again, run `nakhoda masters remove " + member
-                    + "` on another master and `nakhoda down --purge` here, and let it join anew");
+            throw new IOException("its disk was full, and its Raft vote was not persisted in " + file
+                    + ": once there is free space, run `nakhoda masters remove " + member
+                    + "` on another master and `nakhoda down --purge` here, then join it again");
         }
     }
 
@@ -50,7 +50,7 @@ final class VoteRecord {
                 write(new byte[0]);
             }
         } catch (IOException e) {
-            LOG.warn("There is no space to keep this master's vote: {}", e.toString());
+            LOG.warn("Failed to reserve disk space for this master's Raft vote: {}", e.toString());
         }
     }
 
@@ -64,7 +64,7 @@ final class VoteRecord {
         if (!settled && isLost()) {
             write(("term=" + term + "\nvotedFor=" + self + "\n").getBytes(StandardCharsets.UTF_8));
             Files.move(spare, file, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
-            LOG.info("{} had its vote of term {} written down again", self, term);
+            LOG.info("Restored the Raft vote of {} for term {}", self, term);
         }
         // never again: a later server of the same member may know of a later term
         settled = true;

@@ -51,7 +51,7 @@ public final class DatabaseCompatibilityCheck {
             select count(*) from led""";
 
     private static final List<Feature> FEATURES = List.of(
-            new Feature("a schema and tables, made in a transaction", EPOCH, OBJECTS),
+            new Feature("transactional creation of a schema and tables", EPOCH, OBJECTS),
             new Feature("tables partitioned by range", EVENTS, PARTITION),
             new Feature(
                     "rows locked with FOR UPDATE and FOR SHARE",
@@ -106,7 +106,8 @@ public final class DatabaseCompatibilityCheck {
             product = product(connection);
             int version = connection.getMetaData().getDatabaseMajorVersion();
             if (version < OLDEST_VERSION) {
-                lacks.add("what came after PostgreSQL " + version + ": " + OLDEST_VERSION + " or later is needed");
+                lacks.add(
+                        "features newer than PostgreSQL " + version + ": " + OLDEST_VERSION + " or later is required");
             }
         }
         if (!migrated(dataSource)) {
@@ -126,7 +127,7 @@ public final class DatabaseCompatibilityCheck {
             answer.next();
             return answer.getString(1);
         } catch (SQLException e) {
-            LOG.debug("the database does not answer version()", e);
+            LOG.debug("Failed to query the database version()", e);
             return connection.getMetaData().getDatabaseProductName() + " "
                     + connection.getMetaData().getDatabaseProductVersion();
         }
@@ -136,7 +137,7 @@ public final class DatabaseCompatibilityCheck {
         try {
             return SchemaMigration.upToDate(dataSource);
         } catch (SQLException e) {
-            LOG.debug("a database that cannot tell its schema has none of ours", e);
+            LOG.debug("Failed to look up the schema, assuming that it does not exist", e);
             return false;
         }
     }
@@ -149,7 +150,7 @@ public final class DatabaseCompatibilityCheck {
             if (DatabaseErrors.lostPreparedStatement(e)) {
                 throw e;
             }
-            LOG.debug("the database lacks {}", feature.name(), e);
+            LOG.debug("Database lacks {}", feature.name(), e);
             lacks.add(feature.name() + " (" + e.getMessage().lines().findFirst().orElse("no reason given") + ")");
         }
         try (Statement statement = connection.createStatement()) {
@@ -157,7 +158,7 @@ public final class DatabaseCompatibilityCheck {
             connection.setAutoCommit(true);
             statement.execute(inSchema(LEFT));
         } catch (SQLException e) {
-            LOG.debug("nothing to clear away, or no way to", e);
+            LOG.debug("Failed to drop the compatibility check's tables, or there were none", e);
         }
     }
 
@@ -172,7 +173,7 @@ public final class DatabaseCompatibilityCheck {
         }
         for (String sql : feature.statements()) {
             if (statement.execute(inSchema(sql)) && !statement.getResultSet().next()) {
-                throw new SQLException("no answer to " + inSchema(sql));
+                throw new SQLException("no result for " + inSchema(sql));
             }
         }
     }

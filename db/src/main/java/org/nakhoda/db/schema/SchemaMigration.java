@@ -40,7 +40,7 @@ public final class SchemaMigration {
                 .configuration(Map.of("flyway.postgresql.transactional.lock", "true"))
                 .load()
                 .migrate();
-        LOG.info("migrated the schema {} to version {}", SCHEMA, NEWEST_VERSION);
+        LOG.info("Migrated the schema {} to version {}", SCHEMA, NEWEST_VERSION);
     }
 
     /** Whether {@link #run} would have nothing to do. */

@@ -70,7 +70,7 @@ public interface ClusterStore extends AutoCloseable {
      * @throws IOException if the stream or the database fails; what was written then is no whole backup and reads as none
      */
     default void backup(OutputStream out, String product) throws IOException {
-        throw new UnsupportedOperationException("this store keeps nothing");
+        throw new UnsupportedOperationException("this store is not persistent");
     }
 
     /**
@@ -79,7 +79,7 @@ public interface ClusterStore extends AutoCloseable {
      * @throws StoreException UNAVAILABLE, or OVERLOADED if too many do so at once
      */
     default HistoryReader past() {
-        throw new UnsupportedOperationException("this store keeps nothing");
+        throw new UnsupportedOperationException("this store is not persistent");
     }
 
     /** The masters, of whom this process is one; empty if the store knows of no others and never will. */

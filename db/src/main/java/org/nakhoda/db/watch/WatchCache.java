@@ -396,7 +396,7 @@ public final class WatchCache implements AutoCloseable {
         } catch (CompactedException e) {
             end(subscription, WatchStream.State.OVERRUN);
         } catch (RuntimeException e) {
-            LOG.warn("the history of {} cannot be read; its watcher is closed", subscription.resource(), e);
+            LOG.warn("Failed to read the history of {}, closing its watcher", subscription.resource(), e);
             end(subscription, WatchStream.State.CLOSED);
         } finally {
             synchronized (lock) {

@@ -77,7 +77,7 @@ public final class CapacityGuard {
                     directory.get().orElse(null),
                     DISK_ADVICE);
         } else if (diskLow && !low) {
-            LOG.info("The database's disk has room again, so writes are accepted");
+            LOG.info("Database disk has free space again, accepting writes");
         }
         diskLow = low;
         return low;
@@ -116,7 +116,7 @@ public final class CapacityGuard {
 
     private Optional<String> rejection(Write write, StoredObject current) {
         if (diskLow && write.priority() == Write.Priority.NORMAL) {
-            return Optional.of("the disk of the leading master's database is nearly full. " + DISK_ADVICE);
+            return Optional.of("the disk of the leader's database is nearly full. " + DISK_ADVICE);
         }
         return quota.admit(write, current);
     }

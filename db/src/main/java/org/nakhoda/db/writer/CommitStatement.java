@@ -135,7 +135,7 @@ final class CommitStatement implements AutoCloseable {
         try {
             execute(-1, Optional.empty(), 0, List.of(), List.of());
         } catch (SQLException e) {
-            LOG.debug("as was to be expected: {}", e.getMessage());
+            LOG.debug("Expected failure: {}", e.getMessage());
         }
     }
 

@@ -142,7 +142,7 @@ public final class GroupCommitWriter implements AutoCloseable {
             case RECOVERING ->
                 Optional.of("the connection to the database is lost; reconnecting"
                         + lastError.map(error -> ". Last error: " + error).orElse(""));
-            case DEPOSED -> Optional.of("another master leads since epoch " + epoch);
+            case DEPOSED -> Optional.of("another master has been the leader since epoch " + epoch);
             case CLOSED -> Optional.of("the store is closed");
         };
     }
@@ -150,7 +150,7 @@ public final class GroupCommitWriter implements AutoCloseable {
     /** What a master answers that has never led. */
     public static CompletableFuture<WriteOutcome> refusal() {
         return CompletableFuture.failedFuture(
-                new StoreException(Reason.NOT_LEADING, "another master leads: send the write there", null));
+                new StoreException(Reason.NOT_LEADING, "another master is the leader: send the write there", null));
     }
 
     public CompletableFuture<WriteOutcome> submit(Write write) {
@@ -169,7 +169,7 @@ public final class GroupCommitWriter implements AutoCloseable {
 
     private boolean refused(PendingWrite pending) {
         if (phase == Phase.DEPOSED) {
-            pending.fail(Reason.NOT_LEADING, "another master leads: send the write there", null);
+            pending.fail(Reason.NOT_LEADING, "another master is the leader: send the write there", null);
         } else if (closing) {
             pending.fail(Reason.UNAVAILABLE, "the store is closing", null);
         } else {
@@ -202,9 +202,9 @@ public final class GroupCommitWriter implements AutoCloseable {
                 }
             }
         } catch (InterruptedException e) {
-            LOG.debug("the writer was interrupted to close");
+            LOG.debug("Store writer was interrupted for shutdown");
         } catch (RuntimeException | Error e) {
-            LOG.error("the writer failed; no write is possible until the store is opened again", e);
+            LOG.error("Store writer failed; no writes are possible until the store is reopened", e);
             throw e;
         } finally {
             closing = true;
@@ -267,9 +267,9 @@ public final class GroupCommitWriter implements AutoCloseable {
         try {
             journal.rewrite(epoch, feed.state().revision());
         } catch (EncryptionException e) {
-            LOG.warn("rewriting documents has to wait: {}", e.getMessage());
+            LOG.warn("Postponing re-encryption: {}", e.getMessage());
         } catch (SQLException e) {
-            LOG.warn("rewriting documents for the encryption configuration failed; it is tried again later", e);
+            LOG.warn("Failed to re-encrypt documents, retrying later", e);
             if (WriteFailure.of(e) == WriteFailure.UNKNOWN) {
                 enter(Phase.RECOVERING);
             }
@@ -281,7 +281,7 @@ public final class GroupCommitWriter implements AutoCloseable {
         if (skipRequested) {
             reconnect();
         } else if (System.nanoTime() - usedAt > IDLE.toNanos() && !journal.alive()) {
-            LOG.warn("the connection to the database broke while it was idle");
+            LOG.warn("Lost the idle connection to the database");
             reconnect();
         }
         usedAt = System.nanoTime();
@@ -300,7 +300,7 @@ public final class GroupCommitWriter implements AutoCloseable {
                 journal.compact(feed, epoch, capacity.checkDisk());
             }
         } catch (SQLException e) {
-            LOG.warn("compacting the history failed; it is tried again later", e);
+            LOG.warn("Failed to compact the history, retrying later", e);
             if (WriteFailure.of(e) == WriteFailure.UNKNOWN) {
                 enter(Phase.RECOVERING);
             }
@@ -375,12 +375,12 @@ public final class GroupCommitWriter implements AutoCloseable {
                 if (batch.size() > 1) {
                     batch.forEach(this::commitAlone);
                 } else {
-                    LOG.warn("the database refuses {}", batch.get(0).write().key(), e);
-                    batch.get(0).fail(Reason.UNAVAILABLE, "the database refuses this object: " + e.getMessage(), e);
+                    LOG.warn("Database rejected {}", batch.get(0).write().key(), e);
+                    batch.get(0).fail(Reason.UNAVAILABLE, "the database rejected this object: " + e.getMessage(), e);
                 }
             }
             case DISK_FULL -> {
-                LOG.error("The database's disk is full, so {} writes failed: {}", batch.size(), e.getMessage());
+                LOG.error("Database disk is full, so {} writes failed: {}", batch.size(), e.getMessage());
                 batch.forEach(p -> p.fail(
                         Reason.FULL,
                         "the database's disk is full. Ask the administrator to free space on it; writes are then accepted again",
@@ -388,20 +388,20 @@ public final class GroupCommitWriter implements AutoCloseable {
             }
             case REFUSED -> {
                 LOG.warn(
-                        "the database refuses a batch of {}; reconnecting: {}",
+                        "Database rejected a batch of {}, reconnecting: {}",
                         batch.size(),
                         DatabaseErrors.describe(e),
                         e);
-                batch.forEach(p -> p.fail(Reason.UNAVAILABLE, "the database refuses: " + e.getMessage(), e));
+                batch.forEach(p -> p.fail(Reason.UNAVAILABLE, "the database rejected the write: " + e.getMessage(), e));
                 enter(Phase.RECOVERING);
             }
             case UNKNOWN -> {
-                LOG.warn("the connection to the database broke while committing {} writes", batch.size(), e);
+                LOG.warn("Lost the connection to the database while committing {} writes", batch.size(), e);
                 // whatever the database has made of these revisions, they are not given again
                 next = new Revision(next.value() + batch.size());
                 batch.forEach(p -> p.fail(
                         Reason.UNKNOWN_OUTCOME,
-                        "the connection to the database broke during the commit: read first",
+                        "the connection to the database was lost during the commit: read before trying again",
                         e));
                 enter(Phase.RECOVERING);
             }
@@ -417,7 +417,7 @@ public final class GroupCommitWriter implements AutoCloseable {
     }
 
     private void depose(List<PendingWrite> batch) {
-        LOG.error("epoch {} is over: another master leads", epoch);
+        LOG.error("Epoch {} has ended: another master is the leader", epoch);
         enter(Phase.DEPOSED);
         batch.forEach(this::refused);
     }
@@ -461,15 +461,13 @@ public final class GroupCommitWriter implements AutoCloseable {
             enter(Phase.LEADING);
             lastError = Optional.empty();
             reconnects.reset();
-            LOG.warn(
-                    "connected to the database again, at revision {}",
-                    feed.state().revision());
+            LOG.warn("Reconnected to the database at revision {}", feed.state().revision());
         } catch (SQLException | HibernateException | EncryptionException e) {
             Optional<String> error = Optional.of(DatabaseErrors.describe(e));
             if (!error.equals(lastError)) {
                 LOG.warn("Failed to reconnect to the database, retrying: {}", error.get());
             }
-            LOG.debug("the database cannot be reached yet", e);
+            LOG.debug("Database is not reachable yet", e);
             lastError = error;
         }
     }

@@ -93,7 +93,7 @@ public final class WriterConnection implements AutoCloseable {
                 partitions.read(connection);
                 return;
             } catch (SQLException e) {
-                LOG.debug("the connection that was kept is of no use any more", e);
+                LOG.debug("Cached database connection is no longer usable", e);
             }
         }
         reconnect();
@@ -119,7 +119,7 @@ public final class WriterConnection implements AutoCloseable {
         try {
             Revision first = partitions.leapFrom(connection, newest);
             connection.commit();
-            LOG.warn("the history here ends at revision {}; another one begins at {}", newest, first);
+            LOG.warn("Local history ends at revision {}; a new one starts at {}", newest, first);
         } finally {
             connection.setAutoCommit(true);
         }
@@ -243,7 +243,7 @@ public final class WriterConnection implements AutoCloseable {
             try {
                 old.close();
             } catch (SQLException e) {
-                LOG.debug("a connection that is broken did not close", e);
+                LOG.debug("Failed to close a broken connection", e);
             }
         }
     }

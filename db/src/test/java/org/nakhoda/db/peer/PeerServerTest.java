@@ -102,7 +102,7 @@ class PeerServerTest {
         try (PeerClient peers = new PeerClient(port.certified("c"), PeerServerFixture.TOO_LONG)) {
             assertThatThrownBy(() -> peers.ask(port.member(), PeerRequest.of("anything"), LIMIT))
                     .isInstanceOf(PeerException.class)
-                    .hasMessage("c is no member of this group");
+                    .hasMessage("c is not a member of this group");
         }
 
         assertThat(port.asked).isEmpty();
@@ -115,7 +115,7 @@ class PeerServerTest {
             isServed(peers);
             port.members.remove("b");
             assertThatThrownBy(() -> peers.ask(port.member(), PeerRequest.of("anything"), LIMIT))
-                    .hasMessage("b is no member of this group");
+                    .hasMessage("b is not a member of this group");
             assertThat(port.asked).hasSize(1);
 
             port.members.add("b");

@@ -132,7 +132,7 @@ class RequestForwarderTest {
         port.members.remove("b");
 
         for (int i = 0; i < 2; i++) {
-            assertThat(send("as nobody")).isEqualTo(new ForwardingResult.NotTaken("b is no member of this group"));
+            assertThat(send("as nobody")).isEqualTo(new ForwardingResult.NotTaken("b is not a member of this group"));
         }
 
         assertThat(port.performed).hasSize(1);

@@ -18,7 +18,7 @@ import org.nakhoda.it.masters.topology.MastersCluster;
  * processors' time; and, as the new one logs it, the copying of the database alone.
  */
 public final class JoinBenchmark {
-    private static final Pattern COPIED = Pattern.compile("copied (\\d+) bytes of the database from \\S+ in (\\d+) ms");
+    private static final Pattern COPIED = Pattern.compile("Copied (\\d+) bytes of the database from \\S+ in (\\d+) ms");
 
     private JoinBenchmark() {}
 

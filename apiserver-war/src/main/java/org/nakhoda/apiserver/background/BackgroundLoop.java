@@ -93,7 +93,7 @@ public final class BackgroundLoop implements AutoCloseable {
             executor.execute(this::run);
         } catch (RejectedExecutionException e) {
             move(State.QUEUED, State.IDLE);
-            LOG.debug("{} is left out: the server is stopping", work);
+            LOG.debug("Skipping the background task '{}': the server is stopping", work);
         }
     }
 
@@ -105,9 +105,9 @@ public final class BackgroundLoop implements AutoCloseable {
             pass.run();
         } catch (RuntimeException e) {
             if (closed()) {
-                LOG.debug("{} failed while the server is stopping", work, e);
+                LOG.debug("Background task '{}' failed while the server is stopping", work, e);
             } else {
-                LOG.warn("{} failed; it is tried again when it is next due", work, e);
+                LOG.warn("Background task '{}' failed, retrying at its next scheduled run", work, e);
             }
         } finally {
             if (!move(State.RUNNING, State.IDLE) && move(State.WOKEN, State.QUEUED)) {

@@ -58,9 +58,9 @@ record ApiAddress(String ip, int port) implements Comparable<ApiAddress> {
                     return Optional.of(found.getHostAddress());
                 }
             }
-            LOG.debug("{} is no IPv4 address, so the kubernetes service cannot lead there", address);
+            LOG.debug("Not adding {} to the endpoints of the kubernetes Service: it is not an IPv4 address", address);
         } catch (UnknownHostException e) {
-            LOG.debug("{} is not known, so the kubernetes service does not lead there", address);
+            LOG.debug("Not adding {} to the endpoints of the kubernetes Service: the name does not resolve", address);
         }
         return Optional.empty();
     }

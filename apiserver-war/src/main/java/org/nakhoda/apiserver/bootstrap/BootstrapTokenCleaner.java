@@ -33,7 +33,7 @@ public final class BootstrapTokenCleaner {
         this.store = store;
         this.api = api;
         this.clock = clock;
-        this.loop = new BackgroundLoop("deleting expired tokens", executor, this::clean);
+        this.loop = new BackgroundLoop("bootstrap token cleanup", executor, this::clean);
         this.timer = timer;
     }
 
@@ -58,7 +58,9 @@ public final class BootstrapTokenCleaner {
                         "secrets",
                         secret.key().name());
                 if (api.delete(path, secret.uid())) {
-                    LOG.info("{} had expired and is deleted", secret.key().name());
+                    LOG.info(
+                            "Deleted the expired bootstrap token {}",
+                            secret.key().name());
                 }
             }
         }

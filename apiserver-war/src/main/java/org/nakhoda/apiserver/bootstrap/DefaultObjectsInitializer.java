@@ -77,9 +77,9 @@ public final class DefaultObjectsInitializer {
         written += writeAggregatedRules(objects, faults);
         if (!faults.isEmpty()) {
             throw new IllegalStateException(
-                    "the cluster's default objects could not all be made:\n  " + String.join("\n  ", faults));
+                    "failed to create some of the cluster's default objects:\n  " + String.join("\n  ", faults));
         }
-        LOG.info("default objects: {} of {} were missing or incomplete and are in place now", written, objects.size());
+        LOG.info("Reconciled the default objects: {} of {} were missing or incomplete", written, objects.size());
     }
 
     /** Then the administrator runs DNS pods, which are to be its only endpoints. */
@@ -120,7 +120,8 @@ public final class DefaultObjectsInitializer {
                     : Optional.empty();
         } catch (IOException e) {
             LOG.warn(
-                    "the authorities in {} cannot be read, so servers that extend the API will not know them: {}",
+                    "Failed to read the CA certificates in {}, so extension API servers cannot"
+                            + " authenticate requests: {}",
                     pki,
                     e.toString());
             return Optional.empty();
@@ -199,7 +200,7 @@ public final class DefaultObjectsInitializer {
                 new Credentials(null, null),
                 API_SERVER));
         if (response.status() == 409) {
-            LOG.debug("{} {} was written by somebody else meanwhile", type.kind(), path);
+            LOG.debug("Default object {} {} was modified concurrently", type.kind(), path);
             return false;
         }
         if (response.status() >= 300) {

@@ -61,7 +61,7 @@ public final class KubernetesEndpointsReconciler implements AutoCloseable {
         this.store = store;
         this.api = api;
         this.own = new ApiAddress(settings.nodeAddress(), settings.apiPort());
-        this.loop = new BackgroundLoop("writing the endpoints of the API", executor, this::tick);
+        this.loop = new BackgroundLoop("kubernetes Service endpoint update", executor, this::tick);
         this.timer = timer;
     }
 
@@ -73,7 +73,7 @@ public final class KubernetesEndpointsReconciler implements AutoCloseable {
     public void begin() {
         reconcile();
         if (!due().isEmpty()) {
-            throw new IllegalStateException("the endpoints of the API could not be written; the log says why");
+            throw new IllegalStateException("failed to update the endpoints of the kubernetes Service; see the log");
         }
         loop.tick(timer, LOOK);
     }

@@ -62,7 +62,7 @@ public final class LoopbackClient {
         if (response.status() == 404 || response.status() == 409) {
             LOG.debug("{} /{}: {}", method, String.join("/", path), answer);
         } else {
-            LOG.warn("{} /{} failed and will be tried again: {}", method, String.join("/", path), answer);
+            LOG.warn("Request {} /{} failed, retrying: {}", method, String.join("/", path), answer);
         }
         return false;
     }

@@ -61,8 +61,7 @@ record BrowserOrigin(boolean secure, String host, String prefix) {
      */
     static void requireOwn(ApiRequest request, boolean acts) {
         if (isForeign(request)) {
-            throw ApiException.of(
-                    Reason.FORBIDDEN, "a session of the console is not for requests that other sites cause");
+            throw ApiException.of(Reason.FORBIDDEN, "cross-site requests cannot use a console session");
         }
         // a WebSocket has no headers of its script's, but always its origin
         boolean proved = request.headers().containsKey(MARK)
@@ -70,8 +69,8 @@ record BrowserOrigin(boolean secure, String host, String prefix) {
         if (acts && !proved) {
             throw ApiException.of(
                     Reason.FORBIDDEN,
-                    "with a session of the console this request needs the header X-Nakhoda-Console, or as a WebSocket its"
-                            + " Origin; a pod's pages are opened from the pod's page in the console");
+                    "with a console session this request requires the header X-Nakhoda-Console, or for a"
+                            + " WebSocket an Origin header; open a pod's port from the pod's page in the console");
         }
     }
 

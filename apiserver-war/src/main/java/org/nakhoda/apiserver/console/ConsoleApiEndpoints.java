@@ -89,7 +89,7 @@ final class ConsoleApiEndpoints {
         BrowserOrigin.requireOwn(request, true);
         Session session = logins.sessionName(request)
                 .flatMap(sessions::use)
-                .orElseThrow(() -> LoginEndpoints.refused("a port is opened in a session of the console: log in"));
+                .orElseThrow(() -> LoginEndpoints.refused("opening a port requires a console session: log in"));
         request.audit().authenticated(session.user());
         return ports.address(request, session);
     }

@@ -82,7 +82,7 @@ public final class CredentialChecks implements CredentialVerifier {
             if (e.reason() != Reason.UNAUTHORIZED) {
                 throw e;
             }
-            LOG.debug("a proof does not hold: {}", e.getMessage());
+            LOG.debug("Console credential is not valid: {}", e.getMessage());
             return Optional.empty();
         }
     }

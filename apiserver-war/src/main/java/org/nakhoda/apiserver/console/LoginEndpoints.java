@@ -71,21 +71,23 @@ final class LoginEndpoints {
     private LoginCredential proof(ApiRequest request, JsonNode shown) {
         if (shown.path("ticket").isString()) {
             return sessions.redeem(shown.path("ticket").stringValue())
-                    .orElseThrow(() -> refused(
-                            "this link has been used already or has expired; `nakhoda console` prints another"));
+                    .orElseThrow(() ->
+                            refused("this link was already used or has expired; `nakhoda console` prints a new one"));
         }
         if (shown.path("token").isString()) {
             return proofs.ofToken(shown.path("token").stringValue().strip().replaceFirst("(?i)^bearer +", ""))
-                    .orElseThrow(() -> refused("this token has expired, was revoked or is not of this cluster;"
-                            + " `kubectl create token ACCOUNT` makes one"));
+                    .orElseThrow(
+                            () -> refused("this token has expired, was revoked or belongs to another cluster; `kubectl"
+                                    + " create token ACCOUNT` creates one"));
         }
         if (shown.path("certificate").booleanValue(false)) {
             return proofs.ofCertificate(request)
-                    .orElseThrow(() -> refused("the browser has shown no valid client certificate of this cluster;"
-                            + " import one, start the browser anew, and open the master's own https address"));
+                    .orElseThrow(
+                            () -> refused("the browser presented no valid client certificate for this cluster; import"
+                                    + " one, restart the browser, and open the master's own https address"));
         }
         throw ApiException.badRequest(
-                "one of the fields ticket (a text), token (a text) or certificate (true) is required");
+                "one of the fields ticket (a string), token (a string) or certificate (true) is required");
     }
 
     /**
@@ -126,7 +128,8 @@ final class LoginEndpoints {
         BrowserOrigin.requireOwn(request, false);
         Credentials shown = request.credentials();
         if (shown.impersonated() != null) {
-            throw ApiException.badRequest("a ticket is for its caller alone: leave the Impersonate headers away");
+            throw ApiException.badRequest(
+                    "a login ticket cannot be created with impersonation: omit the Impersonate headers");
         }
         LoginCredential proof = proofs.ofCertificate(request)
                 .or(() -> Optional.ofNullable(shown.bearerToken()).flatMap(proofs::ofToken))
@@ -142,7 +145,7 @@ final class LoginEndpoints {
         try {
             return Json.parseSent(request.body());
         } catch (JacksonException e) {
-            throw ApiException.badRequest("the body has to be a JSON object");
+            throw ApiException.badRequest("the body must be a JSON object");
         }
     }
 

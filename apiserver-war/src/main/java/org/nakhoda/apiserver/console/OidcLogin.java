@@ -66,10 +66,10 @@ final class OidcLogin {
         try {
             Attempt attempt = attempt(request);
             String code = request.parameter("code")
-                    .orElseThrow(() -> LoginEndpoints.refused("the provider has refused: "
+                    .orElseThrow(() -> LoginEndpoints.refused("the provider rejected the login: "
                             + request.parameter("error_description")
                                     .or(() -> request.parameter("error"))
-                                    .orElse("it gave no code")));
+                                    .orElse("it returned no authorization code")));
             String secret = logins.begin(request, flow().finish(attempt, code));
             return site.redirect("/console/")
                     .with(Map.of(ConsoleCookie.SET, logins.cookieOf(request, secret) + "\n" + cookie.removed(site)));
@@ -90,7 +90,7 @@ final class OidcLogin {
                         kept.path("redirect").asString()))
                 .filter(attempt -> request.parameter("state").equals(Optional.of(attempt.state())))
                 .orElseThrow(() -> LoginEndpoints.refused(
-                        "this login was not begun in this browser, or too long ago; begin it again"));
+                        "this login was not started in this browser, or has expired; log in again"));
     }
 
     private static ApiResponse failed(BrowserOrigin site, ApiException why) {

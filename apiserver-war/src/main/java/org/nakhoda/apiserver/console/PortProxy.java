@@ -89,7 +89,7 @@ final class PortProxy {
         JsonNode wanted = LoginEndpoints.body(request);
         int number = wanted.path("port").intValue(0);
         if (number < 1 || number > 65_535) {
-            throw ApiException.badRequest("port: has to be a number from 1 to 65535");
+            throw ApiException.badRequest("port: must be a number from 1 to 65535");
         }
         String scheme = wanted.has("scheme") ? field(wanted, "scheme", "http|https", "http or https") + ":" : "";
         Port port = new Port(
@@ -112,7 +112,7 @@ final class PortProxy {
     private static String field(JsonNode wanted, String name, String pattern, String what) {
         String value = wanted.path(name).stringValue("");
         if (!value.matches(pattern)) {
-            throw ApiException.badRequest(name + ": has to be " + what);
+            throw ApiException.badRequest(name + ": must be " + what);
         }
         return value;
     }
@@ -127,13 +127,13 @@ final class PortProxy {
                         said.path(2).asString(),
                         said.path(3).asString()))
                 .orElseThrow(() -> ApiException.of(
-                        Reason.NOT_FOUND, "this is not the address of a port; open it from the console"));
+                        Reason.NOT_FOUND, "this is not a valid port proxy URL; open the port from the console"));
         Session session = sessions.find(port.session())
                 .orElseThrow(() -> LoginEndpoints.refused(
-                        "the session that has opened this port has ended; open it anew from the console"));
+                        "the session that opened this port has expired; open it again from the console"));
         if (request.header("sec-fetch-site").equals(Optional.of("same-origin"))
                 && CODE.contains(request.header("sec-fetch-dest").orElse(""))) {
-            throw ApiException.of(Reason.FORBIDDEN, "the console takes no scripts or styles from a pod");
+            throw ApiException.of(Reason.FORBIDDEN, "the console does not load scripts or styles from a pod");
         }
         if (request.method().equals("OPTIONS") && request.headers().containsKey("access-control-request-method")) {
             return ApiResponse.text(204, "").with(readable(request));

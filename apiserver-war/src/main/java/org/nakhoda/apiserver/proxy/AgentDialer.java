@@ -107,7 +107,7 @@ public final class AgentDialer {
             tls = SSLContext.getInstance("TLS");
             tls.init(new KeyManager[] {identity}, new TrustManager[] {trust}, null);
         } catch (GeneralSecurityException e) {
-            throw new IllegalStateException("every Java runtime has TLS", e);
+            throw new IllegalStateException("TLS is not available", e);
         }
         return new Pool(
                 trust,

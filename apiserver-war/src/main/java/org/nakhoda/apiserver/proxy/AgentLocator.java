@@ -44,7 +44,7 @@ final class AgentLocator {
         throw ApiException.of(
                 Reason.SERVICE_UNAVAILABLE,
                 "node \"" + node
-                        + "\" has not said yet where its agent listens: its status lacks a valid InternalIP or a"
+                        + "\" has not reported its agent's address yet: its status lacks a valid InternalIP or a"
                         + " kubeletEndpoint");
     }
 }

@@ -52,7 +52,8 @@ public final class AgentReportReader {
 
     private static String page(HttpResponse<String> answer) {
         if (answer.statusCode() != 200) {
-            throw new CompletionException(new IOException(answer.uri() + " answers with " + answer.statusCode()));
+            throw new CompletionException(
+                    new IOException(answer.uri() + " responded with status " + answer.statusCode()));
         }
         return answer.body();
     }

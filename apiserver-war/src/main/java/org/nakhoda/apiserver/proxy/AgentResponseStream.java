@@ -97,7 +97,7 @@ final class AgentResponseStream implements FrameSource, Flow.Subscriber<List<Byt
         Flow.Subscription more;
         synchronized (lock) {
             if (piece == null && fault != null) {
-                throw new UncheckedIOException(new IOException("the other server's answer broke off", fault));
+                throw new UncheckedIOException(new IOException("the backend's response was interrupted", fault));
             }
             taken = piece;
             piece = null;

@@ -50,7 +50,7 @@ final class AgentTrustManager extends X509ExtendedTrustManager {
     private void requireNode(X509Certificate certificate, SSLSession session) throws CertificateException {
         String node = nodes.get(endpoint(session.getPeerHost(), session.getPeerPort()));
         if (node == null || !Subject.of(certificate).nodeName().equals(Optional.of(node))) {
-            throw new CertificateException("the server's certificate is not that of " + Subject.NODE_PREFIX + node);
+            throw new CertificateException("the server's certificate does not belong to " + Subject.NODE_PREFIX + node);
         }
     }
 
@@ -68,7 +68,7 @@ final class AgentTrustManager extends X509ExtendedTrustManager {
 
     @Override
     public void checkServerTrusted(X509Certificate[] chain, String type) throws CertificateException {
-        throw new CertificateException("an agent cannot be checked without its connection");
+        throw new CertificateException("cannot verify a node agent without its connection");
     }
 
     @Override

@@ -30,10 +30,11 @@ final class PodProxy {
                 .orElseThrow(() -> ApiException.notFound(PODS, wanted.name()));
         String address = pod.path("status").path("podIP").asString("");
         if (address.isEmpty()) {
-            throw ApiException.badRequest("pod \"" + wanted.name() + "\" has no address yet");
+            throw ApiException.badRequest("pod \"" + wanted.name() + "\" has no IP address yet");
         }
         if (hasCompleted(pod)) {
-            throw ApiException.badRequest("pod \"" + wanted.name() + "\" has completed and has no address any more");
+            throw ApiException.badRequest(
+                    "pod \"" + wanted.name() + "\" has completed and no longer has an IP address");
         }
         Endpoint server = new Endpoint(ProxyAddressCheck.require(address).toString(), port(wanted, pod));
         return relay.passage(request, wanted.scheme(), List.of(server), rest);

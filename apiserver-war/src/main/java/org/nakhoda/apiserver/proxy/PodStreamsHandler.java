@@ -69,13 +69,13 @@ public final class PodStreamsHandler {
             return;
         }
         if (!upgrade.equals(UpgradeHeaders.WEBSOCKET)) {
-            throw ApiException.badRequest("cannot upgrade to " + upgrade + "; SPDY/3.1 and websocket are spoken here");
+            throw ApiException.badRequest("cannot upgrade to " + upgrade + "; SPDY/3.1 and websocket are supported");
         }
         List<String> offered = UpgradeHeaders.protocols(request);
         if (!offered.isEmpty() && offered.stream().noneMatch(WEBSOCKET_PROTOCOLS::contains)) {
             throw ApiException.of(
                     Reason.FORBIDDEN,
-                    "none of the offered WebSocket protocols is spoken here: " + String.join(", ", offered));
+                    "none of the offered WebSocket protocols is supported: " + String.join(", ", offered));
         }
     }
 }

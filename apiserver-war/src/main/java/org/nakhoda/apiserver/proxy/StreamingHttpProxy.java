@@ -132,7 +132,7 @@ public final class StreamingHttpProxy {
                     .forEach(header -> outgoing.header(header.name(), header.value()));
             return outgoing.build();
         } catch (IllegalArgumentException e) {
-            throw ApiException.badRequest("the request cannot be passed on: " + e.getMessage());
+            throw ApiException.badRequest("the request cannot be proxied: " + e.getMessage());
         }
     }
 
@@ -257,7 +257,7 @@ public final class StreamingHttpProxy {
             context.init(null, new TrustManager[] {new InsecureTrustManager()}, null);
             return context;
         } catch (GeneralSecurityException e) {
-            throw new IllegalStateException("this Java has no TLS", e);
+            throw new IllegalStateException("TLS is not available", e);
         }
     }
 }

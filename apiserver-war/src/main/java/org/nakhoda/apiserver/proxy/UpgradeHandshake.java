@@ -51,7 +51,7 @@ final class UpgradeHandshake {
             while (body.size() < MAX_BODY) {
                 String size = line().split(";", 2)[0].strip();
                 if (!size.matches("[0-9a-fA-F]{1,7}")) {
-                    throw new IOException("the server's answer has a chunk of the size \"" + size + "\"");
+                    throw new IOException("the server's response has the invalid chunk size \"" + size + "\"");
                 }
                 int length = Integer.parseInt(size, 16);
                 if (length == 0) {
@@ -103,7 +103,7 @@ final class UpgradeHandshake {
         String[] lines = readHead(in).split("\r\n", -1);
         String[] status = lines[0].split(" ", 3);
         if (status.length < 2 || !status[0].startsWith("HTTP/1.") || !status[1].matches("\\d{3}")) {
-            throw new IOException("the server's answer is not HTTP/1.1: " + lines[0]);
+            throw new IOException("the server's response is not HTTP/1.1: " + lines[0]);
         }
         Map<String, List<String>> headers = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
         for (int i = 1; i < lines.length; i++) {
@@ -122,10 +122,10 @@ final class UpgradeHandshake {
         while (matched < 4) {
             int b = in.read();
             if (b < 0) {
-                throw new IOException("the server closed the connection before it answered");
+                throw new IOException("the server closed the connection before it responded");
             }
             if (head.size() >= MAX_HEAD) {
-                throw new IOException("the server's answer has a head of more than " + MAX_HEAD + " bytes");
+                throw new IOException("the server's response headers exceed " + MAX_HEAD + " bytes");
             }
             head.write(b);
             boolean fits = b == (matched % 2 == 0 ? '\r' : '\n');

@@ -88,7 +88,7 @@ final class UpgradeProxy {
         try {
             socket.close();
         } catch (IOException e) {
-            LOG.debug("the connection to {} ended badly: {}", socket.getRemoteSocketAddress(), e.toString());
+            LOG.debug("Connection to {} failed: {}", socket.getRemoteSocketAddress(), e.toString());
         }
     }
 }

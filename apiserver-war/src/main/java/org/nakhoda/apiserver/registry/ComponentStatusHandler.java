@@ -78,7 +78,7 @@ public final class ComponentStatusHandler implements SubresourceHandler {
                 .put("status", well ? "True" : "False")
                 .put("message", well ? "ok" : "");
         if (!well) {
-            condition.put("error", "no master leads");
+            condition.put("error", "no leader is elected");
         }
         return status;
     }

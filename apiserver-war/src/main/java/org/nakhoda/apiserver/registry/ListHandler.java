@@ -94,10 +94,10 @@ final class ListHandler {
                     .filter(state -> !paged.outlived(state))
                     .flatMap(state -> at(call, state))
                     .orElseThrow(() -> ApiException.expired(
-                            "the list cannot be continued as it was at revision " + token.revision()
-                                    + ", which is not kept any more: list again without continue, or go on with the"
-                                    + " token of this answer, which shows the rest as it is now and misses what"
-                                    + " changed in the part that was read",
+                            "the continue token has expired, because revision " + token.revision()
+                                    + " was compacted: list again without continue, or use the token in this"
+                                    + " response, which returns the remaining objects as they are now and misses"
+                                    + " changes to those already read",
                             token.atAnyRevision().encode()));
         }
         if (options.from().isEmpty() && options.freshness() == Freshness.EXACT) {

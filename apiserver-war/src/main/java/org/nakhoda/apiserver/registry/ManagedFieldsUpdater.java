@@ -97,7 +97,11 @@ final class ManagedFieldsUpdater {
                     versions(call),
                     call.time());
         } catch (ApiException e) {
-            LOG.warn("the managers of {} \"{}\" stay as they are: {}", call.type(), call.name(), e.getMessage());
+            LOG.warn(
+                    "Failed to update the managedFields of {} \"{}\", keeping them unchanged: {}",
+                    call.type(),
+                    call.name(),
+                    e.getMessage());
             return managed;
         }
     }

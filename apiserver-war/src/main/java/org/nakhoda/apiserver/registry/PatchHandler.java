@@ -144,7 +144,7 @@ final class PatchHandler {
             throw refusal(e);
         }
         if (!(patched instanceof ObjectNode object)) {
-            throw ApiException.badRequest("the patch leaves no object");
+            throw ApiException.badRequest("the result of the patch is not an object");
         }
         if (!(object.path("metadata") instanceof ObjectNode)) {
             object.set("metadata", Json.object());
@@ -161,7 +161,7 @@ final class PatchHandler {
             String kind = object.path("kind").asString(type.kind());
             if (apiVersion.isEmpty()) {
                 throw ApiException.badRequest(
-                        "the patch takes the object's apiVersion away, which must stay " + type.apiVersion());
+                        "the patch removes the object's apiVersion, which must stay " + type.apiVersion());
             }
             if (!apiVersion.equals(type.apiVersion())) {
                 throw unfit(object, "apiVersion must stay " + type.apiVersion());

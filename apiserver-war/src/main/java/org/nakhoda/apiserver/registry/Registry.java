@@ -182,11 +182,11 @@ public final class Registry implements ResourceRequestHandler {
                     "asOf cannot be watched: list with asOf, then watch from that list's resourceVersion");
         }
         if (!target.verb().equals("get") && !target.verb().equals("list")) {
-            throw ApiException.badRequest("asOf is for get and list: the past cannot be changed");
+            throw ApiException.badRequest("asOf is supported only for get and list");
         }
         if (ownHandler && !target.subresource().equals("status")) {
             String what = target.resource() + (target.subresource().isEmpty() ? "" : "/" + target.subresource());
-            throw ApiException.badRequest("asOf: there is no history of " + what + ", only of objects that are stored");
+            throw ApiException.badRequest("asOf: " + what + " has no history; only stored objects do");
         }
     }
 

@@ -37,7 +37,7 @@ final class StoreCommitter {
             throw ApiException.conflict(
                     type.resource(),
                     object.path("metadata").path("name").asString(""),
-                    "the version in which objects are stored has been changed; please try again");
+                    "the storage version has changed; please try again");
         }
         return CanonicalEncoder.encode(storage, stored);
     }

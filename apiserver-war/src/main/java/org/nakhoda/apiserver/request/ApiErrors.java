@@ -18,8 +18,7 @@ public final class ApiErrors {
     }
 
     public static ApiException internal() {
-        return ApiException.of(
-                Reason.INTERNAL_ERROR, "Internal error occurred: the server's log says more about the fault");
+        return ApiException.of(Reason.INTERNAL_ERROR, "Internal error occurred: see the server's log for details");
     }
 
     /** What a write without an outcome means to the client: whether, and how soon, to try again. */
@@ -36,19 +35,20 @@ public final class ApiErrors {
             case NOT_LEADING ->
                 ApiException.tryAgain(
                         Reason.SERVICE_UNAVAILABLE,
-                        "this master does not lead; the write was not done: try again",
+                        "this master is not the leader; the write was not applied: try again",
                         FlowControl.RETRY_AFTER_SECONDS,
                         "");
             case UNAVAILABLE ->
                 ApiException.tryAgain(
                         Reason.SERVICE_UNAVAILABLE,
-                        "the database does not answer; the write was not done: try again",
+                        "the database does not respond; the write was not applied: try again",
                         FlowControl.RETRY_AFTER_SECONDS,
                         "");
             case UNKNOWN_OUTCOME ->
                 ApiException.of(
                         Reason.TIMEOUT,
-                        "the connection broke off during the commit: the write may or may not be done; read before trying again");
+                        "the connection was lost during the commit: the write may or may not have been"
+                                + " applied; read before trying again");
         };
     }
 }

@@ -30,7 +30,7 @@ public final class SessionStreamTracker implements AutoCloseable {
     private final ScheduledExecutorService timer;
 
     public SessionStreamTracker(Executor executor, ScheduledExecutorService timer) {
-        this.loop = new BackgroundLoop("ending the streams of invalid credentials", executor, this::check);
+        this.loop = new BackgroundLoop("stream credential check", executor, this::check);
         this.timer = timer;
     }
 
@@ -85,7 +85,7 @@ public final class SessionStreamTracker implements AutoCloseable {
                     end.run();
                 }
             } catch (ApiException e) {
-                LOG.debug("whether a stream's credential is valid cannot be told: {}", e.getMessage());
+                LOG.debug("Failed to check whether a stream's credential is still valid: {}", e.getMessage());
             }
         });
     }

@@ -42,7 +42,7 @@ public final class UriDecoder {
             if (known > 0 && i >= known) {
                 segments.set(i, written.get(i));
             } else if (!isName(segments.get(i))) {
-                throw ApiException.badRequest("the path \"" + raw + "\" has a segment that names nothing");
+                throw ApiException.badRequest("the path \"" + raw + "\" has an empty or invalid segment");
             }
         }
         return segments;

@@ -57,7 +57,7 @@ final class LeaderTasks implements AutoCloseable {
     LeaderTasks(Supplier<Optional<Long>> epoch, List<LeaderTask> duties, Executor executor) {
         this.epoch = epoch;
         this.duties = List.copyOf(duties);
-        this.loop = new BackgroundLoop("beginning the duties of the leading master", executor, this::look);
+        this.loop = new BackgroundLoop("leader task startup", executor, this::look);
     }
 
     /**
@@ -108,18 +108,18 @@ final class LeaderTasks implements AutoCloseable {
                 pause = pause.multipliedBy(2).compareTo(LONGEST_PAUSE) < 0 ? pause.multipliedBy(2) : LONGEST_PAUSE;
                 throw e;
             }
-            LOG.info("this master has ceased to lead before it had begun: {}", e.toString());
+            LOG.info("Lost leadership before the leader tasks had started: {}", e.toString());
             return;
         }
         pause = FIRST_PAUSE;
         working = now;
-        LOG.info("this master leads and works, in epoch {}", now.get());
+        LOG.info("Started the leader tasks in epoch {}", now.get());
     }
 
     @GuardedBy("lifeLock")
     private void endLocked() {
         if (working.isPresent()) {
-            LOG.info("this master does not lead any more, or anew; its work in epoch {} ends", working.get());
+            LOG.info("Leadership was lost or has changed, stopping the leader tasks of epoch {}", working.get());
         }
         working = Optional.empty();
         tryNanos = 0;
@@ -128,7 +128,7 @@ final class LeaderTasks implements AutoCloseable {
             try {
                 duty.end();
             } catch (RuntimeException e) {
-                LOG.error("{} could not be ended", duty.name(), e);
+                LOG.error("Failed to stop the leader task '{}'", duty.name(), e);
             }
         }
     }

@@ -42,9 +42,9 @@ final class LeaderWarmUp implements Runnable {
         try {
             bootstrap.run();
         } catch (IllegalStateException e) {
-            LOG.debug("what is missing here is for the leader to make", e);
+            LOG.debug("Skipping the warm-up: the leader has not created the default objects yet", e);
         }
-        LOG.info("warmed up with {} writes in {} ms", done, (System.nanoTime() - begin) / 1_000_000);
+        LOG.info("Warmed up with {} writes in {} ms", done, (System.nanoTime() - begin) / 1_000_000);
     }
 
     private static ApiRequest write() {

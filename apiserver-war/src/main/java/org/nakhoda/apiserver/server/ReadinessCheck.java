@@ -48,7 +48,7 @@ final class ReadinessCheck implements AutoCloseable {
                     fault = store.probe();
                     leaderlessFault = place().isPresent() ? store.probeExternalDatabase() : Optional.empty();
                 } catch (RuntimeException e) {
-                    fault = Optional.of("the store could not be tried: " + e);
+                    fault = Optional.of("the store check failed: " + e);
                 }
             } while (!closed.await(PROBE.toMillis(), TimeUnit.MILLISECONDS));
         } catch (InterruptedException e) {
@@ -80,10 +80,10 @@ final class ReadinessCheck implements AutoCloseable {
         }
         Optional<MasterAdministration> masters = store.masters();
         if (masters.isEmpty()) {
-            return Optional.of("this master does not lead");
+            return Optional.of("this master is not the leader");
         }
         if (masters.get().leader().isEmpty()) {
-            return Optional.of("no master is known to lead");
+            return Optional.of("no leader is known");
         }
         String name = masters.get().self().name();
         for (MasterStatus status : masters.get().status()) {
@@ -91,16 +91,17 @@ final class ReadinessCheck implements AutoCloseable {
                 return switch (status.role()) {
                     case FOLLOWER, LEARNER -> status.trouble();
                     case LEADER, ALONE ->
-                        status.trouble().or(() -> Optional.of("this master is to lead and does not do so yet"));
+                        status.trouble()
+                                .or(() -> Optional.of("this master was elected but is not serving as the leader yet"));
                 };
             }
         }
-        return Optional.of("this master is not among the cluster's masters");
+        return Optional.of("this master is not a member of the cluster");
     }
 
     private Optional<String> unfinished() {
         return store.epoch().isPresent() && !working.getAsBoolean()
-                ? Optional.of("the default objects are not all made yet")
+                ? Optional.of("the default objects have not all been created yet")
                 : Optional.empty();
     }
 

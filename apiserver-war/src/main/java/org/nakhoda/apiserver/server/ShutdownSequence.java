@@ -17,7 +17,7 @@ public final class ShutdownSequence {
                     part.close();
                 }
             } catch (Exception | LinkageError e) {
-                LOG.error("{} could not be closed", part.getClass().getSimpleName(), e);
+                LOG.error("Failed to close {}", part.getClass().getSimpleName(), e);
             }
         }
     }

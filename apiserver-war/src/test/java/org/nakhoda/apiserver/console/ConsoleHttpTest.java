@@ -240,12 +240,12 @@ class ConsoleHttpTest {
         String url = person.fetch("POST", PORTS, wanted).expect(200).path("url").asString();
         ConsoleClient tab = new ConsoleClient(SharedApiServer.server());
 
-        tab.visit(url).refused(400, "BadRequest", "pod \"web\" has no address yet");
+        tab.visit(url).refused(400, "BadRequest", "pod \"web\" has no IP address yet");
         tab.visit(url.replace("/port/", "/port/A")).refused(404, "NotFound");
         SharedApiServer.admin().delete(bindings + "/port").expect(200);
         tab.visit(url).refused(403, "Forbidden", namespace);
         person.fetch("DELETE", ConsoleClient.SESSION, "").expect(200);
-        tab.visit(url).refused(401, "Unauthorized", "has ended");
+        tab.visit(url).refused(401, "Unauthorized", "has expired");
     }
 
     @ParameterizedTest

@@ -91,7 +91,7 @@ public final class MemoryMasters {
     private synchronized Member member(String name) throws MastersException {
         Member member = members.get(name);
         if (member == null) {
-            throw new MastersException(MastersException.Reason.NOT_FOUND, "there is no master " + name);
+            throw new MastersException(MastersException.Reason.NOT_FOUND, "master " + name + " not found");
         }
         return member;
     }
@@ -181,7 +181,7 @@ public final class MemoryMasters {
 
             private void requireLeading() throws MastersException {
                 if (leading().filter(member -> member.name().equals(name)).isEmpty()) {
-                    throw new MastersException(MastersException.Reason.NOT_LEADING, name + " does not lead");
+                    throw new MastersException(MastersException.Reason.NOT_LEADING, name + " is not the leader");
                 }
             }
         };

@@ -52,7 +52,7 @@ class AgentDialerTest {
         assertThat(get("a")).isEqualTo(204); // leaves a pooled connection and a TLS session
         dial("a");
 
-        assertThatThrownBy(() -> get("b")).hasStackTraceContaining("not that of system:node:b");
+        assertThatThrownBy(() -> get("b")).hasStackTraceContaining("does not belong to system:node:b");
         assertThatThrownBy(() -> dial("b")).isInstanceOf(SSLHandshakeException.class);
         assertThat(get("a")).isEqualTo(204);
     }

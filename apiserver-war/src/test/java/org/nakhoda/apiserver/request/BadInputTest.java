@@ -192,7 +192,7 @@ class BadInputTest {
                         "7",
                         400,
                         "BadRequest",
-                        "no object"),
+                        "the result of the patch is not an object"),
                 arguments(
                         "DELETE",
                         "configmaps/there",

@@ -55,6 +55,7 @@ class ResourcePathTest {
                 "/api/v1/namespaces/own/secrets//"
             })
     void empty_segments_dot_segments_and_encoded_slashes_are_rejected(String path) {
-        assertThatThrownBy(() -> UriDecoder.path(path, PROXIES)).hasMessageContaining("names nothing");
+        assertThatThrownBy(() -> UriDecoder.path(path, PROXIES))
+                .hasMessageContaining("has an empty or invalid segment");
     }
 }

@@ -32,7 +32,7 @@ final class DirectoryProvisioner {
     static Optional<String> refusal(PersistentVolumeClaim claim, StorageClass storageClass) {
         if (!StorageClasses.waitsForConsumer(storageClass)) {
             return Optional.of("class " + storageClass.getMetadata().getName()
-                    + " needs volumeBindingMode WaitForFirstConsumer: a directory has to be on the node of its pods");
+                    + " needs volumeBindingMode WaitForFirstConsumer: a directory must be on the node of its pods");
         }
         if ("Block".equals(claim.getSpec().getVolumeMode())) {
             return Optional.of("a directory cannot be a volume of volumeMode Block");

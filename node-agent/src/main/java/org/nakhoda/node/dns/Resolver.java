@@ -87,7 +87,7 @@ final class Resolver {
         } catch (RuntimeException e) {
             if (!e.toString().equals(failure)) {
                 failure = e.toString();
-                LOG.error("Failed to answer the DNS query {}", message.getQuestion(), e);
+                LOG.error("Failed to resolve the DNS query {}", message.getQuestion(), e);
             }
             send.accept(Reply.error(Rcode.SERVFAIL));
         }

@@ -49,7 +49,7 @@ public final class StatsEndpoints implements AutoCloseable {
     private final VolumeUsageCollector volumes;
     private final StorageStatsCollector storage;
     private final ScheduledExecutorService background = Executors.newScheduledThreadPool(2, task -> {
-        Thread thread = new Thread(task, "figures");
+        Thread thread = new Thread(task, "stats");
         thread.setDaemon(true);
         return thread;
     });

@@ -180,7 +180,7 @@ public final class MutatingAdmissionPolicy implements AdmissionPlugin {
                     calls.objectChanged();
                 }
             } catch (MutatedObject.FaultyException e) {
-                throw new MutationFault("the object is faulty after the mutation: " + e.getMessage());
+                throw new MutationFault("the object is invalid after the mutation: " + e.getMessage());
             }
         }
     }

@@ -103,7 +103,7 @@ record MutatingPolicyEvaluator(
             if (new JsonPatch(operations).apply(object) instanceof ObjectNode changed) {
                 return changed;
             }
-            throw new MutationFault("error applying JSON Patch: the patch leaves no object");
+            throw new MutationFault("error applying JSON Patch: the result is not an object");
         } catch (PatchException e) {
             throw new MutationFault("error applying JSON Patch: " + e.getMessage());
         }

@@ -32,7 +32,7 @@ public final class PolicyStatusUpdater implements AutoCloseable {
         this.store = store;
         this.check = new PolicyTypeChecker(catalogue);
         this.api = api;
-        this.loop = new BackgroundLoop("writing the statuses of admission policies", executor, this::run);
+        this.loop = new BackgroundLoop("admission policy status update", executor, this::run);
         this.changes = new ChangeSignal(store, List.of(POLICIES), loop::wake);
     }
 

@@ -73,7 +73,7 @@ public final class ResourceQuotaAdmission implements WriteHook {
                 throw ApiException.conflict(
                         QuotaObjectReader.RESOURCE,
                         request.name(),
-                        "writes that this quota counts are on their way; please count again");
+                        "other writes that count against this quota are in progress; please try again");
             }
             return Reservation.NONE;
         }
@@ -100,7 +100,7 @@ public final class ResourceQuotaAdmission implements WriteHook {
             throw ApiException.conflict(
                     request.type().resource(),
                     name,
-                    "the quotas of the namespace are changed too often to be counted in");
+                    "the namespace's quotas were modified concurrently too often; please try again");
         }
         return true;
     }

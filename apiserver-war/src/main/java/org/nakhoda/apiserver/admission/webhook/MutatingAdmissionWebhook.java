@@ -101,11 +101,11 @@ public final class MutatingAdmissionWebhook implements AdmissionPlugin {
             if (new JsonPatch(operations).apply(seen) instanceof ObjectNode changed) {
                 return MutatedObject.adopt(request, changed, match.type(), clock.instant());
             }
-            throw new WebhookCallException("the patch leaves no object");
+            throw new WebhookCallException("the result of the patch is not an object");
         } catch (PatchException e) {
             throw new WebhookCallException("the patch cannot be applied: " + e.getMessage());
         } catch (MutatedObject.FaultyException e) {
-            throw new WebhookCallException("the patch leaves a faulty object: " + e.getMessage());
+            throw new WebhookCallException("the patched object is invalid: " + e.getMessage());
         }
     }
 }

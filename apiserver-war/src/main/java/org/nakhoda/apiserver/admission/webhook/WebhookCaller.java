@@ -74,7 +74,7 @@ public final class WebhookCaller {
             Address address = address(match.hook().spec().path("clientConfig"), timeout);
             HttpClient client = clients.client(address.peer());
             if (!places.tryAcquire(timeout, TimeUnit.SECONDS)) {
-                return failed("failed to call webhook: too many webhooks are being waited for");
+                return failed("failed to call webhook: too many webhook calls are in flight");
             }
             return send(client, address, new AdmissionReviewCodec(request, match), request, timeout);
         } catch (ApiException e) {
@@ -107,7 +107,7 @@ public final class WebhookCaller {
             try {
                 HttpResponse<byte[]> response = inTime.join();
                 if (response.statusCode() != 200) {
-                    throw new WebhookCallException("failed to call webhook: " + uri + " answered with status "
+                    throw new WebhookCallException("failed to call webhook: " + uri + " responded with status "
                             + response.statusCode() + ": " + beginning(response.body()));
                 }
                 return review.read(response.body(), request.operation());

@@ -51,7 +51,7 @@ final class WebhookResponseHandler {
     static Optional<Answer> failed(AdmissionWebhook hook, String why) {
         String message = "failed calling webhook \"" + hook.name() + "\": " + why;
         if (hook.ignoresFailure()) {
-            LOG.warn("{}; its failure policy says to go on", message);
+            LOG.warn("Ignoring a webhook failure because its failurePolicy is Ignore: {}", message);
             return Optional.empty();
         }
         throw ApiException.of(Reason.INTERNAL_ERROR, "Internal error occurred: " + message);

@@ -65,7 +65,7 @@ public final class SessionCipher {
                     .put(closed)
                     .array());
         } catch (GeneralSecurityException e) {
-            throw new IllegalStateException("every Java has AES-GCM", e);
+            throw new IllegalStateException("AES-GCM is not available", e);
         }
     }
 
@@ -80,7 +80,7 @@ public final class SessionCipher {
         } catch (IllegalArgumentException | AEADBadTagException e) {
             return Optional.empty();
         } catch (GeneralSecurityException e) {
-            throw new IllegalStateException("every Java has AES-GCM", e);
+            throw new IllegalStateException("AES-GCM is not available", e);
         }
     }
 
@@ -96,7 +96,7 @@ public final class SessionCipher {
         try {
             return MessageDigest.getInstance("SHA-256").digest(text.getBytes(StandardCharsets.UTF_8));
         } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("every Java has SHA-256", e);
+            throw new IllegalStateException("SHA-256 is not available", e);
         }
     }
 

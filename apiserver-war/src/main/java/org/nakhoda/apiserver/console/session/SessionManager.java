@@ -143,7 +143,7 @@ public final class SessionManager {
             try {
                 sessions.replace(kept.usedAt(now));
             } catch (ApiException e) {
-                LOG.debug("the use of {} is not noted: {}", kept.name(), e.getMessage());
+                LOG.debug("Failed to record the last use of session {}: {}", kept.name(), e.getMessage());
             } finally {
                 noting.remove(kept.name());
             }

@@ -93,17 +93,17 @@ final class SessionSecretStore {
         ObjectNode labels = metadata.putObject("labels").put(KIND, kind).put(USER, hash(user));
         namespace.ifPresent(value -> labels.put(ACCOUNT_NAMESPACE, value));
         metadata.putObject("annotations").put(USER, user);
-        JsonNode made = send("POST", "", object).orElseThrow(() -> notWritten("its Secret could not be made"));
+        JsonNode made = send("POST", "", object).orElseThrow(() -> notWritten("its Secret could not be created"));
         StoredSession kept =
                 new StoredSession(name, made.at("/metadata/uid").asString(), "", proof, now, now, Instant.EPOCH);
-        return replace(kept).map(written -> secret).orElseThrow(() -> notWritten("its Secret was deleted at once"));
+        return replace(kept).map(written -> secret).orElseThrow(() -> notWritten("its Secret was deleted immediately"));
     }
 
     private void requireFits(String token, int longest) {
         if (token.length() > longest) {
             throw ApiException.of(
                     Reason.REQUEST_ENTITY_TOO_LARGE,
-                    "token: has " + token.length() + " characters, and a " + kind + " takes at most " + longest
+                    "token: has " + token.length() + " characters, but a " + kind + " allows at most " + longest
                             + "; use a token with fewer audiences or claims");
         }
     }
@@ -199,6 +199,6 @@ final class SessionSecretStore {
     }
 
     private ApiException notWritten(String why) {
-        return ApiException.tryAgain(Reason.SERVICE_UNAVAILABLE, "the " + kind + " cannot be written: " + why, 1, "");
+        return ApiException.tryAgain(Reason.SERVICE_UNAVAILABLE, "failed to store the " + kind + ": " + why, 1, "");
     }
 }

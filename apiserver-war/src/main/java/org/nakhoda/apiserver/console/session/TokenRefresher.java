@@ -85,7 +85,7 @@ final class TokenRefresher {
         }
         throw ApiException.tryAgain(
                 Reason.SERVICE_UNAVAILABLE,
-                "the session is being renewed at its OpenID Connect provider: try again",
+                "the session is being refreshed at its OpenID Connect provider: try again",
                 1,
                 "");
     }

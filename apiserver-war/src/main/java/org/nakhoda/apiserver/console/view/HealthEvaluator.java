@@ -18,7 +18,7 @@ final class HealthEvaluator {
         if (!deleted.isEmpty()) {
             String finalizers = Columns.joined(object.path("metadata").path("finalizers"));
             return new HealthStatus(
-                    HealthState.BUSY, "Terminating", finalizers.isEmpty() ? "" : "waits for " + finalizers, deleted);
+                    HealthState.BUSY, "Terminating", finalizers.isEmpty() ? "" : "waiting for " + finalizers, deleted);
         }
         StatusConditions stated = StatusConditions.in(object);
         return switch (resource.toString()) {

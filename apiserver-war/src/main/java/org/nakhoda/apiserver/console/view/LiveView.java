@@ -131,9 +131,9 @@ final class LiveView implements FrameSource {
             failures++;
         } catch (StoreException e) {
             failures++;
-            LOG.debug("a live view waits for the leading master: {}", e.getMessage());
+            LOG.debug("Live view is waiting for the leader: {}", e.getMessage());
         } catch (RuntimeException e) {
-            LOG.error("a live view failed", e);
+            LOG.error("Live view failed", e);
             offer(line(ApiErrors.internal().toStatus()), true);
             return;
         }

@@ -64,7 +64,7 @@ final class PodHealth {
                 return Optional.of(new HealthStatus(
                         HealthState.FAILING,
                         reason.isEmpty() ? "Error" : reason,
-                        "container " + JsonTree.text(container, "name") + " ended with exit code " + code,
+                        "container " + JsonTree.text(container, "name") + " terminated with exit code " + code,
                         ""));
             }
         }

@@ -47,7 +47,7 @@ final class RelatedObjectsView implements View {
                 .orElseThrow(() -> ApiException.of(
                         Reason.NOT_FOUND,
                         "resource: the cluster stores no " + resource + " in version " + asked.version()
-                                + ", and knows the relations of stored objects only"));
+                                + "; related objects are available only for stored objects"));
         String namespace = type.namespaced() ? asked.required("namespace", "default") : "";
         look.require("get", resource, namespace, name);
         StoredItem item = look.item(type, namespace, name).orElseThrow(() -> ApiException.notFound(resource, name));

@@ -90,7 +90,7 @@ final class SubrequestClient {
                     JsonTree.text(answer, "message"),
                     JsonTree.childOrNull(answer, "details"));
         }
-        throw unavailable("answers with status " + response.status() + " and no list");
+        throw unavailable("responded with status " + response.status() + " and no list");
     }
 
     private static byte[] bytes(Body body) {
@@ -102,7 +102,7 @@ final class SubrequestClient {
             try {
                 streamed.writer().write(out);
             } catch (IOException | UncheckedIOException e) {
-                throw unavailable("broke off: " + e.getMessage());
+                throw unavailable("closed the connection: " + e.getMessage());
             }
         } else {
             body.drop();

@@ -74,7 +74,7 @@ final class UnstoredRows {
                 .orElseThrow(() -> ApiException.of(
                         Reason.NOT_FOUND,
                         "there is no resource " + resource + " in version " + asked.version()
-                                + "; `kubectl api-resources` shows which there are"));
+                                + "; `kubectl api-resources` lists the available ones"));
     }
 
     private JsonNode discovered(ViewParameters asked, List<String> version) {

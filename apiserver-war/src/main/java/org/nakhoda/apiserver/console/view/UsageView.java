@@ -27,7 +27,7 @@ final class UsageView implements View {
         String pod = asked.text("pod");
         String namespace = pod.isEmpty() ? asked.segment("namespace") : asked.required("namespace", "default");
         if (!node.isEmpty() && !namespace.isEmpty()) {
-            throw ApiException.badRequest("node: cannot be given together with namespace; ask for one of them");
+            throw ApiException.badRequest("node: cannot be used together with namespace");
         }
         boolean ofNodes = namespace.isEmpty();
         ResourceType type = look.kinds().get(ofNodes ? WellKnownKinds.NODES : WellKnownKinds.PODS);

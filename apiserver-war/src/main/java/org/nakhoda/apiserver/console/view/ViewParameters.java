@@ -47,7 +47,7 @@ record ViewParameters(ApiRequest request) {
         }
         long number = value.matches("[0-9]{1,18}") ? Long.parseLong(value) : -1;
         if (number < least || number > most) {
-            throw invalid(name, "a whole number from " + least + " to " + most);
+            throw invalid(name, "an integer from " + least + " to " + most);
         }
         return (int) number;
     }

@@ -47,28 +47,28 @@ record Operation(
     /** A path and its operations. */
     record Path(String path, List<String> variables, List<Operation> operations) {}
 
-    static final Parameter PRETTY = new Parameter("pretty", "string", "true: JSON for people, with line breaks.");
+    static final Parameter PRETTY = new Parameter("pretty", "string", "If true, the output is pretty-printed.");
     static final List<Parameter> READ_ONE = List.of();
     static final List<Parameter> SELECT = List.of(
-            new Parameter("labelSelector", "string", "Only objects whose labels match."),
-            new Parameter("fieldSelector", "string", "Only objects whose fields match."),
-            new Parameter("limit", "integer", "At most this many objects in one answer."),
-            new Parameter("continue", "string", "Where the last answer of a longer list said to go on."),
-            new Parameter("resourceVersion", "string", "The state that is asked for, or the state to watch from."),
-            new Parameter("resourceVersionMatch", "string", "How resourceVersion is meant: Exact or NotOlderThan."),
-            new Parameter("timeoutSeconds", "integer", "When a list or a watch ends at the latest."),
-            new Parameter("watch", "boolean", "Send changes as they happen."),
-            new Parameter("allowWatchBookmarks", "boolean", "Send bookmarks in a watch."),
-            new Parameter("sendInitialEvents", "boolean", "Begin a watch with the objects that there are."));
+            new Parameter("labelSelector", "string", "A selector that restricts the returned objects by their labels."),
+            new Parameter("fieldSelector", "string", "A selector that restricts the returned objects by their fields."),
+            new Parameter("limit", "integer", "The maximum number of objects in one response."),
+            new Parameter("continue", "string", "The continue token from the previous page of the list."),
+            new Parameter("resourceVersion", "string", "The resource version to read at, or to start watching from."),
+            new Parameter("resourceVersionMatch", "string", "How resourceVersion is applied: Exact or NotOlderThan."),
+            new Parameter("timeoutSeconds", "integer", "Timeout of the list or watch, in seconds."),
+            new Parameter("watch", "boolean", "Watch for changes and stream them as events."),
+            new Parameter("allowWatchBookmarks", "boolean", "Send BOOKMARK events in a watch."),
+            new Parameter("sendInitialEvents", "boolean", "Start the watch with events for the existing objects."));
 
-    private static final Parameter CONTAINER =
-            new Parameter("container", "string", "Which container; needed if the pod has several.");
+    private static final Parameter CONTAINER = new Parameter(
+            "container", "string", "The container name. Required if the pod has more than one container.");
     private static final List<Parameter> STREAMS = List.of(
             CONTAINER,
-            new Parameter("stdin", "boolean", "Pass the client's input on."),
-            new Parameter("stdout", "boolean", "Pass the output on."),
-            new Parameter("stderr", "boolean", "Pass the error output on."),
-            new Parameter("tty", "boolean", "Make a terminal of the streams."));
+            new Parameter("stdin", "boolean", "Redirect the standard input stream."),
+            new Parameter("stdout", "boolean", "Redirect the standard output stream."),
+            new Parameter("stderr", "boolean", "Redirect the standard error stream."),
+            new Parameter("tty", "boolean", "Allocate a TTY."));
 
     /** What can be said in the query of subresources that are connections or texts. */
     static final Map<String, List<Parameter>> CONNECTIONS = Map.of(
@@ -77,42 +77,51 @@ record Operation(
             "exec",
             Stream.concat(
                             STREAMS.stream(),
-                            Stream.of(new Parameter("command", "string", "The command, and its arguments one by one.")))
+                            Stream.of(
+                                    new Parameter("command", "string", "The command and its arguments, as an array.")))
                     .toList(),
             "portforward",
-            List.of(new Parameter("ports", "integer", "The ports to connect to.")),
+            List.of(new Parameter("ports", "integer", "The ports to forward.")),
             "proxy",
-            List.of(new Parameter("path", "string", "The rest of the path, as it is passed on.")),
+            List.of(new Parameter("path", "string", "The URL path to proxy to.")),
             "log",
             List.of(
                     CONTAINER,
-                    new Parameter("follow", "boolean", "Go on with what is written from now on."),
-                    new Parameter("previous", "boolean", "The log of the container before its last restart."),
-                    new Parameter("sinceSeconds", "integer", "Only what is not older."),
-                    new Parameter("tailLines", "integer", "Only the last lines."),
-                    new Parameter("limitBytes", "integer", "Not more than this many bytes."),
-                    new Parameter("timestamps", "boolean", "The time before each line."),
+                    new Parameter("follow", "boolean", "Follow the log stream."),
+                    new Parameter("previous", "boolean", "Return the log of the previous, terminated container."),
+                    new Parameter("sinceSeconds", "integer", "Return only log lines that are not older than this."),
+                    new Parameter("tailLines", "integer", "The number of lines to return from the end of the log."),
+                    new Parameter("limitBytes", "integer", "The maximum number of bytes to return."),
+                    new Parameter("timestamps", "boolean", "Prefix each line with its timestamp."),
                     new Parameter("stream", "string", "All, Stdout or Stderr."),
                     new Parameter(
-                            "insecureSkipTLSVerifyBackend", "boolean", "Ask the node without checking who it is.")));
+                            "insecureSkipTLSVerifyBackend",
+                            "boolean",
+                            "Skip the verification of the node's serving certificate.")));
 
     private static final Parameter DRY_RUN =
-            new Parameter("dryRun", "string", "All: do everything but keep the change.");
+            new Parameter("dryRun", "string", "All: process the request without persisting the change.");
     private static final Parameter FIELD_MANAGER =
-            new Parameter("fieldManager", "string", "The name under which the change is made.");
+            new Parameter("fieldManager", "string", "The name of the field manager that makes the change.");
     private static final Parameter FIELD_VALIDATION = new Parameter(
-            "fieldValidation", "string", "What to do about unknown and duplicate fields: Ignore, Warn or Strict.");
+            "fieldValidation", "string", "How to handle unknown and duplicate fields: Ignore, Warn or Strict.");
 
     static final List<Parameter> WRITE = List.of(DRY_RUN, FIELD_MANAGER, FIELD_VALIDATION);
     static final List<Parameter> PATCH = List.of(
             DRY_RUN,
             FIELD_MANAGER,
             FIELD_VALIDATION,
-            new Parameter("force", "boolean", "Apply: take fields over from other managers."));
+            new Parameter(
+                    "force",
+                    "boolean",
+                    "For apply requests: take ownership of conflicting fields from other managers."));
     static final List<Parameter> DELETE = List.of(
             DRY_RUN,
-            new Parameter("gracePeriodSeconds", "integer", "How long the object may take to end; 0 ends it at once."),
+            new Parameter(
+                    "gracePeriodSeconds", "integer", "The grace period in seconds; 0 deletes the object immediately."),
             new Parameter("orphanDependents", "boolean", "Deprecated: use propagationPolicy."),
             new Parameter(
-                    "propagationPolicy", "string", "What becomes of dependents: Orphan, Background, Foreground."));
+                    "propagationPolicy",
+                    "string",
+                    "How dependents are garbage collected: Orphan, Background or Foreground."));
 }

@@ -64,7 +64,7 @@ final class SchemaDefinitions {
         made.put(
                 PATCH,
                 Json.object()
-                        .put("description", "The name and the body of a patch, in the form that its media type says.")
+                        .put("description", "The body of a patch request, in the format given by its media type.")
                         .put("type", "object"));
         kind(BuiltinSchemas.of(STATUS), STATUS, "", "v1", "Status");
         kind(BuiltinSchemas.of(DELETE_OPTIONS), DELETE_OPTIONS, "", "v1", "DeleteOptions");
@@ -74,7 +74,7 @@ final class SchemaDefinitions {
     String watchEvent() {
         if (!made.containsKey(WATCH_EVENT)) {
             ObjectNode event = Json.object()
-                    .put("description", "One change, as a watch tells it.")
+                    .put("description", "A single event of a watch.")
                     .put("type", "object");
             made.put(WATCH_EVENT, event);
             event.putArray("required").add("type").add("object");
@@ -82,7 +82,7 @@ final class SchemaDefinitions {
             refer(
                     properties.putObject("object"),
                     anything("object"),
-                    "The object after the change; after its deletion, its last state; of an error, a Status.");
+                    "The object after the change, its last state after a deletion, or a Status for an error.");
             properties
                     .putObject("type")
                     .put("description", "ADDED, MODIFIED, DELETED, BOOKMARK or ERROR.")
@@ -97,7 +97,7 @@ final class SchemaDefinitions {
         String name = "io.k8s.apimachinery.pkg.version.Info";
         if (!made.containsKey(name)) {
             ObjectNode info = Json.object()
-                    .put("description", "Which build of the server this is.")
+                    .put("description", "Version and build information of the server.")
                     .put("type", "object");
             made.put(name, info);
             ArrayNode required = info.putArray("required");
@@ -150,7 +150,7 @@ final class SchemaDefinitions {
             refer(
                     properties.putObject("metadata"),
                     define(BuiltinSchemas.of(BuiltinSchemas.META + "ListMeta")),
-                    "The list's own metadata.");
+                    "Standard list metadata.");
             groupVersionKind(list, type.group(), type.version(), type.listKind());
         }
         return name;
@@ -290,10 +290,10 @@ final class SchemaDefinitions {
             return define(schema);
         }
         if ("date-time".equals(schema.format())) {
-            return time(TIME, "A time, by RFC 3339.");
+            return time(TIME, "A timestamp in RFC 3339 format.");
         }
         if ("micro-time".equals(schema.format())) {
-            return time(MICRO_TIME, "A time with microseconds, by RFC 3339.");
+            return time(MICRO_TIME, "A timestamp with microseconds in RFC 3339 format.");
         }
         if (schema.type() == Schema.Type.ANY) {
             return anything(field);
@@ -310,7 +310,7 @@ final class SchemaDefinitions {
         }
         if (schema.type() == Schema.Type.INT_OR_STRING) {
             made.computeIfAbsent(
-                    INT_OR_STRING, name -> scalar("A number or a text.", "int-or-string", "integer", "string"));
+                    INT_OR_STRING, name -> scalar("An integer or a string.", "int-or-string", "integer", "string"));
             return INT_OR_STRING;
         }
         return null;

@@ -81,7 +81,7 @@ public final class ApiServiceController implements AutoCloseable {
         this.timer = timer;
         this.leads = leads;
         this.clock = clock;
-        this.loop = new BackgroundLoop("looking after the registrations of APIs", executor, this::look);
+        this.loop = new BackgroundLoop("APIService reconciliation", executor, this::look);
         this.signal = new ChangeSignal(
                 store,
                 Stream.concat(
@@ -127,8 +127,7 @@ public final class ApiServiceController implements AutoCloseable {
     public void register() {
         register(true);
         if (!due(true).isEmpty()) {
-            throw new IllegalStateException(
-                    "not every API of this server could be registered; the log names those that were refused");
+            throw new IllegalStateException("failed to register some of this server's APIs; the log lists them");
         }
         loop.wake();
     }
@@ -137,7 +136,7 @@ public final class ApiServiceController implements AutoCloseable {
         try {
             executor.execute(task);
         } catch (RejectedExecutionException e) {
-            LOG.debug("the server is closing: {}", e.getMessage());
+            LOG.debug("Server is stopping: {}", e.getMessage());
         }
     }
 
@@ -203,7 +202,7 @@ public final class ApiServiceController implements AutoCloseable {
                     .ifPresent(latest -> judge(latest, outcome.available(), outcome.reason(), outcome.message()));
         } catch (RuntimeException e) {
             if (!loop.closed()) {
-                LOG.error("whether {} is available could not be found out; trying again soon", service.name(), e);
+                LOG.error("Failed to check the availability of APIService {}, retrying", service.name(), e);
             }
         } finally {
             schedule.ended(service.name(), available, clock.instant());
@@ -219,7 +218,11 @@ public final class ApiServiceController implements AutoCloseable {
         service.judged(available, reason, message, now).ifPresent(judged -> {
             if (available != service.available()) {
                 LOG.info(
-                        "{} is {}: {}: {}", service.name(), available ? "available" : "not available", reason, message);
+                        "APIService {} is {}: {}: {}",
+                        service.name(),
+                        available ? "available" : "not available",
+                        reason,
+                        message);
             }
             api.update(path(service.name(), "status"), judged);
         });

@@ -84,7 +84,7 @@ final class AvailabilityCheck {
             try {
                 return RemoteDiscoveryParser.ofList(Json.parse(list.body()), service.group(), service.version());
             } catch (JacksonException e) {
-                LOG.warn("{} does not say in JSON what it serves: {}", service.name(), e.getMessage());
+                LOG.warn("Discovery response of {} is not JSON: {}", service.name(), e.getMessage());
                 return Json.array();
             }
         });
@@ -150,7 +150,7 @@ final class AvailabilityCheck {
             HttpResponse<byte[]> answer = get(service, address, uri, accept);
             return answer.statusCode() == 200 ? Optional.of(Json.parse(answer.body())) : Optional.empty();
         } catch (IOException | JacksonException e) {
-            LOG.debug("{} has no {}: {}", service.name(), uri, e.getMessage());
+            LOG.debug("Aggregated API {} has no {}: {}", service.name(), uri, e.getMessage());
             return Optional.empty();
         }
     }

@@ -82,8 +82,8 @@ final class ExtensionServerConnections {
         Path certificate = pki.resolve("front-proxy-client.crt");
         if (!Files.exists(certificate)) {
             LOG.warn(
-                    "{} is missing: servers that extend the API will not believe who calls; start the cluster with"
-                            + " \"up\", which makes it",
+                    "File {} is missing, so extension API servers cannot authenticate proxied requests;"
+                            + " start the cluster with `nakhoda up`, which creates it",
                     certificate);
             return null;
         }
@@ -152,7 +152,7 @@ final class ExtensionServerConnections {
         } catch (ExecutionException e) {
             throw new IOException(String.valueOf(e.getCause()), e);
         } catch (TimeoutException e) {
-            throw new IOException("no answer within " + timeout.toSeconds() + " seconds", e);
+            throw new IOException("no response within " + timeout.toSeconds() + " seconds", e);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new IOException("interrupted", e);
@@ -219,6 +219,6 @@ final class ExtensionServerConnections {
                 return new NamedServerTrust(authorities, name);
             }
         }
-        throw new GeneralSecurityException("this Java judges no certificates");
+        throw new GeneralSecurityException("no X.509 trust manager is available");
     }
 }

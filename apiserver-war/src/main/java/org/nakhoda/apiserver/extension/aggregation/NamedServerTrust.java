@@ -37,7 +37,7 @@ final class NamedServerTrust extends X509ExtendedTrustManager {
                 }
             }
         }
-        throw new CertificateException("the server's certificate is not for " + name);
+        throw new CertificateException("the server's certificate is not valid for " + name);
     }
 
     /** A star stands for exactly the first label (RFC 6125). */
@@ -59,7 +59,7 @@ final class NamedServerTrust extends X509ExtendedTrustManager {
 
     @Override
     public void checkClientTrusted(X509Certificate[] chain, String type) throws CertificateException {
-        throw new CertificateException("this is for connections to servers");
+        throw new CertificateException("only server certificates are verified here");
     }
 
     @Override

@@ -94,7 +94,7 @@ public final class ExtensionClient {
         try {
             request.version(HttpClient.Version.HTTP_1_1).setHeader("Host", host);
         } catch (IllegalArgumentException e) {
-            LOG.debug("the JDK does not let a request say that its server is called {}", host);
+            LOG.debug("The JDK does not allow setting the Host header to {}", host);
         }
     }
 
@@ -133,7 +133,7 @@ public final class ExtensionClient {
                     .connectTimeout(connectTimeout));
         } catch (GeneralSecurityException | IllegalArgumentException e) {
             throw ApiException.of(
-                    Reason.INTERNAL_ERROR, "the caBundle or the name of the server cannot be used: " + e.getMessage());
+                    Reason.INTERNAL_ERROR, "the caBundle or the server name is invalid: " + e.getMessage());
         }
     }
 }

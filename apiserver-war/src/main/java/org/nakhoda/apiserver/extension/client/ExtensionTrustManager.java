@@ -40,7 +40,7 @@ final class ExtensionTrustManager extends X509ExtendedTrustManager {
                 return new ExtensionTrustManager(authorities, peer);
             }
         }
-        throw new GeneralSecurityException("this Java has no X.509 trust manager");
+        throw new GeneralSecurityException("no X.509 trust manager is available");
     }
 
     private static KeyStore bundle(String pem) throws GeneralSecurityException {
@@ -72,12 +72,12 @@ final class ExtensionTrustManager extends X509ExtendedTrustManager {
 
     @Override
     public void checkServerTrusted(X509Certificate[] chain, String type, Socket socket) throws CertificateException {
-        throw new CertificateException("servers are called through engines, not sockets");
+        throw new CertificateException("only SSLEngine connections are supported");
     }
 
     @Override
     public void checkServerTrusted(X509Certificate[] chain, String type) throws CertificateException {
-        throw new CertificateException("a server is not known without its connection");
+        throw new CertificateException("cannot verify a server without its connection");
     }
 
     private void requireName(X509Certificate certificate) throws CertificateException {

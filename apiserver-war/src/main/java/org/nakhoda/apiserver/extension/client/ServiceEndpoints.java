@@ -129,14 +129,14 @@ public final class ServiceEndpoints {
         if (!isNumber(port)) {
             throw ApiException.of(
                     Reason.SERVICE_UNAVAILABLE,
-                    "service \"" + name + "\" has an external name, which can be reached at a port's number only");
+                    "service \"" + name + "\" is of type ExternalName and can be reached only by port number");
         }
         try {
             return new Endpoint(InetAddress.getByName(host).getHostAddress(), Integer.parseInt(port));
         } catch (UnknownHostException e) {
             throw ApiException.of(
                     Reason.SERVICE_UNAVAILABLE,
-                    "the external name \"" + host + "\" of service \"" + name + "\" has no address");
+                    "the external name \"" + host + "\" of service \"" + name + "\" does not resolve");
         }
     }
 

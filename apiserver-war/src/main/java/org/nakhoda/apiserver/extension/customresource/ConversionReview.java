@@ -57,7 +57,7 @@ final class ConversionReview {
         try {
             review = Json.parse(answer);
         } catch (JacksonException e) {
-            throw new FailedConversionException("the answer is not JSON: " + e.getOriginalMessage());
+            throw new FailedConversionException("the response is not JSON: " + e.getOriginalMessage());
         }
         if (!JsonTree.text(review, "kind").equals("ConversionReview")
                 || !JsonTree.text(review, "apiVersion").equals(apiVersion)) {

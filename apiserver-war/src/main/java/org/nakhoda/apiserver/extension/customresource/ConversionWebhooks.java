@@ -79,7 +79,7 @@ public final class ConversionWebhooks implements VersionConverter.Source {
                         .orTimeout(TIMEOUT_SECONDS, TimeUnit.SECONDS)
                         .join();
                 if (answer.statusCode() != 200) {
-                    throw new FailedConversionException("Post \"" + server.shown() + "\": answered with status "
+                    throw new FailedConversionException("Post \"" + server.shown() + "\": responded with status "
                             + answer.statusCode() + ": " + beginning(answer.body()));
                 }
                 return answer.body();

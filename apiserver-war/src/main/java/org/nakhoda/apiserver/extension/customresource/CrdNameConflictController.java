@@ -31,7 +31,7 @@ public final class CrdNameConflictController implements AutoCloseable {
         this.store = store;
         this.catalogue = catalogue;
         this.api = api;
-        this.loop = new BackgroundLoop("judging the names of definitions again", executor, this::look);
+        this.loop = new BackgroundLoop("CRD name conflict check", executor, this::look);
         this.signal = new ChangeSignal(store, List.of(CustomResourceDefinitionKind.RESOURCE), loop::wake);
     }
 

@@ -41,7 +41,7 @@ final class ForwardedResponse {
             }
             return all.toByteArray();
         }
-        throw new IllegalArgumentException("frames are no answer to a write");
+        throw new IllegalArgumentException("a forwarded write cannot have a streaming response");
     }
 
     /**

@@ -28,7 +28,7 @@ record ForwardingEnvelope(ObjectNode head, byte[] body) {
         ByteBuffer in = ByteBuffer.wrap(bytes);
         int length = bytes.length < Integer.BYTES ? -1 : in.getInt();
         if (length < 0 || length > in.remaining()) {
-            throw new IllegalArgumentException("a master has sent what is no request and no answer to one");
+            throw new IllegalArgumentException("a master sent a message that is neither a request nor a response");
         }
         byte[] json = new byte[length];
         byte[] body = new byte[in.get(json).remaining()];
@@ -38,8 +38,8 @@ record ForwardingEnvelope(ObjectNode head, byte[] body) {
                 return new ForwardingEnvelope(head, body);
             }
         } catch (JacksonException e) {
-            throw new IllegalArgumentException("a master has sent broken JSON: " + e.getOriginalMessage(), e);
+            throw new IllegalArgumentException("a master sent invalid JSON: " + e.getOriginalMessage(), e);
         }
-        throw new IllegalArgumentException("a master has sent a head that is no JSON object");
+        throw new IllegalArgumentException("a master sent a message header that is not a JSON object");
     }
 }

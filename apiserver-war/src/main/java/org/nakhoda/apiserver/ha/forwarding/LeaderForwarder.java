@@ -128,7 +128,7 @@ public final class LeaderForwarder implements LeaderForwarding {
     }
 
     private ApiResponse notDone(ApiRequest request) {
-        ApiException refusal = tryAgain("this master does not lead; the request was not done: try again");
+        ApiException refusal = tryAgain("this master is not the leader; the request was not processed: try again");
         return new ApiResponse(
                 refusal.code(),
                 Map.of("Retry-After", Integer.toString(refusal.retryAfterSeconds()), NOT_DONE, "true"),
@@ -144,13 +144,13 @@ public final class LeaderForwarder implements LeaderForwarding {
             observer.accept(ForwardingOutcome.REFUSED);
             throw ApiException.tryAgain(
                     Reason.TOO_MANY_REQUESTS,
-                    "too many writes are on their way to the leading master, please try again later",
+                    "too many writes are being forwarded to the leader, please try again later",
                     FlowControl.RETRY_AFTER_SECONDS,
                     "");
         }
         byte[] work = ForwardedRequest.write(request);
         try (Patience patience = new Patience()) {
-            String why = "no master leads at present";
+            String why = "no leader is elected";
             do {
                 if (store.epoch().isPresent()) {
                     return Optional.empty();
@@ -163,7 +163,7 @@ public final class LeaderForwarder implements LeaderForwarding {
                         throw unknown(leader.get(), lost.fault());
                     }
                     if (sent instanceof ForwardingResult.NotTaken notTaken) {
-                        why = "the leading master " + leader.get().name() + " did not take it: " + notTaken.why();
+                        why = "the leader " + leader.get().name() + " did not accept the request: " + notTaken.why();
                     } else {
                         ApiResponse answer =
                                 ForwardedResponse.read(((ForwardingResult.Done) sent).answer(), request.audit());
@@ -171,7 +171,7 @@ public final class LeaderForwarder implements LeaderForwarding {
                             observer.accept(ForwardingOutcome.ANSWERED);
                             return Optional.of(answer);
                         }
-                        why = "the master " + leader.get().name() + " does not lead";
+                        why = "the master " + leader.get().name() + " is not the leader";
                     }
                 }
             } while (patience.pause());
@@ -179,7 +179,7 @@ public final class LeaderForwarder implements LeaderForwarding {
                 return Optional.empty(); // the store here knows better what keeps it from writing
             }
             observer.accept(ForwardingOutcome.NOT_DONE);
-            throw tryAgain(why + "; the request was not done: try again");
+            throw tryAgain(why + "; the request was not processed: try again");
         } catch (StoreException e) {
             observer.accept(ForwardingOutcome.UNKNOWN);
             throw e;
@@ -200,7 +200,7 @@ public final class LeaderForwarder implements LeaderForwarding {
     private static StoreException unknown(Member leader, Exception fault) {
         return new StoreException(
                 StoreException.Reason.UNKNOWN_OUTCOME,
-                "the leading master " + leader.name() + " was lost while it worked on a request",
+                "the connection to the leader " + leader.name() + " was lost while it was processing the request",
                 fault);
     }
 

@@ -21,6 +21,6 @@ public final class MasterErrors {
 
     /** There are no masters, as far as the store knows, that could be changed. */
     public static ApiException none() {
-        return ApiException.of(Reason.SERVICE_UNAVAILABLE, "this cluster's store knows of no masters");
+        return ApiException.of(Reason.SERVICE_UNAVAILABLE, "this cluster's store does not support master operations");
     }
 }

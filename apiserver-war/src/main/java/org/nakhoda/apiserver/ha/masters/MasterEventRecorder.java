@@ -62,7 +62,7 @@ public final class MasterEventRecorder {
         this.store = store;
         this.api = api;
         this.clock = clock;
-        this.loop = new BackgroundLoop("writing the events of masters", executor, this::write);
+        this.loop = new BackgroundLoop("master event recording", executor, this::write);
     }
 
     /** Listens from now on; once. */

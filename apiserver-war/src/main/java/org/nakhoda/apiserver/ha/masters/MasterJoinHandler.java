@@ -68,7 +68,7 @@ public final class MasterJoinHandler {
         } catch (MastersException e) {
             throw MasterErrors.of(e, name);
         }
-        LOG.info("master {} at {} is admitted", member.name(), member.address());
+        LOG.info("Admitted master {} at {}", member.name(), member.address());
         ObjectNode answer =
                 Json.object().put("apiVersion", MasterKind.GROUP + "/v1").put("kind", "MasterJoin");
         answer.set("spec", spec);
@@ -133,9 +133,9 @@ public final class MasterJoinHandler {
             throw ApiException.conflict(
                     MasterKind.RESOURCE,
                     name,
-                    "the cluster's masters run version " + version + ", and the new one "
-                            + (theirs.isEmpty() ? "does not say which it runs" : "runs version " + theirs)
-                            + "; they must agree in the first two numbers");
+                    "the cluster's masters run version " + version + ", but the new one "
+                            + (theirs.isEmpty() ? "does not report its version" : "runs version " + theirs)
+                            + "; the major and minor versions must match");
         }
     }
 
@@ -169,10 +169,10 @@ public final class MasterJoinHandler {
             }
             return files;
         } catch (IOException e) {
-            LOG.error("no master can be admitted, for a file that it would need cannot be read: {}", e.toString());
+            LOG.error("Cannot admit a master: failed to read a file that it needs: {}", e.toString());
             throw ApiException.of(
                     Reason.INTERNAL_ERROR,
-                    "the leading master cannot read a file that a new one needs; its log says which");
+                    "the leader cannot read a file that a new master needs; see the leader's log");
         }
     }
 }

@@ -34,7 +34,7 @@ public final class MasterMetrics {
             forwarded.put(
                     outcome,
                     Counter.builder("nakhoda.forwarded.writes")
-                            .description("Requests that were to be sent on to the leading master")
+                            .description("Requests forwarded to the leader")
                             .tag("outcome", outcome.name().toLowerCase(Locale.ROOT))
                             .register(registry));
         }
@@ -42,13 +42,13 @@ public final class MasterMetrics {
                 .description("1 for the role that this master has, 0 for the others")
                 .register(registry);
         this.epochs = MultiGauge.builder(PREFIX + "epoch")
-                .description("The leadership that each master leads or follows")
+                .description("The leadership epoch of each master")
                 .register(registry);
         this.lags = MultiGauge.builder(PREFIX + "lag.bytes")
-                .description("How much of the database's log each master has still to receive")
+                .description("Replication lag of each master's database")
                 .register(registry);
         this.contacts = MultiGauge.builder(PREFIX + "contact.seconds")
-                .description("How long ago the leader heard of each other master")
+                .description("Time since the leader's last contact with each other master")
                 .register(registry);
     }
 

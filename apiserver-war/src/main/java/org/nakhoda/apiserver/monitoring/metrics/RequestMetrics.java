@@ -57,7 +57,7 @@ public final class RequestMetrics {
     private void inflight(String kind, AtomicInteger value) {
         Gauge.builder("apiserver.current.inflight.requests", value, AtomicInteger::get)
                 .tag("request_kind", kind)
-                .description("Requests that are being answered now, without long-running ones")
+                .description("Requests in flight, excluding long-running ones")
                 .register(registry);
     }
 
@@ -88,7 +88,7 @@ public final class RequestMetrics {
 
     private Counter counter(Answered answered) {
         return Counter.builder("apiserver.request")
-                .description("Requests answered, by verb, resource and HTTP code")
+                .description("Completed requests, by verb, resource and HTTP code")
                 .tags(tags(answered.target()))
                 .tag("code", Integer.toString(answered.code()))
                 .register(registry);
@@ -96,7 +96,7 @@ public final class RequestMetrics {
 
     private Timer timer(Target target) {
         return Timer.builder("apiserver.request.duration")
-                .description("Time to answer a request, by verb and resource")
+                .description("Request duration, by verb and resource")
                 .tags(tags(target))
                 .serviceLevelObjectives(BUCKETS)
                 .register(registry);
@@ -105,7 +105,7 @@ public final class RequestMetrics {
     private AtomicInteger longRunningGauge(Target target) {
         AtomicInteger value = new AtomicInteger();
         Gauge.builder("apiserver.longrunning.requests", value, AtomicInteger::get)
-                .description("Watches, followed logs and streams that are open now")
+                .description("Open long-running requests: watches, followed logs and streams")
                 .tags(tags(target))
                 .register(registry);
         return value;

@@ -56,15 +56,15 @@ public final class StoreMetrics {
     public StoreMetrics(MeterRegistry registry, ClusterStore store) {
         this.store = store;
         Timer commits = Timer.builder(PREFIX + "commit")
-                .description("How long transactions took that made changes durable")
+                .description("Duration of commit transactions")
                 .serviceLevelObjectives(COMMIT_BUCKETS)
                 .register(registry);
         DistributionSummary batches = DistributionSummary.builder(PREFIX + "batch.changes")
-                .description("How many changes each transaction made durable")
+                .description("Changes per commit transaction")
                 .serviceLevelObjectives(BATCH_BUCKETS)
                 .register(registry);
         Counter changes = Counter.builder(PREFIX + "changes")
-                .description("Changes that were made durable")
+                .description("Committed changes")
                 .register(registry);
         store.observe((count, took) -> {
             commits.record(took);
@@ -72,25 +72,25 @@ public final class StoreMetrics {
             changes.increment(count);
         });
         Gauge.builder(PREFIX + "waiting.writes", store, it -> it.figures().waiting())
-                .description("Writes that wait for their transaction")
+                .description("Writes waiting to be committed")
                 .register(registry);
         Gauge.builder(PREFIX + "epoch", store, it -> it.epoch().orElse(0L))
-                .description("The epoch in which this master leads; 0 while it does not")
+                .description("The epoch in which this master is the leader; 0 if it is not")
                 .register(registry);
         Gauge.builder(
                         PREFIX + "encryption.rewriting",
                         store,
                         it -> it.keyStatus().use().rewriting() ? 1 : 0)
-                .description("1 until all stored documents are encrypted as the leader's configuration says")
+                .description("1 until all stored documents are encrypted according to the leader's configuration")
                 .register(registry);
         registerUsage(registry);
         this.keys = MultiGauge.builder(PREFIX + "encryption.key.needed")
-                .description("1 for a key that stored documents need, 0 for one that the database can do without")
+                .description("1 if stored documents need the key, 0 if it can be removed")
                 .register(registry);
-        this.fsyncs = new SampledCounter(
-                registry, "nakhoda.database.wal.fsyncs", "", "How often this master's database made its log durable");
-        this.fsyncSeconds = new SampledCounter(
-                registry, "nakhoda.database.wal.fsync", "seconds", "How long these fsyncs took in all");
+        this.fsyncs =
+                new SampledCounter(registry, "nakhoda.database.wal.fsyncs", "", "WAL fsyncs of this master's database");
+        this.fsyncSeconds =
+                new SampledCounter(registry, "nakhoda.database.wal.fsync", "seconds", "Total duration of WAL fsyncs");
         this.objects = MultiGauge.builder("apiserver.storage.objects")
                 .description("Objects by resource")
                 .register(registry);

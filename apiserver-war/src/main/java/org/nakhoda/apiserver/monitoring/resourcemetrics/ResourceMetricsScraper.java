@@ -51,7 +51,7 @@ public final class ResourceMetricsScraper {
         this.store = store;
         this.agents = agents;
         this.clock = clock;
-        this.loop = new BackgroundLoop("asking nodes what they use", executor, this::round);
+        this.loop = new BackgroundLoop("node metrics scraping", executor, this::round);
         this.timer = timer;
     }
 
@@ -97,11 +97,11 @@ public final class ResourceMetricsScraper {
     private void note(String node, Throwable fault) {
         if (fault == null) {
             if (silent.remove(node)) {
-                LOG.info("node {} says again what it uses", node);
+                LOG.info("Scraping the metrics of node {} succeeds again", node);
             }
         } else if (silent.add(node)) {
             Throwable why = fault.getCause() == null ? fault : fault.getCause();
-            LOG.warn("node {} does not say what it uses; it is asked again and again: {}", node, why.toString());
+            LOG.warn("Failed to scrape the metrics of node {}, retrying: {}", node, why.toString());
         }
     }
 

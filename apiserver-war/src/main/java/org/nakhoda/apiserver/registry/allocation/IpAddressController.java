@@ -60,8 +60,8 @@ public final class IpAddressController implements AutoCloseable {
         this.ranges = ranges;
         this.settings = settings;
         this.clock = clock;
-        this.changes = new BackgroundLoop("writing the objects of services' addresses", executor, this::run);
-        this.repairs = new BackgroundLoop("checking services' addresses and ports", executor, this::repair);
+        this.changes = new BackgroundLoop("IPAddress reconciliation", executor, this::run);
+        this.repairs = new BackgroundLoop("Service IP and port allocation repair", executor, this::repair);
         this.timer = timer;
     }
 

@@ -48,13 +48,13 @@ final class ServiceAllocationRepair {
             add(
                     service,
                     "ClusterIPAlreadyAllocated",
-                    "Cluster IP " + address + " is held by " + other
-                            + ", too; delete this service and create it again");
+                    "Cluster IP " + address + " is also allocated to " + other
+                            + "; delete this service and recreate it");
         } else if (!inside) {
             add(
                     service,
                     "ClusterIPOutOfRange",
-                    "Cluster IP " + address + " is in no ServiceCIDR; delete this service and create it again");
+                    "Cluster IP " + address + " is not in any ServiceCIDR; delete this service and recreate it");
         }
     }
 
@@ -64,13 +64,13 @@ final class ServiceAllocationRepair {
             add(
                     service,
                     "PortAlreadyAllocated",
-                    "Port " + port + " is held by " + other + ", too; delete this service and create it again");
+                    "Port " + port + " is also allocated to " + other + "; delete this service and recreate it");
         } else if (port < ports.first() || port > ports.last()) {
             add(
                     service,
                     "PortOutOfRange",
                     "Port " + port + " is not within " + ports.first() + "-" + ports.last()
-                            + "; delete this service and create it again");
+                            + "; delete this service and recreate it");
         }
     }
 

@@ -58,7 +58,7 @@ final class ServiceCidrController {
                         .withArrayProperty("finalizers")
                         .add(ServiceCidrRange.FINALIZER));
             } else if (!range.ready().equals("True")) {
-                say(range, "True", "", "Services can be given addresses of this range.");
+                say(range, "True", "", "Addresses in this range can be allocated to Services.");
             }
         }
     }
@@ -73,7 +73,8 @@ final class ServiceCidrController {
                         range,
                         "False",
                         "Terminating",
-                        "Addresses of this range are in use: delete their holders, or create a ServiceCIDR that covers them.");
+                        "Addresses in this range are in use: delete the Services that use them, or create"
+                                + " a ServiceCIDR that covers them.");
             }
             return;
         }

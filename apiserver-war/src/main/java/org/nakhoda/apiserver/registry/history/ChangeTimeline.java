@@ -105,12 +105,12 @@ final class ChangeTimeline {
         HistoryQueryTarget subject = HistoryQueryTarget.of(request, catalogue);
         boolean tree = request.flag("tree");
         if (tree && !subject.isOneObject()) {
-            throw ApiException.badRequest("tree needs resource and name: the object at its top");
+            throw ApiException.badRequest("tree requires resource and name, which identify the root object");
         }
         String limit =
                 request.parameter("limit").filter(text -> !text.isEmpty()).orElse("" + USUAL_LIMIT);
         if (!limit.matches("[1-9][0-9]{0,8}")) {
-            throw ApiException.badRequest("limit: \"" + limit + "\" is no number from 1 on");
+            throw ApiException.badRequest("limit: \"" + limit + "\" is not a positive integer");
         }
         return new Question(
                 subject,

@@ -37,7 +37,7 @@ enum ChangeType {
             asked.add(Stream.of(values())
                     .filter(what -> what.word().equals(word))
                     .findFirst()
-                    .orElseThrow(() -> ApiException.badRequest("what: \"" + word + "\" is none of "
+                    .orElseThrow(() -> ApiException.badRequest("what: \"" + word + "\" must be one of "
                             + Stream.of(values()).map(ChangeType::word).collect(Collectors.joining(", ")))));
         }
         return asked;

@@ -117,7 +117,7 @@ public final class HistoricalReads {
     private static RestoreTarget moment(ApiRequest request) {
         RestoreTarget asked = RevisionResolver.parameter(request, PARAMETER).orElseThrow();
         if (ReadRevision.parameter(request).filter(other -> other.value() != 0).isPresent()) {
-            throw ApiException.badRequest("asOf and resourceVersion both say which state is meant: leave one out");
+            throw ApiException.badRequest("asOf and resourceVersion cannot be used together");
         }
         return asked;
     }

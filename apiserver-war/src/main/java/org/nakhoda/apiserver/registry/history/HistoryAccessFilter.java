@@ -88,8 +88,8 @@ final class HistoryAccessFilter {
             throw ApiException.forbidden(
                     key.resource(),
                     key.name(),
-                    "the namespace \"" + namespace + "\" has been deleted since revision " + revision
-                            + ": what was in it is shown only to who may read " + key.resource()
+                    "the namespace \"" + namespace + "\" was deleted after revision " + revision
+                            + ": its former contents are shown only to users who can read " + key.resource()
                             + " in all namespaces");
         }
     }

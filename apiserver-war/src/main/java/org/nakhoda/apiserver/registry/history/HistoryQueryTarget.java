@@ -23,14 +23,14 @@ record HistoryQueryTarget(Optional<ResourceType> type, ResourceKey key) {
         String name = part(request, "name");
         if (resource.resource().isEmpty()
                 && !(name.isEmpty() && resource.group().isEmpty())) {
-            throw ApiException.badRequest("resource is needed with group or name: a plural such as deployments");
+            throw ApiException.badRequest("resource is required with group or name: a plural such as deployments");
         }
         Optional<ResourceType> type = served(resource, catalogue);
         if (type.isEmpty()) {
             return new HistoryQueryTarget(type, new ResourceKey(resource, namespace, name));
         }
         if (type.get().namespaced() && namespace.isEmpty() && !name.isEmpty()) {
-            throw ApiException.badRequest("namespace is needed with name, for " + resource + " lie in namespaces");
+            throw ApiException.badRequest("namespace is required with name, because " + resource + " are namespaced");
         }
         return new HistoryQueryTarget(
                 type, new ResourceKey(type.get().storageResource(), type.get().namespaced() ? namespace : "", name));
@@ -46,7 +46,7 @@ record HistoryQueryTarget(Optional<ResourceType> type, ResourceKey key) {
     private static String part(ApiRequest request, String parameter) {
         String text = request.parameter(parameter).orElse("");
         if (text.indexOf('\0') >= 0) {
-            throw ApiException.badRequest(parameter + " has a NUL in it, which no name has");
+            throw ApiException.badRequest(parameter + " must not contain a NUL character");
         }
         return text;
     }

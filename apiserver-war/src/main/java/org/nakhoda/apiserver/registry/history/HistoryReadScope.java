@@ -32,7 +32,7 @@ final class HistoryReadScope {
                     e.reason() == StoreException.Reason.OVERLOADED
                             ? Reason.TOO_MANY_REQUESTS
                             : Reason.SERVICE_UNAVAILABLE,
-                    "the history cannot be read at present: " + e.getMessage() + "; try again",
+                    "the history is temporarily unavailable: " + e.getMessage() + "; try again",
                     1,
                     "");
         }

@@ -26,11 +26,11 @@ final class HistoryTextFormat {
             rows.add(0, HEADINGS);
             table(rows, text);
         } else if (next.isEmpty()) {
-            text.append("No changes. The history begins at ")
+            text.append("No changes. The history starts at ")
                     .append(seconds(text(answer, "oldest")))
                     .append(".\n");
         }
-        return next.isEmpty() ? text.toString() : text + "There is more before revision " + next + ".\n";
+        return next.isEmpty() ? text.toString() : text + "There are more changes before revision " + next + ".\n";
     }
 
     private static List<String> row(JsonNode item, boolean withNamespaces) {

@@ -47,7 +47,7 @@ final class ObjectDiff {
     ObjectNode answer(ApiRequest request) {
         HistoryQueryTarget subject = HistoryQueryTarget.of(request, catalogue);
         if (!subject.isOneObject()) {
-            throw ApiException.badRequest("resource and name are needed: the object whose states are compared");
+            throw ApiException.badRequest("resource and name are required to identify the object to compare");
         }
         Optional<RestoreTarget> from = RevisionResolver.parameter(request, "from");
         RestoreTarget to = RevisionResolver.parameter(request, "to").orElse(new RestoreTarget.Newest());

@@ -61,8 +61,8 @@ final class OwnedObjectFinder {
                 children.addAll(there);
             }
             if (parents.size() + children.size() >= LARGEST) {
-                throw ApiException.badRequest("tree: the object has owned " + LARGEST
-                        + " objects or more; ask for one of them, or leave out tree");
+                throw ApiException.badRequest(
+                        "tree: the object has owned " + LARGEST + " or more objects; query one of them, or omit tree");
             }
             generation = new HashSet<>();
             for (ResourceKey child : children) {

@@ -43,15 +43,15 @@ final class RevisionResolver {
         if (moment instanceof RestoreTarget.At at) {
             if (at.revision().isAfter(past.newest())) {
                 throw ApiException.badRequest(
-                        name + ": revision " + at.revision() + " lies in the future; the newest is " + past.newest());
+                        name + ": revision " + at.revision() + " is in the future; the newest is " + past.newest());
             }
             return at.revision();
         }
         if (moment instanceof RestoreTarget.Time time) {
             Instant now = clock.instant();
             if (time.time().isAfter(now.plus(SKEW))) {
-                throw ApiException.badRequest(name + ": " + time.time() + " lies in the future; it is "
-                        + now.truncatedTo(ChronoUnit.SECONDS) + " here");
+                throw ApiException.badRequest(name + ": " + time.time() + " is in the future; the server's time is "
+                        + now.truncatedTo(ChronoUnit.SECONDS));
             }
             return past.revisionAt(time.time()).orElseThrow(() -> gone(past.begin(), name, time.time()));
         }
@@ -67,7 +67,7 @@ final class RevisionResolver {
     private static ApiException gone(Optional<Instant> begins, String name, Object moment) {
         return ApiException.of(
                 Reason.EXPIRED,
-                name + ": the history does not hold the state of " + moment
-                        + begins.map(begin -> "; it begins at " + begin).orElse("; it is empty"));
+                name + ": the history does not contain the state at " + moment
+                        + begins.map(begin -> "; it starts at " + begin).orElse("; it is empty"));
     }
 }

@@ -46,8 +46,8 @@ public final class ReadBarrier {
         } catch (StoreException e) {
             throw ApiException.tryAgain(
                     Reason.SERVICE_UNAVAILABLE,
-                    "this master cannot tell at present whether what it knows is current: no majority of the masters"
-                            + " can be reached, or none leads; try again, or read any state with resourceVersion=0",
+                    "this master cannot serve a consistent read: there is no quorum or no leader; try"
+                            + " again, or allow a stale read with resourceVersion=0",
                     1,
                     "");
         }

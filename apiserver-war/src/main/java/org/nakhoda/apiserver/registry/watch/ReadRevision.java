@@ -51,7 +51,7 @@ public final class ReadRevision {
     public static ApiException expired(Revision asked) {
         return ApiException.of(
                 Reason.EXPIRED,
-                "The provided resource version is too old: " + asked + " is not kept any more; list again without it");
+                "The provided resource version is too old: " + asked + " was compacted; list again without it");
     }
 
     /** A parameter of lists and watches that may not be there. */

@@ -101,7 +101,7 @@ final class FlowControlConfigController {
                 .put(
                         "message",
                         dangling
-                                ? "There is no PriorityLevelConfiguration " + level + "; requests pass this schema over"
+                                ? "PriorityLevelConfiguration " + level + " does not exist; this FlowSchema is skipped"
                                 : "The PriorityLevelConfiguration " + level + " exists");
         return Optional.of(schema);
     }

@@ -55,17 +55,17 @@ final class FlowMetrics {
     private FlowSchemaCounters register(Flow flow) {
         FlowSchemaCounters made = new FlowSchemaCounters();
         String[] tags = {"priority_level", flow.level(), "flow_schema", flow.schema()};
-        gauge("current.executing.requests", "Requests that are worked on now", made::executing, tags);
-        gauge("current.executing.seats", "Seats that requests have now", made::executing, tags);
-        gauge("current.inqueue.requests", "Requests that wait now", made::waiting, tags);
-        gauge("current.inqueue.seats", "Seats that requests wait for now", made::waiting, tags);
+        gauge("current.executing.requests", "Requests that are executing", made::executing, tags);
+        gauge("current.executing.seats", "Seats occupied by executing requests", made::executing, tags);
+        gauge("current.inqueue.requests", "Requests waiting in queues", made::waiting, tags);
+        gauge("current.inqueue.seats", "Seats needed by queued requests", made::waiting, tags);
         FunctionCounter.builder(PREFIX + "dispatched.requests", made, FlowSchemaCounters::dispatched)
-                .description("Requests that were let in")
+                .description("Dispatched requests")
                 .tags(tags)
                 .register(registry);
         for (Refused reason : Refused.values()) {
             FunctionCounter.builder(PREFIX + "rejected.requests", made, counted -> counted.refusals(reason))
-                    .description("Requests that were sent away")
+                    .description("Rejected requests")
                     .tags(tags)
                     .tag("reason", reason.text())
                     .register(registry);
@@ -76,24 +76,24 @@ final class FlowMetrics {
                         FlowSchemaCounters::waits,
                         FlowSchemaCounters::waitedNanos,
                         TimeUnit.NANOSECONDS)
-                .description("How long requests waited that had to")
+                .description("Time that queued requests spent waiting")
                 .tags(tags)
                 .register(registry);
         return made;
     }
 
     private void register(String level) {
-        limit(level, "nominal.limit.seats", "Seats by shares", each -> each.limits()
+        limit(level, "nominal.limit.seats", "Nominal seat limit, from the concurrency shares", each -> each.limits()
                 .nominal());
         limit(
                 level,
                 "lower.limit.seats",
-                "Seats that are not lent",
+                "Lower seat limit, after lending",
                 each -> each.limits().nominal() - each.limits().lendable());
-        limit(level, "upper.limit.seats", "Seats with all that may be borrowed", each -> (int) Math.min(
+        limit(level, "upper.limit.seats", "Upper seat limit, after borrowing", each -> (int) Math.min(
                 Integer.MAX_VALUE,
                 (long) each.limits().nominal() + each.limits().mostBorrowed()));
-        limit(level, "current.limit.seats", "Seats with what is lent and borrowed now", PriorityLevel::seatsNow);
+        limit(level, "current.limit.seats", "Current seat limit, after lending and borrowing", PriorityLevel::seatsNow);
     }
 
     private void limit(String level, String name, String description, ToIntFunction<PriorityLevel> value) {

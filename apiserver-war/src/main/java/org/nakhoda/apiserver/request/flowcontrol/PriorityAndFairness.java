@@ -67,8 +67,8 @@ public final class PriorityAndFairness implements FlowControl, AutoCloseable {
         this.store = store;
         this.seats = new SeatAllocator(limits.seats(), limits.waiting(), limits.longestWait(), clock);
         this.metrics = new FlowMetrics(registry);
-        this.reading = new BackgroundLoop("reading the objects of flow control", executor, this::read);
-        this.keeping = new BackgroundLoop("writing the objects of flow control", executor, this::keep);
+        this.reading = new BackgroundLoop("flow control configuration reload", executor, this::read);
+        this.keeping = new BackgroundLoop("flow control configuration update", executor, this::keep);
         this.followers = List.of(
                 new ResourceWatcher(store, FlowControlConfigController.SCHEMAS, new Schemas()),
                 new ResourceWatcher(store, FlowControlConfigController.LEVELS, new Levels()));

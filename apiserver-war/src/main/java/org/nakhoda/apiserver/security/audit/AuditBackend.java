@@ -86,7 +86,7 @@ final class AuditBackend {
             }
         }
         if (!room) {
-            lose(1, "they come faster than it takes them, and its buffer is full");
+            lose(1, "events arrive faster than the backend accepts them, and its buffer is full");
         } else if (first) {
             try {
                 executor.execute(this::drain);
@@ -109,7 +109,7 @@ final class AuditBackend {
             return false;
         }
         if (losing.compareAndSet(true, false)) {
-            LOG.info("the audit {} takes events again; {} were lost since the start", name, lost);
+            LOG.info("Audit {} accepts events again; {} were lost since startup", name, lost);
         }
         return true;
     }
@@ -117,7 +117,7 @@ final class AuditBackend {
     private void lose(int events, String why) {
         lost.add(events);
         if (events > 0 && losing.compareAndSet(false, true)) {
-            LOG.error("events for the audit {} are being lost: {}", name, why);
+            LOG.error("Dropping events for the audit {}: {}", name, why);
         }
     }
 
@@ -170,7 +170,7 @@ final class AuditBackend {
             draining = false;
             lock.notifyAll();
         }
-        lose(left, "the task that delivers them was ended");
+        lose(left, "the delivery task was stopped");
     }
 
     /** Waits some seconds at most for the buffer to empty. Events that come later are still tried, at once. */

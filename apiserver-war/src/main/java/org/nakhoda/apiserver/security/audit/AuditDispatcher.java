@@ -70,7 +70,8 @@ final class AuditDispatcher {
             rejected.increment();
             throw ApiException.of(
                     Reason.INTERNAL_ERROR,
-                    "Internal error occurred: the request was not done, for the audit log cannot be written");
+                    "Internal error occurred: the request was not processed, because the audit log cannot"
+                            + " be written");
         }
     }
 

@@ -63,7 +63,7 @@ final class AuditLogFile implements AuditSink {
                 rotated.tidySoon();
             }
         } catch (IOException e) {
-            faults.accept("cannot be made: " + e);
+            faults.accept("cannot be created: " + e);
         }
     }
 
@@ -132,7 +132,7 @@ final class AuditLogFile implements AuditSink {
         try {
             out.close();
         } catch (IOException e) {
-            LOG.warn("the audit log {} was not closed cleanly: {}", file, e.toString());
+            LOG.warn("Failed to close the audit log {}: {}", file, e.toString());
         }
         out = null;
     }

@@ -68,7 +68,7 @@ final class AuditPolicyFile {
                 urls.items().stream().map(AuditPolicyFile::url).toList());
         boolean ofResources = !rule.resources().isEmpty() || !rule.namespaces().isEmpty();
         if (ofResources && !rule.nonResourceUrls().isEmpty()) {
-            urls.fault("cannot stand beside resources or namespaces: make two rules");
+            urls.fault("cannot be combined with resources or namespaces: use two rules");
         }
         return rule;
     }
@@ -82,7 +82,7 @@ final class AuditPolicyFile {
         List<String> resources = field.get("resources").texts();
         List<String> names = field.get("resourceNames").texts();
         if (resources.isEmpty() && !names.isEmpty()) {
-            field.get("resourceNames").fault("needs resources beside it");
+            field.get("resourceNames").fault("requires resources");
         }
         return new AuditPolicyRule.GroupResources(group, resources, names);
     }
@@ -91,7 +91,7 @@ final class AuditPolicyFile {
         String url = field.text();
         int star = url.indexOf(AuditPolicyRule.ANY);
         if (!url.equals(AuditPolicyRule.ANY) && !url.startsWith("/") || star >= 0 && star < url.length() - 1) {
-            field.fault("\"" + url + "\" must begin with / and may have a * at its end only");
+            field.fault("\"" + url + "\" must start with / and may have a * only at the end");
         }
         return url;
     }

@@ -56,14 +56,14 @@ final class AuditWebhook implements AuditSink {
                 if (attempts == ATTEMPTS || !failure.get().mayPass()) {
                     throw new IOException(why);
                 }
-                LOG.warn("the audit webhook did not take {} events, which are sent again: {}", events.size(), why);
+                LOG.warn("Failed to send {} events to the audit webhook, retrying: {}", events.size(), why);
                 stopped.await(pause.toMillis(), TimeUnit.MILLISECONDS);
                 pause = pause.plus(pause.dividedBy(2));
                 failure = post(list);
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            throw new InterruptedIOException("the master stops");
+            throw new InterruptedIOException("the master is stopping");
         }
     }
 
@@ -81,7 +81,7 @@ final class AuditWebhook implements AuditSink {
             int status = send(request.build());
             return status / 100 == 2
                     ? Optional.empty()
-                    : Optional.of(new Failure("it answered with status " + status, status >= 500 || status == 429));
+                    : Optional.of(new Failure("it responded with status " + status, status >= 500 || status == 429));
         } catch (ExecutionException e) {
             return Optional.of(new Failure(String.valueOf(e.getCause()), true));
         } catch (IOException | TimeoutException e) {

@@ -85,7 +85,7 @@ final class AuditWebhookConfig {
         try {
             URI uri = HttpRequest.newBuilder(new URI(server.text())).build().uri();
             if (withSecret && !uri.getScheme().equalsIgnoreCase("https")) {
-                server.fault("must begin with https:// where the user has a token or a password");
+                server.fault("must start with https:// if the user has a token or a password");
             }
             return Optional.of(uri);
         } catch (URISyntaxException | IllegalArgumentException e) {
@@ -103,7 +103,7 @@ final class AuditWebhookConfig {
         try {
             return Optional.of(new ExtensionClient(executor, ExtensionClient.CONNECT_TIMEOUT).client(peer));
         } catch (ApiException e) {
-            cluster.fault("certificate-authority must be certificates in PEM, and tls-server-name a host's name");
+            cluster.fault("certificate-authority must be PEM certificates, and tls-server-name a host name");
             return Optional.empty();
         }
     }

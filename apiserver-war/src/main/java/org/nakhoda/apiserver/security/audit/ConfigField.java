@@ -45,7 +45,7 @@ record ConfigField(JsonNode value, FieldPath path, Consumer<String> faults) {
     }
 
     static String unreadable(IOException fault) {
-        return fault instanceof NoSuchFileException ? "there is no such file" : "cannot be read: " + fault;
+        return fault instanceof NoSuchFileException ? "no such file" : "cannot be read: " + fault;
     }
 
     void fault(String what) {

@@ -85,9 +85,12 @@ final class RotatedLogs {
                 try {
                     tidy();
                 } catch (NoSuchFileException e) {
-                    LOG.debug("somebody else has removed files of {}", file, e);
+                    LOG.debug("Rotated files of {} were removed by another process", file, e);
                 } catch (IOException | UncheckedIOException e) {
-                    LOG.warn("the rotated files of {} are left until the next rotation: {}", file, e.toString());
+                    LOG.warn(
+                            "Failed to clean up the rotated files of {}, retrying at the next rotation: {}",
+                            file,
+                            e.toString());
                 }
             }
         });

@@ -43,18 +43,18 @@ public final class BootstrapTokenAuthenticator implements Authenticator {
         String id = token.group(1);
         BootstrapToken known = store.get(BootstrapToken.key(id))
                 .flatMap(BootstrapToken::of)
-                .orElseThrow(() -> refused("there is no bootstrap token " + id));
+                .orElseThrow(() -> refused("the bootstrap token " + id + " does not exist"));
         boolean secret = MessageDigest.isEqual(
                 known.text("token-secret").getBytes(StandardCharsets.UTF_8),
                 token.group(2).getBytes(StandardCharsets.UTF_8));
         if (!secret || !known.text("token-id").equals(id)) {
-            throw refused("the bootstrap token " + id + " has another secret");
+            throw refused("the secret of the bootstrap token " + id + " does not match");
         }
         if (known.expired(clock.instant())) {
             throw refused("the bootstrap token " + id + " has expired");
         }
         if (!known.text("usage-bootstrap-authentication").equals("true")) {
-            throw refused("the bootstrap token " + id + " is not for authentication");
+            throw refused("the bootstrap token " + id + " is not enabled for authentication");
         }
         return Optional.of(new UserInfo(USER_PREFIX + id, "", groups(known), Map.of()));
     }
@@ -65,8 +65,8 @@ public final class BootstrapTokenAuthenticator implements Authenticator {
         if (!extra.isEmpty()) {
             for (String group : extra.split(",", -1)) {
                 if (!GROUP.matcher(group).matches()) {
-                    throw refused("a bootstrap token names the group \"" + group
-                            + "\", but may only name those that begin with system:bootstrappers:");
+                    throw refused("a bootstrap token has the group \"" + group
+                            + "\", but only groups that start with system:bootstrappers: are allowed");
                 }
                 groups.add(group);
             }

@@ -53,7 +53,7 @@ public final class ForwardedCaller {
         } catch (RuntimeException e) {
             // said below
         }
-        throw ApiException.of(Reason.UNAUTHORIZED, "the header " + HEADER + " names nobody");
+        throw ApiException.of(Reason.UNAUTHORIZED, "the header " + HEADER + " contains no user");
     }
 
     private static List<String> texts(JsonNode array) {

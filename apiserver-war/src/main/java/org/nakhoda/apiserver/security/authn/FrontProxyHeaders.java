@@ -56,8 +56,8 @@ public final class FrontProxyHeaders {
     private static Header header(String name, String value) {
         boolean kept = value.strip().equals(value) && value.chars().allMatch(c -> c >= ' ' && c <= '~');
         if (!kept) {
-            throw ApiException.badRequest("the server that serves this API cannot be told who calls: \"" + value
-                    + "\" does not fit into the header " + name);
+            throw ApiException.badRequest("cannot forward the caller's identity to the aggregated API server: \""
+                    + value + "\" is not valid in the header " + name);
         }
         return new Header(name, value);
     }

@@ -32,11 +32,12 @@ public final class MasterAuthenticator implements Authenticator {
         }
         String master = masters.nameOf(certificate)
                 .orElseThrow(() -> ApiException.of(
-                        Reason.UNAUTHORIZED, "the client certificate is of the masters' authority, but no master's"));
+                        Reason.UNAUTHORIZED,
+                        "the client certificate is signed by the masters' CA, but is not a" + " master's certificate"));
         try {
             certificate.checkValidity(Date.from(clock.instant()));
         } catch (CertificateException e) {
-            throw ApiException.of(Reason.UNAUTHORIZED, "the master's certificate is not valid now");
+            throw ApiException.of(Reason.UNAUTHORIZED, "the master's certificate has expired or is not valid yet");
         }
         return Optional.of(
                 credentials.forwardedCaller() == null

@@ -50,7 +50,7 @@ public final class MasterCertificates {
         try {
             return new MasterCertificates(Optional.of(Pem.certificate(Files.readString(authority))));
         } catch (GeneralSecurityException e) {
-            throw new IOException(authority + " is no certificate: " + e.getMessage(), e);
+            throw new IOException(authority + " is not a certificate: " + e.getMessage(), e);
         }
     }
 

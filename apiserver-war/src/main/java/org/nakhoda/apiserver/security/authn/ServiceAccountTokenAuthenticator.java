@@ -155,8 +155,8 @@ public final class ServiceAccountTokenAuthenticator implements Authenticator {
         byte[] stored = tree.path("data").path("token").asString("").getBytes(StandardCharsets.UTF_8);
         if (tree.path("type").asString("").equals("kubernetes.io/service-account-token")
                 && !MessageDigest.isEqual(stored, Base64.getEncoder().encode(token.getBytes(StandardCharsets.UTF_8)))) {
-            throw refused("the token is no longer the one in its secret "
-                    + secret.key().name());
+            throw refused(
+                    "the token no longer matches its secret " + secret.key().name());
         }
     }
 
@@ -167,7 +167,7 @@ public final class ServiceAccountTokenAuthenticator implements Authenticator {
                 throw refused("the token is signed by " + jwt.getHeader().getAlgorithm() + "; only RS256 is accepted");
             }
             RSAPublicKey key = keys.byId(jwt.getHeader().getKeyID())
-                    .orElseThrow(() -> refused("the token is signed by a key that is not this cluster's"));
+                    .orElseThrow(() -> refused("the token is not signed by this cluster's key"));
             if (!jwt.verify(new RSASSAVerifier(key))) {
                 throw refused("the token's signature does not match");
             }
@@ -188,7 +188,7 @@ public final class ServiceAccountTokenAuthenticator implements Authenticator {
             throw refused("the token lacks exp or the claims of kubernetes.io");
         }
         Bound account = bound(kubernetes, "serviceaccount", "serviceaccounts", namespace)
-                .orElseThrow(() -> refused("the token names no service account"));
+                .orElseThrow(() -> refused("the token has no service account"));
         if (!userName(account.key()).equals(set.getSubject())) {
             throw refused("the token's subject is not its service account");
         }
@@ -222,12 +222,12 @@ public final class ServiceAccountTokenAuthenticator implements Authenticator {
             throw refused("the token's " + bound.claim() + " " + bound.key().name() + " has been deleted");
         }
         if (!bound.uid().equals(object.uid())) {
-            throw refused("the token's " + bound.claim() + " " + bound.key().name()
-                    + " has been deleted; another of that name has taken its place");
+            throw refused(
+                    "the token's " + bound.claim() + " " + bound.key().name() + " has been deleted and recreated");
         }
         if (pastItsDeletion(object, now)) {
             throw refused("the token's " + bound.claim() + " " + bound.key().name()
-                    + " is being deleted and its time is over");
+                    + " is being deleted and its grace period has expired");
         }
         return object;
     }
@@ -284,7 +284,7 @@ public final class ServiceAccountTokenAuthenticator implements Authenticator {
 
     /** Why is for the log, and for those who may review tokens. */
     private static ApiException refused(String why) {
-        LOG.debug("refused a bearer token: {}", why);
+        LOG.debug("Rejected a bearer token: {}", why);
         return ApiException.of(Reason.UNAUTHORIZED, "[invalid bearer token, " + why + "]");
     }
 }

@@ -110,7 +110,7 @@ public final class AuthorizationCodeFlow {
                 attempt.verifier())));
         IdTokenAuthenticator.Identity identity = identity(granted);
         if (!identity.nonce().equals(attempt.nonce())) {
-            throw JwtClaims.refused("was made for another login");
+            throw JwtClaims.refused("was issued for a different login");
         }
         return proof(identity, granted, "");
     }
@@ -130,7 +130,7 @@ public final class AuthorizationCodeFlow {
         JsonNode granted = granted(answer);
         IdTokenAuthenticator.Identity identity = identity(granted);
         if (!identity.subject().equals(JwtClaims.of(expired.token()).text("sub"))) {
-            throw JwtClaims.refused("is of another person than the one before");
+            throw JwtClaims.refused("is for a different subject than the previous one");
         }
         return proof(identity, granted, expired.refreshToken());
     }
@@ -166,14 +166,14 @@ public final class AuthorizationCodeFlow {
         OidcProviderClient.Answer answer =
                 provider.send(request.POST(HttpRequest.BodyPublishers.ofString(form(fields))));
         if (answer.status() == Reason.TOO_MANY_REQUESTS.code() || answer.status() >= Reason.INTERNAL_ERROR.code()) {
-            throw provider.unavailable("answers with the status " + answer.status());
+            throw provider.unavailable("responded with status " + answer.status());
         }
         return answer;
     }
 
     private static JsonNode granted(OidcProviderClient.Answer answer) {
         if (!answer.json().path("id_token").isString()) {
-            throw ApiException.of(Reason.UNAUTHORIZED, "the provider has given no ID token: " + error(answer));
+            throw ApiException.of(Reason.UNAUTHORIZED, "the provider returned no ID token: " + error(answer));
         }
         return answer.json();
     }

@@ -76,12 +76,12 @@ public record JwtClaims(JsonNode json) {
     private UserInfo user(Oidc settings) {
         String name = text(settings.usernameClaim());
         if (name.isEmpty()) {
-            throw refused("has no claim " + settings.usernameClaim() + " to take the user's name from");
+            throw refused("has no claim " + settings.usernameClaim() + " for the user name");
         }
         if (settings.usernameClaim().equals("email")
                 && json.has("email_verified")
                 && !json.path("email_verified").booleanValue(false)) {
-            throw refused("says that the email is not verified");
+            throw refused("has an unverified email");
         }
         Set<String> groups = new LinkedHashSet<>();
         if (!settings.groupsClaim().isEmpty()) {
@@ -105,7 +105,7 @@ public record JwtClaims(JsonNode json) {
         }
         List<JsonNode> values = claim.isArray() ? claim.valueStream().toList() : List.of(claim);
         if (!values.stream().allMatch(JsonNode::isString)) {
-            throw refused("has a claim " + name + " that is neither a text nor a list of texts");
+            throw refused("has a claim " + name + " that is neither a string nor a list of strings");
         }
         return values.stream().map(JsonNode::stringValue).toList();
     }

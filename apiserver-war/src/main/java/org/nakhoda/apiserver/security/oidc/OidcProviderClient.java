@@ -67,7 +67,7 @@ public final class OidcProviderClient {
             return context;
         } catch (IOException | GeneralSecurityException e) {
             throw new IllegalArgumentException(
-                    "oidc-ca-file " + file + ": no certificates in PEM can be read from it: " + e, e);
+                    "oidc-ca-file " + file + ": cannot read PEM certificates from it: " + e, e);
         }
     }
 
@@ -81,7 +81,7 @@ public final class OidcProviderClient {
                 document(URI.create(settings.issuer().replaceFirst("/$", "") + "/.well-known/openid-configuration"));
         String issuer = description.path("issuer").stringValue("");
         if (!issuer.equals(settings.issuer())) {
-            throw unavailable("calls itself \"" + issuer + "\", and oidc-issuer-url has to say the same");
+            throw unavailable("reports the issuer \"" + issuer + "\", which must equal oidc-issuer-url");
         }
         return description;
     }
@@ -97,13 +97,13 @@ public final class OidcProviderClient {
         } catch (IllegalArgumentException e) {
             // said below
         }
-        throw unavailable("has no https URL as its " + name + ", but \"" + address + "\"");
+        throw unavailable("has a " + name + " that is not an https URL: \"" + address + "\"");
     }
 
     JsonNode document(URI address) {
         Answer answer = send(HttpRequest.newBuilder(address));
         if (answer.status() != OK || !answer.json().isObject()) {
-            throw unavailable("answers " + address + " with the status " + answer.status() + " and no document");
+            throw unavailable("responded to " + address + " with status " + answer.status() + " and no document");
         }
         return answer.json();
     }
@@ -120,10 +120,10 @@ public final class OidcProviderClient {
         } catch (ExecutionException e) {
             throw unavailable("cannot be reached: " + e.getCause());
         } catch (TimeoutException e) {
-            throw unavailable("has not answered within " + PATIENCE.toSeconds() + " s");
+            throw unavailable("did not respond within " + PATIENCE.toSeconds() + " s");
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            throw unavailable("is not waited for any more");
+            throw unavailable("did not respond before the request was interrupted");
         } finally {
             asked.cancel(true);
         }

@@ -66,7 +66,7 @@ final class ProviderMetadata {
     /** @throws ApiException SERVICE_UNAVAILABLE if the provider does not answer */
     Documents newest() {
         if (!waiters.tryAcquire()) {
-            throw provider.unavailable("is waited for by too many requests");
+            throw provider.unavailable("has too many pending requests");
         }
         try {
             return fetching().join();
@@ -96,14 +96,14 @@ final class ProviderMetadata {
             known = documents;
             if (down) {
                 LOG.info(
-                        "The OpenID Connect provider {} answers again",
+                        "OpenID Connect provider {} responds again",
                         provider.settings().issuer());
             }
             down = false;
             return documents;
         } catch (ApiException e) {
             if (!down) {
-                LOG.warn("New keys of ID tokens cannot be learnt: {}", e.getMessage());
+                LOG.warn("Failed to refresh the signing keys for ID tokens: {}", e.getMessage());
             }
             down = true;
             throw e;
@@ -114,7 +114,7 @@ final class ProviderMetadata {
         try {
             return JWKSet.parse(document.toString());
         } catch (ParseException e) {
-            throw provider.unavailable("publishes keys that cannot be read: " + e.getMessage());
+            throw provider.unavailable("publishes invalid keys: " + e.getMessage());
         }
     }
 }

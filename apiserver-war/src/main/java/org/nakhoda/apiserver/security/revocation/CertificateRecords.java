@@ -121,7 +121,7 @@ public final class CertificateRecords implements Revocation.Lookup {
             throw ApiException.conflict(
                     MasterKind.RESOURCE,
                     master,
-                    "it is removed, but its certificates could not be revoked (" + e.getMessage()
+                    "it was removed, but its certificates could not be revoked (" + e.getMessage()
                             + "); run `nakhoda certificate revoke --master " + master + "`");
         }
     }

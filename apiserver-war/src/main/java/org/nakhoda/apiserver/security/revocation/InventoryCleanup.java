@@ -38,7 +38,7 @@ public final class InventoryCleanup {
         this.records = records;
         this.clock = clock;
         this.timer = timer;
-        this.loop = new BackgroundLoop("cleaning up the certificate inventory", executor, this::clean);
+        this.loop = new BackgroundLoop("certificate inventory cleanup", executor, this::clean);
     }
 
     public void begin() {

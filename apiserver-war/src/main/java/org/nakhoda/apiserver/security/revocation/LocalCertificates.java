@@ -60,7 +60,7 @@ public final class LocalCertificates implements AutoCloseable {
         this.pki = pki;
         this.master = master;
         this.clock = clock;
-        this.loop = new BackgroundLoop("recording this master's certificates", executor, this::sync);
+        this.loop = new BackgroundLoop("master certificate recording", executor, this::sync);
     }
 
     public void start(ScheduledExecutorService timer) {

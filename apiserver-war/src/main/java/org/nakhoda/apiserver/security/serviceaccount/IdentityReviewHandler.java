@@ -70,7 +70,8 @@ public final class IdentityReviewHandler {
         }
         List<String> meant = audiences.stream().filter(apiAudiences::contains).toList();
         if (meant.isEmpty()) {
-            throw ApiException.of(Reason.UNAUTHORIZED, "an ID token is good for the API alone, not for " + audiences);
+            throw ApiException.of(
+                    Reason.UNAUTHORIZED, "an ID token is valid only for the API server, not for " + audiences);
         }
         return new Verified(person.get(), meant);
     }

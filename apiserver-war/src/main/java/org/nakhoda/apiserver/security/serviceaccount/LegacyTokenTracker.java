@@ -101,7 +101,7 @@ public final class LegacyTokenTracker {
                     Reason.UNAUTHORIZED,
                     "[invalid bearer token, the token in secret " + secret.key().namespace() + "/"
                             + secret.key().name()
-                            + " was not used for long and is not taken any more: ask for a new one, or"
+                            + " was invalidated because it was not used for a long time: request a new one, or"
                             + " remove the secret's label " + INVALID_SINCE + "]");
         }
     }
@@ -130,7 +130,7 @@ public final class LegacyTokenTracker {
             });
         } catch (RejectedExecutionException e) {
             writing.remove(secret.uid());
-            LOG.debug("the server is stopping");
+            LOG.debug("Server is stopping");
         }
     }
 }

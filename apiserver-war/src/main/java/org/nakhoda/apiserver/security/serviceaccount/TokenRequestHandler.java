@@ -136,7 +136,7 @@ public final class TokenRequestHandler {
                     case "Node" -> NODES;
                     default ->
                         throw ApiException.badRequest("cannot bind token for serviceaccount to object of kind \"" + kind
-                                + "\"; Pod, Secret and Node can be bound to");
+                                + "\"; the supported kinds are Pod, Secret and Node");
                 };
         String name = reference.path("name").asString("");
         StoredObject object = store.get(new ResourceKey(resource, resource.equals(NODES) ? "" : namespace, name))

@@ -54,7 +54,7 @@ public final class TokenSigner {
             return (RSAPublicKey) KeyFactory.getInstance("RSA")
                     .generatePublic(new RSAPublicKeySpec(key.getModulus(), key.getPublicExponent()));
         } catch (GeneralSecurityException e) {
-            throw new IllegalStateException("every Java runtime has RSA", e);
+            throw new IllegalStateException("RSA is not available", e);
         }
     }
 
@@ -107,7 +107,7 @@ public final class TokenSigner {
         try {
             jwt.sign(signer);
         } catch (JOSEException e) {
-            throw new IllegalStateException("the service account key cannot sign: " + e.getMessage(), e);
+            throw new IllegalStateException("failed to sign with the service account key: " + e.getMessage(), e);
         }
         return jwt.serialize();
     }

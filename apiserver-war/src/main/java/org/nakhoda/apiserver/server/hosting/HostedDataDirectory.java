@@ -49,8 +49,8 @@ final class HostedDataDirectory implements AutoCloseable {
     /** @throws UserErrorException if who runs the server has to do something */
     static HostedDataDirectory open(Settings asked) throws Exception {
         if (asked.worker()) {
-            throw new UserErrorException("master-url: is a worker's setting, and the WAR is a master; if "
-                    + asked.dataDir() + " is a worker's folder, choose another with --data-dir");
+            throw new UserErrorException("master-url: is a worker's setting, but the WAR is a master; if "
+                    + asked.dataDir() + " is a worker's data directory, choose another with --data-dir");
         }
         // no agent runs here, and the token is written nowhere
         Settings settings = SettingsFile.with(asked, Map.of(Setting.CONTROL_PLANE_ONLY, "true", Setting.JOIN, ""));
@@ -81,7 +81,7 @@ final class HostedDataDirectory implements AutoCloseable {
         List<String> faults = new ArrayList<>(new DataDirectoryCheck(settings).faults());
         if (new PidFile(layout.run(), PidFile.SUPERVISOR).running().isPresent()) {
             faults.add("`nakhoda up` runs a cluster in " + layout.data()
-                    + "; end it with `nakhoda down`, or choose another folder with --data-dir");
+                    + "; stop it with `nakhoda down`, or choose another directory with --data-dir");
         }
         if (!joins && Files.exists(layout.joining())) {
             faults.add(layout.data() + " has not finished joining a cluster; set --join again");

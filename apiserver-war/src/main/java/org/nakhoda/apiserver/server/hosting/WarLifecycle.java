@@ -63,7 +63,7 @@ public final class WarLifecycle implements ComponentHost {
             }
             SettingsResolver resolver = new SettingsResolver(environment, HostDefaults.current());
             Stream.concat(resolver.unknownVariables().stream(), ProcessSettings.unknown(system).stream())
-                    .forEach(name -> LOG.warn("{} is no setting and has no effect", name));
+                    .forEach(name -> LOG.warn("Ignoring the unknown setting {}", name));
             Settings asked = ProcessSettings.resolve(system, resolver);
             aside(() -> SchedulerConfiguration.of(asked));
             if (asked.hosted().partsOnly()) {
@@ -87,7 +87,7 @@ public final class WarLifecycle implements ComponentHost {
     private static Settings withParts(Settings asked) {
         for (ControlPlaneComponent part : ControlPlaneComponent.values()) {
             if (part.connection(asked).isPresent()) {
-                LOG.info("{} runs here, for masters elsewhere", part.component());
+                LOG.info("Running only {} in this server, for remote masters", part.component());
             }
         }
         return asked;
@@ -113,7 +113,7 @@ public final class WarLifecycle implements ComponentHost {
         if (fault instanceof UserErrorException) {
             return new DeploymentFailedException(fault.getMessage());
         }
-        LOG.warn("the data folder could not be prepared", fault);
+        LOG.warn("Failed to prepare the data directory", fault);
         return new DeploymentFailedException(fault.toString());
     }
 

@@ -41,7 +41,7 @@ final class ApiRequestReader {
     static ApiRequest read(RequestHead head, byte[] body, StreamedRequestBody upload, ProxiedPathMatcher passedOn) {
         RequestUri uri = head.uri();
         if (!uri.path().startsWith("/")) {
-            throw ApiException.badRequest("a request's path has to begin with a slash");
+            throw ApiException.badRequest("the request path must start with a slash");
         }
 
         Map<String, String> headers = new HashMap<>();

@@ -82,7 +82,7 @@ public final class InVmControlPlane implements ControlPlane {
         String[] account = user.substring(SERVICE_ACCOUNT.length()).split(":", -1);
         if (account.length != 2) {
             throw new IllegalArgumentException(
-                    "\"" + user + "\" is no service account: " + SERVICE_ACCOUNT + "NAMESPACE:NAME is expected");
+                    "\"" + user + "\" is not a service account: expected " + SERVICE_ACCOUNT + "NAMESPACE:NAME");
         }
         return new UserInfo(
                 user,

@@ -99,8 +99,8 @@ final class InVmHttpClient extends StandardHttpClient<InVmHttpClient, InVmHttpCl
     @Override
     public CompletableFuture<WebSocketResponse> buildWebSocketDirect(
             StandardWebSocketBuilder standardWebSocketBuilder, WebSocket.Listener listener) {
-        return CompletableFuture.failedFuture(
-                new UnsupportedOperationException("there are no WebSockets within the VM: use HTTP watches"));
+        return CompletableFuture.failedFuture(new UnsupportedOperationException(
+                "the in-process client does not support WebSockets: use HTTP watches"));
     }
 
     @Override

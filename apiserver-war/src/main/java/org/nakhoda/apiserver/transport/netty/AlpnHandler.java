@@ -19,7 +19,8 @@ final class AlpnHandler extends ApplicationProtocolNegotiationHandler {
     private static final Logger LOG = LoggerFactory.getLogger(AlpnHandler.class);
 
     private static final String NO_TLS =
-            "HTTP/1.0 400 Bad Request\r\nContent-Type: text/plain\r\n\r\nThis port speaks HTTPS: use an address that begins with https://\n";
+            "HTTP/1.0 400 Bad Request\r\nContent-Type: text/plain\r\n\r\nThis port requires HTTPS: use a"
+                    + " URL that starts with https://\n";
 
     private final ClientConnection connection;
 
@@ -57,7 +58,7 @@ final class AlpnHandler extends ApplicationProtocolNegotiationHandler {
     /** Netty would log a warning with a stack trace, with which anybody could push older lines out of the log. */
     @Override
     protected void handshakeFailure(ChannelHandlerContext context, Throwable cause) {
-        LOG.debug("The TLS handshake with {} failed: {}", context.channel().remoteAddress(), cause.toString());
+        LOG.debug("TLS handshake with {} failed: {}", context.channel().remoteAddress(), cause.toString());
         context.close();
     }
 

@@ -104,13 +104,13 @@ final class BlockingRequestBody extends InputStream {
     private boolean awaitLocked() throws IOException {
         while (!waiting.isReadable() && !whole) {
             if (broken) {
-                throw new IOException("the client is gone");
+                throw new IOException("the client disconnected");
             }
             try {
                 lock.wait();
             } catch (InterruptedException e) {
                 Thread.currentThread().interrupt();
-                throw new InterruptedIOException("nobody waits for the request any more");
+                throw new InterruptedIOException("the request was cancelled");
             }
         }
         return waiting.isReadable();

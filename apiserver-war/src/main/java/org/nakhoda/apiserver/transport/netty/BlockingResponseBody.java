@@ -58,11 +58,11 @@ final class BlockingResponseBody extends OutputStream {
                 room.acquire(size);
             } catch (InterruptedException e) {
                 Thread.currentThread().interrupt();
-                throw new InterruptedIOException("nobody waits for the answer any more");
+                throw new InterruptedIOException("the response was cancelled");
             }
         }
         if (gone) {
-            throw new IOException("the client is gone");
+            throw new IOException("the client disconnected");
         }
     }
 

@@ -167,9 +167,9 @@ final class ClientConnection extends ChannelInboundHandlerAdapter {
 
     void failed(Throwable fault) {
         if (fault instanceof IOException || fault instanceof CodecException) {
-            LOG.debug("the connection from {} ends: {}", address, fault.toString());
+            LOG.debug("Connection from {} closed: {}", address, fault.toString());
         } else {
-            LOG.error("the connection from {} failed", address, fault);
+            LOG.error("Connection from {} failed", address, fault);
         }
         cut();
     }

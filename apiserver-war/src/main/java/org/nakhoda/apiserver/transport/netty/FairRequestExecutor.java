@@ -172,7 +172,7 @@ final class FairRequestExecutor {
             try {
                 task.work.accept(task);
             } catch (RuntimeException | Error e) {
-                LOG.error("a worker's task failed", e);
+                LOG.error("Request worker task failed", e);
             }
         }
     }

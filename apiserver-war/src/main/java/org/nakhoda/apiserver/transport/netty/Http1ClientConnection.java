@@ -180,7 +180,7 @@ final class Http1ClientConnection extends ChannelInboundHandlerAdapter implement
         } else if (codings.size() == 1 && codings.get(0).equalsIgnoreCase("chunked")) {
             exchange.begin(-1);
         } else {
-            refuse(TransportErrors.malformed("the only Transfer-Encoding is chunked"));
+            refuse(TransportErrors.malformed("the only supported Transfer-Encoding is chunked"));
         }
     }
 

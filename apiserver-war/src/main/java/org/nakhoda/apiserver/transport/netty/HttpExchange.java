@@ -158,7 +158,7 @@ final class HttpExchange {
     /** A request that is worked on goes on, unless its worker waits for the client. */
     private void crowdedOut() {
         if (state == State.ARRIVING || task.cancel()) {
-            refuse(TransportErrors.busy("the request took too long to arrive, or to find a worker"));
+            refuse(TransportErrors.busy("the request timed out while being received or queued"));
         } else if (inflow != null && !inflow.isWhole()) {
             abort();
         }
@@ -238,12 +238,16 @@ final class HttpExchange {
     void failed(Throwable fault) {
         if (fault instanceof IOException || fault instanceof UncheckedIOException) {
             LOG.debug(
-                    "the answer to {} {} broke off: {}",
+                    "Failed to send the response to {} {}: {}",
                     head.method(),
                     head.uri().pathForLog(),
                     fault.toString());
         } else {
-            LOG.error("the answer to {} {} broke off", head.method(), head.uri().pathForLog(), fault);
+            LOG.error(
+                    "Failed to send the response to {} {}",
+                    head.method(),
+                    head.uri().pathForLog(),
+                    fault);
         }
         abort();
     }

@@ -49,7 +49,7 @@ public final class NettyHttpServer implements AutoCloseable {
     private final SslContext tls;
     private final EventLoopGroup loops;
     private final ExecutorService threads;
-    private final ExecutorService handshakes = Executors.newFixedThreadPool(LOOPS, named("door-tls"));
+    private final ExecutorService handshakes = Executors.newFixedThreadPool(LOOPS, named("api-http-tls"));
     private final Semaphore requests;
     private final Map<EventExecutor, EventLoopContext> halls = new HashMap<>();
     private final Set<Channel> connections = ConcurrentHashMap.newKeySet();
@@ -59,14 +59,14 @@ public final class NettyHttpServer implements AutoCloseable {
     private NettyHttpServer(SslContext tls, HttpApi api, TransportLimits limits) {
         this.limits = limits;
         this.tls = tls;
-        this.loops = new MultiThreadIoEventLoopGroup(LOOPS, named("door"), NioIoHandler.newFactory());
+        this.loops = new MultiThreadIoEventLoopGroup(LOOPS, named("api-http"), NioIoHandler.newFactory());
         this.threads = new ThreadPoolExecutor(
                 0,
                 Integer.MAX_VALUE,
                 1,
                 TimeUnit.MINUTES,
                 new SynchronousQueue<>(),
-                named("door-worker"),
+                named("api-http-worker"),
                 new ThreadPoolExecutor.DiscardPolicy());
         this.requests = new Semaphore(limits.requests());
         Semaphore tunnels = new Semaphore(limits.tunnels());
@@ -177,7 +177,7 @@ public final class NettyHttpServer implements AutoCloseable {
         threads.shutdownNow();
         try {
             if (!threads.awaitTermination(CLOSING.toMillis(), TimeUnit.MILLISECONDS)) {
-                LOG.warn("some requests are still worked on, though their connections are closed");
+                LOG.warn("Some requests are still being processed after their connections were closed");
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();

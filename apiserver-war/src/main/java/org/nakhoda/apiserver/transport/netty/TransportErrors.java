@@ -25,8 +25,8 @@ final class TransportErrors {
     static ApiResponse headTooLarge() {
         return tooLarge(
                 HEADERS_TOO_LARGE,
-                "a request may have " + TransportLimits.HEADERS + " headers of " + TransportLimits.HEAD
-                        + " bytes together");
+                "a request may have at most " + TransportLimits.HEADERS + " headers with " + TransportLimits.HEAD
+                        + " bytes in total");
     }
 
     static ApiResponse undecodable(Throwable why) {
@@ -34,12 +34,12 @@ final class TransportErrors {
             return headTooLarge();
         }
         return why instanceof TooLongHttpLineException
-                ? tooLarge(URI_TOO_LONG, "a request's address may have " + TransportLimits.HEAD + " bytes")
+                ? tooLarge(URI_TOO_LONG, "a request URL may have at most " + TransportLimits.HEAD + " bytes")
                 : malformed(String.valueOf(why.getMessage()));
     }
 
     static ApiResponse malformed(String why) {
-        return ApiResponse.of(ApiException.badRequest("the request cannot be understood as HTTP: " + why));
+        return ApiResponse.of(ApiException.badRequest("malformed HTTP request: " + why));
     }
 
     /** Kubernetes has no reasons of their own for these codes. */

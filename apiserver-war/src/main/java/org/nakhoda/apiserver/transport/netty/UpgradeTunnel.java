@@ -58,7 +58,7 @@ final class UpgradeTunnel {
                 taken = taken && offer(buffer, count);
             }
         } catch (IOException e) {
-            LOG.debug("a stream's client has ended: {}", e.toString());
+            LOG.debug("Client closed a stream: {}", e.toString());
         } finally {
             close();
         }
@@ -69,7 +69,7 @@ final class UpgradeTunnel {
             server.out().write(buffer, 0, count);
             return true;
         } catch (IOException e) {
-            LOG.debug("a stream's server takes no more: {}", e.toString());
+            LOG.debug("Failed to write to a stream's backend: {}", e.toString());
             return false;
         }
     }
@@ -78,7 +78,7 @@ final class UpgradeTunnel {
         try {
             server.in().transferTo(way);
         } catch (IOException e) {
-            LOG.debug("a stream has ended: {}", e.toString());
+            LOG.debug("Stream closed: {}", e.toString());
         } finally {
             client.finish();
         }

@@ -38,7 +38,10 @@ public final class PayaraJarScanWorkaround {
                 }
             }
         } catch (ReflectiveOperationException | RuntimeException e) {
-            LOG.warn("classes are looked for among web pages, too, which can keep this master from starting", e);
+            LOG.warn(
+                    "Failed to stop Payara from scanning web resources for classes, which can prevent this"
+                            + " master from starting",
+                    e);
         }
     }
 

@@ -76,10 +76,10 @@ final class ServletStreamWriter implements WriteListener, AsyncListener, Runnabl
                 }
             }
         } catch (IOException | UncheckedIOException e) {
-            LOG.debug("a watcher went away: {}", e.toString());
+            LOG.debug("Watch client disconnected: {}", e.toString());
             finish();
         } catch (RuntimeException e) {
-            LOG.error("an answer over time broke off", e);
+            LOG.error("Streaming response failed", e);
             finish();
         }
     }
@@ -88,7 +88,7 @@ final class ServletStreamWriter implements WriteListener, AsyncListener, Runnabl
         try {
             executor.execute(this);
         } catch (RejectedExecutionException e) {
-            LOG.debug("the server stops; an answer over time ends");
+            LOG.debug("Closing a streaming response: the server is stopping");
             finish();
         }
     }
@@ -99,14 +99,14 @@ final class ServletStreamWriter implements WriteListener, AsyncListener, Runnabl
             try {
                 complete.run();
             } catch (IllegalStateException e) {
-                LOG.debug("the container had completed the answer: {}", e.toString());
+                LOG.debug("Servlet container had already completed the response: {}", e.toString());
             }
         }
     }
 
     @Override
     public void onError(Throwable fault) {
-        LOG.debug("a watcher cannot be written to: {}", fault.toString());
+        LOG.debug("Failed to write to a watch client: {}", fault.toString());
         finish();
     }
 

@@ -44,7 +44,7 @@ public class ServletTunnel implements HttpUpgradeHandler {
             } catch (InterruptedException e) {
                 Thread.currentThread().interrupt();
             } catch (IOException | ExecutionException | TimeoutException | RuntimeException e) {
-                LOG.debug("a stream's client has ended: {}", e.toString());
+                LOG.debug("Client closed a stream: {}", e.toString());
             } finally {
                 server.end().run();
                 connection.thenAccept(ServletTunnel::close);
@@ -85,7 +85,7 @@ public class ServletTunnel implements HttpUpgradeHandler {
         try {
             server.write(bytes, 0, count);
         } catch (IOException e) {
-            LOG.debug("a stream's server takes no more: {}", e.toString());
+            LOG.debug("Failed to write to a stream's backend: {}", e.toString());
         }
     }
 
@@ -93,7 +93,7 @@ public class ServletTunnel implements HttpUpgradeHandler {
         try {
             server.transferTo(client);
         } catch (IOException | RuntimeException e) {
-            LOG.debug("a stream has ended: {}", e.toString());
+            LOG.debug("Stream closed: {}", e.toString());
         } finally {
             destroy();
         }
@@ -109,7 +109,7 @@ public class ServletTunnel implements HttpUpgradeHandler {
         try {
             client.close();
         } catch (Exception e) {
-            LOG.debug("the server had closed a stream: {}", e.toString());
+            LOG.debug("Server had already closed a stream: {}", e.toString());
         }
     }
 

@@ -132,7 +132,7 @@ public final class WebSocketFrameEncoder {
                     news.acquire();
                 } catch (InterruptedException e) {
                     Thread.currentThread().interrupt();
-                    throw new InterruptedIOException("the server stops");
+                    throw new InterruptedIOException("the server is stopping");
                 }
             }
             farewell = true;

@@ -88,7 +88,7 @@ public final class WebSocketResponses implements ResourceRequestHandler {
         } catch (URISyntaxException e) {
             // refused below
         }
-        throw ApiException.of(Reason.FORBIDDEN, "the WebSocket's origin is not the address of a site: " + origin);
+        throw ApiException.of(Reason.FORBIDDEN, "the WebSocket's Origin is invalid: " + origin);
     }
 
     private static String accept(String key) {
@@ -97,7 +97,7 @@ public final class WebSocketResponses implements ResourceRequestHandler {
                     .digest((key.strip() + ACCEPT_SUFFIX).getBytes(StandardCharsets.US_ASCII));
             return Base64.getEncoder().encodeToString(digest);
         } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("every Java has SHA-1", e);
+            throw new IllegalStateException("SHA-1 is not available", e);
         }
     }
 

@@ -34,7 +34,7 @@ class ResourceQuotaAdmissionTest {
 
         AdmissionRequest question = request(Operation.UPDATE, "resourcequotas", "status", QUOTA, true);
         assertThat(admission.handles(question)).isTrue();
-        assertThatThrownBy(() -> admission.reserve(question)).hasMessageContaining("please count again");
+        assertThatThrownBy(() -> admission.reserve(question)).hasMessageContaining("please try again");
         assertThat(admission.handles(request(Operation.UPDATE, "resourcequotas", "status", QUOTA, false)))
                 .isFalse();
 

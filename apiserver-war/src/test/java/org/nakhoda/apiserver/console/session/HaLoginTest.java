@@ -115,7 +115,7 @@ class HaLoginTest {
                         .expect(201)
                         .at("/status/error")
                         .asString())
-                .contains("for the API alone");
+                .contains("only for the API server");
         assertThat(admin.post(reviews, "{spec: {token: " + provider.token("{exp: 1}") + "}}")
                         .expect(201)
                         .at("/status/error")

@@ -323,13 +323,13 @@ class SessionsTest {
         Map<String, String> foreign = Map.of(header, value);
         String maps = "/api/v1/namespaces/" + namespace + "/configmaps";
         browser.send("POST", maps, foreign, "{metadata: {name: m}}").refused(401, "Unauthorized");
-        browser.send("POST", SESSION, foreign, "{certificate: true}").refused(403, "Forbidden", "other sites");
-        browser.send("POST", TICKETS, foreign, "{}").refused(403, "Forbidden", "other sites");
+        browser.send("POST", SESSION, foreign, "{certificate: true}").refused(403, "Forbidden", "cross-site requests");
+        browser.send("POST", TICKETS, foreign, "{}").refused(403, "Forbidden", "cross-site requests");
 
         browser.logIn("{certificate: true}").expect(200);
-        browser.send("POST", maps, foreign, "{metadata: {name: m}}").refused(403, "Forbidden", "other sites");
-        browser.send("GET", maps, foreign, "").refused(403, "Forbidden", "other sites");
-        browser.send("DELETE", SESSION, foreign, "").refused(403, "Forbidden", "other sites");
+        browser.send("POST", maps, foreign, "{metadata: {name: m}}").refused(403, "Forbidden", "cross-site requests");
+        browser.send("GET", maps, foreign, "").refused(403, "Forbidden", "cross-site requests");
+        browser.send("DELETE", SESSION, foreign, "").refused(403, "Forbidden", "cross-site requests");
         browser.send("POST", maps, Map.of(), "{metadata: {name: m}}").refused(403, "Forbidden", "X-Nakhoda-Console");
 
         browser.visit(maps).expect(200);

@@ -260,9 +260,7 @@ class ViewsTest {
                         Map.entry("rows?version=v1", "resource: is required"),
                         Map.entry("rows?resource=pods", "version: is required"),
                         Map.entry("rows?version=v1&resource=pods/log", "resource: \"pods/log\""),
-                        Map.entry(
-                                PODS + "&limit=501",
-                                "limit: \"501\" is not valid: must be a whole number from 0 to 500"),
+                        Map.entry(PODS + "&limit=501", "limit: \"501\" is not valid: must be an integer from 0 to 500"),
                         Map.entry(PODS + "&offset=-1", "offset: "),
                         Map.entry(PODS + "&offset=99999999999999999999", "offset: "),
                         Map.entry(PODS + "&order=up", "order: "),

@@ -254,7 +254,8 @@ class AggregatedApisTest {
 
             condition(
                     "v1.tls1.example.com",
-                    condition -> condition.path("message").asString().contains("not for ext." + namespace + ".svc"));
+                    condition ->
+                            condition.path("message").asString().contains("not valid for ext." + namespace + ".svc"));
             assertThat(condition("v1.tls2.example.com", "False").path("reason").asString())
                     .isEqualTo("FailedDiscoveryCheck");
             assertThat(condition("v1.tls3.example.com", "True").path("reason").asString())

@@ -45,7 +45,7 @@ class ServiceEndpointsTest {
         service("{'type':'ExternalName','externalName':'localhost'}");
 
         assertThat(services.resolve("shop", "hook", "9443").port()).isEqualTo(9443);
-        assertThatThrownBy(() -> services.resolve("shop", "hook", "tls")).hasMessageContaining("port's number");
+        assertThatThrownBy(() -> services.resolve("shop", "hook", "tls")).hasMessageContaining("port number");
     }
 
     @Test

@@ -140,7 +140,7 @@ class ForwardedWritesTest {
                         ForwardedCaller.encoded(new UserInfo("x", "", java.util.Set.of(), Map.of()))))
                 .post(MAPS, "{metadata: {name: m}}");
 
-        answer.refused(503, "ServiceUnavailable", "does not lead");
+        answer.refused(503, "ServiceUnavailable", "is not the leader");
         assertThat(answer.headers()).containsEntry("Retry-After", "1");
         assertThat(leader.asked).isEmpty();
     }
@@ -151,7 +151,7 @@ class ForwardedWritesTest {
 
         var answer = follower.admin().post(MAPS, "{metadata: {name: m}}");
 
-        answer.refused(503, "ServiceUnavailable", "no master leads", "not done");
+        answer.refused(503, "ServiceUnavailable", "no leader is elected", "not processed");
         assertThat(answer.headers()).containsEntry("Retry-After", "1");
     }
 
@@ -207,7 +207,7 @@ class ForwardedWritesTest {
         leader.admin().post(MAPS, "{metadata: {name: m}}").expect(201);
         leader.store.beforeCommit(() -> cluster.lead("b", 2));
 
-        leader.admin().delete(MAPS).refused(503, "ServiceUnavailable", "does not lead");
+        leader.admin().delete(MAPS).refused(503, "ServiceUnavailable", "is not the leader");
 
         assertThat(follower.asked).doesNotContain("DELETE " + MAPS);
     }
@@ -230,7 +230,7 @@ class ForwardedWritesTest {
 
         cluster.lead("b", 2);
 
-        answer.get().refused(504, "Timeout", "may or may not be done");
+        answer.get().refused(504, "Timeout", "may or may not have been applied");
         never.countDown();
     }
 
@@ -254,7 +254,7 @@ class ForwardedWritesTest {
 
         var refused = new TestClient(follower.server::handle).post(MAPS, "{metadata: {name: m}}");
 
-        refused.refused(503, "ServiceUnavailable", "does not lead");
+        refused.refused(503, "ServiceUnavailable", "is not the leader");
         assertThat(leader.asked).isEmpty();
         assertThat(Json.parse(refused.bytes()).at("/details/retryAfterSeconds").asInt())
                 .isEqualTo(1);

@@ -89,7 +89,7 @@ class MastersResourceTest {
         leader.admin().delete(MASTERS + "/x").refused(404, "NotFound");
         new TestClient(follower.server::handle)
                 .delete(MASTERS + "/a")
-                .refused(503, "ServiceUnavailable", "does not lead");
+                .refused(503, "ServiceUnavailable", "is not the leader");
     }
 
     @Test

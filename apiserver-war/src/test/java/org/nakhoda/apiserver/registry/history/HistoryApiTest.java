@@ -107,7 +107,7 @@ class HistoryApiTest {
                 .isEqualTo(second);
         admin.get(maps + "/a?asOf=" + (Long.parseLong(first) - 1)).refused(404, "NotFound");
         admin.get(maps + "/a?asOf=" + line.at("/0/revision").asString()).refused(404, "NotFound");
-        admin.get(maps + "/a?asOf=2020-01-01T00:00:00+01:00").refused(410, "Expired", "asOf", "it begins at 20");
+        admin.get(maps + "/a?asOf=2020-01-01T00:00:00+01:00").refused(410, "Expired", "asOf", "it starts at 20");
     }
 
     @Test
@@ -358,8 +358,8 @@ class HistoryApiTest {
         TestClient tenant = reader("tenant", "{apiGroups: [''], resources: [configmaps], verbs: [get, list]}");
         String now = map("own", "");
 
-        tenant.get(maps + "/former?asOf=" + then).refused(403, "Forbidden", "has been deleted since");
-        tenant.get(maps + "?asOf=" + then).refused(403, "Forbidden", "has been deleted since");
+        tenant.get(maps + "/former?asOf=" + then).refused(403, "Forbidden", "was deleted after");
+        tenant.get(maps + "?asOf=" + then).refused(403, "Forbidden", "was deleted after");
         tenant.get(HISTORY + "difference?resource=configmaps&name=former&from=" + then + "&" + here)
                 .refused(403, "Forbidden");
         tenant.get(maps + "?asOf=" + now).expect(200);
@@ -372,27 +372,27 @@ class HistoryApiTest {
         String now = map("a", "");
         Map<String, String> refusals = Map.ofEntries(
                 Map.entry(maps + "?asOf=yesterday", "asOf: \"yesterday\" is neither a revision nor a time"),
-                Map.entry(maps + "/a?asOf=999999999999", "asOf: revision 999999999999 lies in the future"),
-                Map.entry(maps + "/a?asOf=2999-01-01T00:00:00Z", "lies in the future"),
+                Map.entry(maps + "/a?asOf=999999999999", "asOf: revision 999999999999 is in the future"),
+                Map.entry(maps + "/a?asOf=2999-01-01T00:00:00Z", "is in the future"),
                 Map.entry(maps + "?watch=true&asOf=" + now, "asOf cannot be watched"),
-                Map.entry(maps + "?resourceVersion=1&asOf=" + now, "leave one out"),
-                Map.entry(core + "/pods/a/log?asOf=" + now, "no history of pods/log"),
-                Map.entry("/api/v1/componentstatuses?asOf=" + now, "no history of componentstatuses"),
-                Map.entry(HISTORY + "changes?name=a", "resource is needed"),
-                Map.entry(HISTORY + "changes?resource=pods&name=a", "namespace is needed"),
-                Map.entry(HISTORY + "changes?tree=true", "tree needs"),
-                Map.entry(HISTORY + "changes?namespace=%00", "namespace has a NUL"),
-                Map.entry(HISTORY + "changes?what=gossip", "what: \"gossip\" is none of object, status"),
+                Map.entry(maps + "?resourceVersion=1&asOf=" + now, "cannot be used together"),
+                Map.entry(core + "/pods/a/log?asOf=" + now, "pods/log has no history"),
+                Map.entry("/api/v1/componentstatuses?asOf=" + now, "componentstatuses has no history"),
+                Map.entry(HISTORY + "changes?name=a", "resource is required"),
+                Map.entry(HISTORY + "changes?resource=pods&name=a", "namespace is required"),
+                Map.entry(HISTORY + "changes?tree=true", "tree requires"),
+                Map.entry(HISTORY + "changes?namespace=%00", "namespace must not contain a NUL"),
+                Map.entry(HISTORY + "changes?what=gossip", "what: \"gossip\" must be one of object, status"),
                 Map.entry(HISTORY + "changes?limit=-1", "limit: \"-1\""),
                 Map.entry(HISTORY + "changes?before=noon", "before: \"noon\""),
                 Map.entry(HISTORY + "changes?since=noon", "since: \"noon\""),
                 Map.entry(HISTORY + "changes?format=xml", "format: \"xml\""),
-                Map.entry(HISTORY + "difference?resource=nodes", "resource and name are needed"),
+                Map.entry(HISTORY + "difference?resource=nodes", "resource and name are required"),
                 Map.entry(HISTORY + "difference?resource=nodes&name=n&to=999999999999", "to: revision"));
 
         refusals.forEach((uri, words) -> admin.get(uri).refused(400, "BadRequest", words));
         admin.get(HISTORY + "changes?resource=deploy").refused(404, "NotFound", "api-resources");
-        admin.delete(maps + "/a?asOf=" + now).refused(400, "BadRequest", "the past cannot be changed");
+        admin.delete(maps + "/a?asOf=" + now).refused(400, "BadRequest", "supported only for get and list");
         admin.get(maps + "/a").expect(200);
     }
 }

@@ -94,14 +94,14 @@ class AuditLogTest {
                         "rules[0].verbs: must be a list",
                         "rules[0].omitManagedFields: must be true or false",
                         "rules[1].level: is missing",
-                        "rules[1].nonResourceURLs: cannot stand",
+                        "rules[1].nonResourceURLs: cannot be combined",
                         "rules[1].nonResourceURLs[0]:",
                         "rules[1].nonResourceURLs[1]:",
                         "rules[2].resources[0].group:",
                         "rules[2].resources[0].resourceNames:",
                         "rules[2].resources[1]: must be an object",
                         "audit-log-path " + folder + ": must be a file",
-                        "none: there is no such file");
+                        "none: no such file");
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> AuditFixtures.open(folder, ""))
                 .withMessageContaining("rules: must have at least one");

@@ -137,9 +137,9 @@ class AuditWebhookTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
             server: hush                 |                       | clusters[0].cluster.server: must be a URL
-            server: "http://127.0.0.1"   | token: hush           | server: must begin with https://
-            certificate-authority: none  |                       | certificate-authority: there is no such file
-            certificate-authority: token |                       | must be certificates in PEM
+            server: "http://127.0.0.1"   | token: hush           | server: must start with https://
+            certificate-authority: none  |                       | certificate-authority: no such file
+            certificate-authority: token |                       | must be PEM certificates
                                          | exec: {command: hush} | users[0].user.exec: unknown field
                                          | client-key-data: hush | users[0].user: client-certificate and client-key
                                          | token: "hush          | line 4

@@ -208,20 +208,20 @@ class OpenIdConnectTest {
     void only_the_login_that_this_browser_has_begun_can_be_finished() {
         String others = provider.logIn(
                 new ConsoleClient(console).visit("/console/api/oidc").headers().get("Location"));
-        assertThat(comeBack(others)).startsWith("/console/#/login?error=this login was not begun");
+        assertThat(comeBack(others)).startsWith("/console/#/login?error=this login was not started");
 
         String address = leave();
         String own = provider.logIn(address);
         String state = own.substring(own.indexOf("&state="));
-        assertThat(comeBack(others)).contains("not begun");
+        assertThat(comeBack(others)).contains("not started");
         assertThat(comeBack(others.substring(0, others.indexOf("&state=")) + state))
                 .contains("invalid_grant");
         assertThat(comeBack(provider.logIn(address.replace("nonce=", "nonce=x"))))
-                .contains("for another login");
+                .contains("for a different login");
         assertThat(comeBack("/console/api/oidc/callback?error=access_denied" + state))
                 .contains("access_denied");
         console.pass(Duration.ofMinutes(16));
-        assertThat(comeBack(own)).contains("too long ago");
+        assertThat(comeBack(own)).contains("or has expired");
         assertThat(browser.user()).isEmpty();
     }
 }

@@ -133,7 +133,7 @@ class ServiceAccountTokensTest {
         refused(token, "has been deleted");
 
         store.put("", "serviceaccounts", "{'metadata':{'namespace':'shop','name':'till','uid':'sa-2'}}");
-        refused(token, "another of that name has taken its place");
+        refused(token, "has been deleted and recreated");
     }
 
     @Test
@@ -221,7 +221,7 @@ class ServiceAccountTokensTest {
                 .at("/status/token")
                 .asString();
 
-        refused(foreign, "not this cluster's");
+        refused(foreign, "not signed by this cluster's key");
         refused(elsewhere, "issued by https://elsewhere");
         refused("rubbish", "not a signed JWT");
     }

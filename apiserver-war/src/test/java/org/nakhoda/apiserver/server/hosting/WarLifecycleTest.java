@@ -80,7 +80,7 @@ class WarLifecycleTest {
             data-dir             | /proc/nakhoda               | NAKHODA_DATA_DIR
             data-dir             | /dev/null/data              | /dev/null is not a directory
             api-port             | many                        | api-port: "many" is not a number
-            settings             | /no/such/file               | cannot read the settings file /no/such/file
+            settings             | /no/such/file               | /no/such/file cannot be read
             data-source          | jdbc/none                   | the server has no data source jdbc/none
             data-source          | jdbc:postgresql:state       | for a JDBC URL use database-url
             join                 | https://127.0.0.1:1         | join: --token is missing

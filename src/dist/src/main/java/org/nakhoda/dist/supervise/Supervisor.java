@@ -64,7 +64,9 @@ public final class Supervisor {
             }
             if (children.stream().anyMatch(child -> child.name().equals(ClusterProcesses.CONTAINERD))) {
                 PidFile containerd = new PidFile(layout.run(), ClusterProcesses.CONTAINERD);
-                begin("strays", new ContainerdLeakCleaner(new Containerd(layout), containerd, Clock.systemUTC()));
+                begin(
+                        "containerd leak cleaner",
+                        new ContainerdLeakCleaner(new Containerd(layout), containerd, Clock.systemUTC()));
             }
             rotateLogs(layout);
         } catch (GeneralSecurityException e) {
@@ -127,7 +129,7 @@ public final class Supervisor {
 
     private static void rotateLogs(DataDirectoryLayout layout) throws InterruptedException {
         var ending = new CountDownLatch(1);
-        Runtime.getRuntime().addShutdownHook(new Thread(ending::countDown, "ending"));
+        Runtime.getRuntime().addShutdownHook(new Thread(ending::countDown, "shutdown"));
         do {
             try (Stream<Path> logs = Files.list(layout.logs())) {
                 for (Path log :

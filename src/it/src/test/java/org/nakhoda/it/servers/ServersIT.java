@@ -180,7 +180,7 @@ class ServersIT {
                     .toList();
             assertThat(threads)
                     .noneMatch(Pattern.compile(
-                                    "door-|\"master-|store-|kube-|HttpClient-|grpc|nkm-|\"timer|delays|certificates|CachedSingleThread")
+                                    "api-http-|\"master-|store-|kube-|HttpClient-|grpc|nkm-|\"timer|delays|certificates|CachedSingleThread")
                             .asPredicate());
             assertThat(server.machine().shell().run("ss", "-Hltnp").orFail()).doesNotContain(":644", "postgres");
             assertThat(server.loaders()).as("class loaders in %s", server).isZero();
@@ -236,7 +236,7 @@ class ServersIT {
         one.copyWar(settings.toArray(String[]::new));
         requireWorkOf(one, master.kubectl(), "alone");
         other.copyWar(settings.toArray(String[]::new));
-        other.await("runs here, for masters elsewhere");
+        other.await("in this server, for remote masters");
         requireWorkOf(one, master.kubectl(), "beside");
         one.undeploy();
         requireWorkOf(other, master.kubectl(), "after");

@@ -9,6 +9,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
 import org.nakhoda.api.meta.Revision;
+import org.nakhoda.api.retry.Backoff;
+import org.nakhoda.api.retry.RetrySchedule;
 import org.nakhoda.db.membership.Member;
 import org.nakhoda.db.memory.ClusterState;
 import org.nakhoda.db.peer.ChangeStreamInput;
@@ -16,7 +18,6 @@ import org.nakhoda.db.peer.ChangeStreamInput.Part;
 import org.nakhoda.db.peer.PeerClient;
 import org.nakhoda.db.peer.PeerException;
 import org.nakhoda.db.peer.PeerRequest;
-import org.nakhoda.db.retry.RetryBackoff;
 import org.nakhoda.db.store.StoredObject;
 import org.nakhoda.db.watch.WatchCache;
 import org.slf4j.Logger;
@@ -130,7 +131,7 @@ final class ChangeStreamReceiver {
     }
 
     private void run() {
-        RetryBackoff backoff = new RetryBackoff(PAUSE, LONGEST_PAUSE);
+        RetrySchedule backoff = new RetrySchedule(new Backoff(PAUSE, LONGEST_PAUSE));
         Optional<Member> previous = Optional.empty();
         while (running()) {
             try {

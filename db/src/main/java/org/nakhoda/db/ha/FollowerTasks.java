@@ -9,8 +9,9 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
+import org.nakhoda.api.retry.Backoff;
+import org.nakhoda.api.retry.RetrySchedule;
 import org.nakhoda.db.membership.Member;
-import org.nakhoda.db.retry.RetryBackoff;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -39,7 +40,7 @@ final class FollowerTasks implements AutoCloseable {
 
     private boolean doneOnce;
 
-    private final RetryBackoff warmUps = new RetryBackoff(WARMING_UP, Duration.ofSeconds(30));
+    private final RetrySchedule warmUps = new RetrySchedule(new Backoff(WARMING_UP, Duration.ofSeconds(30)));
 
     /** Of what is slow for the first time in a process's life. */
     interface WarmUp {

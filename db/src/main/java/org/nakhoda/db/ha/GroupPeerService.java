@@ -11,6 +11,8 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import org.nakhoda.api.json.Json;
 import org.nakhoda.api.masters.MasterKind;
 import org.nakhoda.api.meta.Revision;
+import org.nakhoda.api.retry.Backoff;
+import org.nakhoda.api.retry.RetrySchedule;
 import org.nakhoda.db.history.CorruptionErrors;
 import org.nakhoda.db.history.ObjectRange;
 import org.nakhoda.db.history.RangeHash;
@@ -19,7 +21,6 @@ import org.nakhoda.db.peer.ChangeStreamOutput;
 import org.nakhoda.db.peer.PeerException;
 import org.nakhoda.db.peer.PeerRequest;
 import org.nakhoda.db.peer.PeerService;
-import org.nakhoda.db.retry.RetryBackoff;
 import org.nakhoda.db.store.EncryptionKeyUsage;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -47,7 +48,8 @@ final class GroupPeerService implements PeerService {
      * The leader repeats its order five times a second, and a failed attempt may have copied its whole database. The longest delay is
      * below the pause after which {@link StandbyManager} stops counting a database as stuck. Used only while {@link #following} is set.
      */
-    private final RetryBackoff followBackoff = new RetryBackoff(Duration.ofMillis(200), Duration.ofSeconds(4));
+    private final RetrySchedule followBackoff =
+            new RetrySchedule(new Backoff(Duration.ofMillis(200), Duration.ofSeconds(4)));
 
     private long orderedEpoch;
 

@@ -13,6 +13,8 @@ import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import javax.net.ssl.SSLContext;
+import org.nakhoda.api.retry.Backoff;
+import org.nakhoda.api.retry.RetrySchedule;
 import org.nakhoda.db.membership.ForwardedRequestHandler;
 import org.nakhoda.db.membership.MasterAdministration;
 import org.nakhoda.db.membership.MastersException;
@@ -20,7 +22,6 @@ import org.nakhoda.db.membership.Member;
 import org.nakhoda.db.peer.PeerClient;
 import org.nakhoda.db.peer.PeerServer;
 import org.nakhoda.db.peer.RequestForwarder;
-import org.nakhoda.db.retry.RetryBackoff;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -33,7 +34,8 @@ public final class MasterGroup implements AutoCloseable {
     private static final Duration ENDING = Duration.ofSeconds(10);
 
     /** Used by the thread of {@link FollowerTasks} only. */
-    private final RetryBackoff reopenings = new RetryBackoff(Duration.ofSeconds(2), Duration.ofSeconds(10));
+    private final RetrySchedule reopenings =
+            new RetrySchedule(new Backoff(Duration.ofSeconds(2), Duration.ofSeconds(10)));
 
     /** What this process is among the masters. */
     public enum Role {

@@ -6,7 +6,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
-import org.nakhoda.db.retry.RetryBackoff;
+import org.nakhoda.api.retry.Backoff;
+import org.nakhoda.api.retry.RetrySchedule;
 
 /**
  * What an elected master does when it fails to begin leading: it backs off, and hands over if it cannot write to the shared database
@@ -21,14 +22,14 @@ final class TakeoverRetry {
 
     private final String self;
     private final Predicate<String> reachesDatabase;
-    private final RetryBackoff backoff;
+    private final RetrySchedule backoff;
     private int turn;
 
     /** @param reachesDatabase whether a master, which may be this one, can write to the shared database now; may take seconds */
     TakeoverRetry(String self, Predicate<String> reachesDatabase, LongSupplier nanoTime) {
         this.self = self;
         this.reachesDatabase = reachesDatabase;
-        this.backoff = new RetryBackoff(FIRST_DELAY, LONGEST_DELAY, nanoTime);
+        this.backoff = new RetrySchedule(new Backoff(FIRST_DELAY, LONGEST_DELAY), nanoTime);
     }
 
     boolean due() {

@@ -20,8 +20,9 @@ import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLServerSocket;
 import javax.net.ssl.SSLSocket;
 import org.nakhoda.api.json.Json;
+import org.nakhoda.api.retry.Backoff;
+import org.nakhoda.api.retry.RetryDelays;
 import org.nakhoda.db.identity.MasterIdentity;
-import org.nakhoda.db.retry.RetryBackoff;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import tools.jackson.databind.node.ObjectNode;
@@ -96,7 +97,7 @@ public final class PeerServer implements AutoCloseable {
     }
 
     private void accept() {
-        RetryBackoff backoff = new RetryBackoff(AFTER_FAILURE, LONGEST_AFTER_FAILURE);
+        RetryDelays backoff = new RetryDelays(new Backoff(AFTER_FAILURE, LONGEST_AFTER_FAILURE));
         while (!closed) {
             try {
                 SSLSocket socket = (SSLSocket) listener.accept();
@@ -109,7 +110,7 @@ public final class PeerServer implements AutoCloseable {
                 if (!closed) {
                     LOG.warn("Peer connection was lost before it was established", e);
                     // it may go on like this, as when the process has too many files open
-                    LockSupport.parkNanos(backoff.failed().toNanos());
+                    LockSupport.parkNanos(backoff.next().toNanos());
                 }
             }
         }

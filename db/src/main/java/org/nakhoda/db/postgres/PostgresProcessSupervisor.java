@@ -13,7 +13,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.locks.LockSupport;
 import java.util.concurrent.locks.ReentrantLock;
-import org.nakhoda.db.retry.RetryBackoff;
+import org.nakhoda.api.retry.Backoff;
+import org.nakhoda.api.retry.RetryDelays;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -272,7 +273,7 @@ final class PostgresProcessSupervisor {
 
     /** Waits for the server's death and brings it back, until closed. */
     private void keep() {
-        RetryBackoff restarts = new RetryBackoff(RESTART_PAUSE, LONGEST_RESTART_PAUSE);
+        RetryDelays restarts = new RetryDelays(new Backoff(RESTART_PAUSE, LONGEST_RESTART_PAUSE));
         Duration pause = Duration.ZERO;
         try {
             while (true) {
@@ -303,7 +304,7 @@ final class PostgresProcessSupervisor {
     }
 
     /** @return how long to wait before the next time */
-    private Duration bringBack(ProcessHandle dead, RetryBackoff restarts) throws InterruptedException {
+    private Duration bringBack(ProcessHandle dead, RetryDelays restarts) throws InterruptedException {
         operating.lock();
         try {
             synchronized (lock) {
@@ -314,7 +315,7 @@ final class PostgresProcessSupervisor {
             LOG.warn("PostgreSQL, process {}, died; restarting it", dead.pid());
             begin(again.run());
         } catch (IOException | PostgresStartException e) {
-            Duration pause = restarts.failed();
+            Duration pause = restarts.next();
             LOG.error("Failed to restart PostgreSQL, retrying in {} ms", pause.toMillis(), e);
             return pause;
         } finally {

@@ -13,9 +13,10 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import org.hibernate.HibernateException;
 import org.nakhoda.api.meta.Revision;
+import org.nakhoda.api.retry.Backoff;
+import org.nakhoda.api.retry.RetryDelays;
 import org.nakhoda.config.encryption.EncryptionException;
 import org.nakhoda.db.history.HistoryCompactor;
-import org.nakhoda.db.retry.RetryBackoff;
 import org.nakhoda.db.schema.DatabaseErrors;
 import org.nakhoda.db.store.CommitObserver;
 import org.nakhoda.db.store.StoreEvent;
@@ -92,7 +93,7 @@ public final class GroupCommitWriter implements AutoCloseable {
     /** Why the last attempt to reconnect failed; empty once one has succeeded. */
     private volatile Optional<String> lastError = Optional.empty();
 
-    private final RetryBackoff reconnects;
+    private final RetryDelays reconnects;
 
     /** The next revision to give; touched by the writer's thread only. */
     private Revision next;
@@ -114,8 +115,8 @@ public final class GroupCommitWriter implements AutoCloseable {
         this.observer = observer;
         this.feed = feed;
         this.journal = journal;
-        this.reconnects =
-                new RetryBackoff(RECONNECT_PAUSE, journal.external() ? LONGEST_RECONNECT_PAUSE : RECONNECT_PAUSE);
+        this.reconnects = new RetryDelays(
+                new Backoff(RECONNECT_PAUSE, journal.external() ? LONGEST_RECONNECT_PAUSE : RECONNECT_PAUSE));
         this.reconciler = reconciler;
         this.epoch = epoch;
         this.holder = holder;
@@ -435,7 +436,7 @@ public final class GroupCommitWriter implements AutoCloseable {
         reconnect();
         if (phase == Phase.RECOVERING) {
             refuseWaiting();
-            Thread.sleep(reconnects.failed().toMillis());
+            Thread.sleep(reconnects.next().toMillis());
         }
     }
 

@@ -1,4 +1,4 @@
-package org.nakhoda.db.retry;
+package org.nakhoda.api.retry;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -7,9 +7,10 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-class RetryBackoffTest {
+class RetryScheduleTest {
     private final AtomicLong now = new AtomicLong(-100);
-    private final RetryBackoff backoff = new RetryBackoff(Duration.ofNanos(10), Duration.ofNanos(50), now::get);
+    private final RetrySchedule backoff =
+            new RetrySchedule(new Backoff(Duration.ofNanos(10), Duration.ofNanos(50)), now::get);
 
     @Test
     void delaysDoubleUpToTheLongest() {

@@ -1,2 +1,0 @@
-/** When to try again after a failure. */
-package org.nakhoda.db.retry;

@@ -11,7 +11,7 @@ import org.nakhoda.config.encryption.EncryptionConfiguration;
 import org.nakhoda.config.settings.Settings;
 import org.nakhoda.db.backup.PendingRestore;
 import org.nakhoda.db.ha.GroupFiles;
-import org.nakhoda.db.ha.Replica;
+import org.nakhoda.db.ha.replication.Replica;
 import org.nakhoda.db.postgres.DatabaseServer;
 import org.nakhoda.db.postgres.EmbeddedPostgres;
 import org.nakhoda.db.postgres.ExternalPostgres;

@@ -19,7 +19,7 @@ import org.nakhoda.api.meta.Revision;
 import org.nakhoda.db.backup.BackupSource;
 import org.nakhoda.db.encryption.MasterKeys;
 import org.nakhoda.db.ha.DaemonThreadFactory;
-import org.nakhoda.db.ha.RoleSwitchableStore;
+import org.nakhoda.db.ha.replication.RoleSwitchableStore;
 import org.nakhoda.db.history.EventPartitions;
 import org.nakhoda.db.history.EventReader;
 import org.nakhoda.db.history.HistoryCompactor;

@@ -20,7 +20,7 @@ import org.nakhoda.api.x509.Pem;
 import org.nakhoda.config.encryption.EncryptionConfiguration;
 import org.nakhoda.config.settings.FreePorts;
 import org.nakhoda.config.settings.Settings;
-import org.nakhoda.db.ha.ConsistencyChecks;
+import org.nakhoda.db.ha.consistency.ConsistencyChecks;
 import org.nakhoda.db.identity.MasterIdentity;
 import org.nakhoda.db.membership.MasterAdministration;
 import org.nakhoda.db.membership.MastersException;

@@ -2,9 +2,9 @@ package org.nakhoda.db.ha;
 
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicBoolean;
+import org.nakhoda.db.ha.consistency.CorruptionReportJson;
 import org.nakhoda.db.membership.MasterAdministration.Happening;
 import org.nakhoda.db.membership.MastersException;
-import org.nakhoda.db.peer.PeerRequest;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import tools.jackson.databind.node.ObjectNode;
@@ -25,24 +25,9 @@ final class CorruptionReports {
         this.executor = executor;
     }
 
-    static PeerRequest question(Happening happening) {
-        PeerRequest question = PeerRequest.of("damage")
-                .with("reason", happening.reason())
-                .with("message", happening.message())
-                .with("member", happening.member());
-        question.about().put("warning", happening.warning());
-        return question;
-    }
-
-    /** @param about see {@link #question} */
+    /** @param about see {@link CorruptionReportJson#request} */
     void told(String caller, ObjectNode about) {
-        take(
-                caller,
-                new Happening(
-                        about.path("reason").asString(""),
-                        about.path("message").asString(""),
-                        about.path("member").asString(""),
-                        about.path("warning").asBoolean(true)));
+        take(caller, CorruptionReportJson.read(about));
     }
 
     /** The database here is broken, as was seen when the caller asked. */

@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import org.nakhoda.db.ha.MasterGroup.Role;
+import org.nakhoda.db.ha.leadership.LeaderTerm;
 
 /**
  * What a master is among the masters, with its time of leading while it has one; for who asks, and for who waits until it leads. One

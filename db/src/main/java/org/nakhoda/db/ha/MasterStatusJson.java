@@ -3,6 +3,7 @@ package org.nakhoda.db.ha;
 import java.time.Duration;
 import java.util.Optional;
 import org.nakhoda.api.json.Json;
+import org.nakhoda.db.ha.consensus.MemberJson;
 import org.nakhoda.db.membership.MasterStatus;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;

@@ -9,6 +9,8 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
+import org.nakhoda.db.ha.consensus.MembershipState;
+import org.nakhoda.db.ha.replication.Replica;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 

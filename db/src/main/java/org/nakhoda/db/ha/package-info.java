@@ -1,6 +1,6 @@
 /**
- * Several masters as one: who belongs to them, who leads, who is primary, and how leadership moves without losing an
- * acknowledged write. The consensus below ({@link org.nakhoda.db.raft}) and the database beside
- * ({@link org.nakhoda.db.postgres}) are used through their contracts only.
+ * High availability: this process as one of several masters. {@link org.nakhoda.db.ha.MasterGroup} assembles it, and {@link
+ * org.nakhoda.db.ha.RoleStateMachine} moves it between following and leading. They use the subpackages {@code leadership} and {@code
+ * consistency}, which build on {@code replication}, which builds on {@code consensus}.
  */
 package org.nakhoda.db.ha;

@@ -16,10 +16,10 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.stream.Stream;
 import org.nakhoda.config.settings.FreePorts;
-import org.nakhoda.db.ha.Consensus;
-import org.nakhoda.db.ha.ConsensusException;
-import org.nakhoda.db.ha.MembershipChange;
-import org.nakhoda.db.ha.MembershipState;
+import org.nakhoda.db.ha.consensus.Consensus;
+import org.nakhoda.db.ha.consensus.ConsensusException;
+import org.nakhoda.db.ha.consensus.MembershipChange;
+import org.nakhoda.db.ha.consensus.MembershipState;
 import org.nakhoda.db.membership.Member;
 
 /**

@@ -5,8 +5,8 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.RejectedExecutionException;
-import org.nakhoda.db.ha.Consensus;
-import org.nakhoda.db.ha.MembershipState;
+import org.nakhoda.db.ha.consensus.Consensus;
+import org.nakhoda.db.ha.consensus.MembershipState;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 

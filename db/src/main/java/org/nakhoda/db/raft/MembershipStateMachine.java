@@ -31,7 +31,7 @@ import org.apache.ratis.statemachine.impl.SingleFileSnapshotInfo;
 import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
 import org.apache.ratis.util.LifeCycle;
 import org.apache.ratis.util.MD5FileUtil;
-import org.nakhoda.db.ha.MembershipState;
+import org.nakhoda.db.ha.consensus.MembershipState;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 

@@ -19,7 +19,7 @@ import org.apache.ratis.protocol.exceptions.ReconfigurationInProgressException;
 import org.apache.ratis.protocol.exceptions.ReconfigurationTimeoutException;
 import org.apache.ratis.protocol.exceptions.SetConfigurationException;
 import org.apache.ratis.server.RaftServer;
-import org.nakhoda.db.ha.ConsensusException;
+import org.nakhoda.db.ha.consensus.ConsensusException;
 import org.nakhoda.db.membership.Member;
 
 /**

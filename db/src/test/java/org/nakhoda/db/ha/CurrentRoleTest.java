@@ -9,6 +9,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.Test;
 import org.nakhoda.db.ha.MasterGroup.Role;
+import org.nakhoda.db.ha.leadership.AgreeingConsensus;
+import org.nakhoda.db.ha.leadership.LeaderTerm;
 import org.nakhoda.db.membership.Member;
 
 class CurrentRoleTest {

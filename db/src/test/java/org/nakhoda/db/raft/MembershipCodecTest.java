@@ -10,9 +10,9 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
-import org.nakhoda.db.ha.EpochFork;
-import org.nakhoda.db.ha.MembershipChange;
-import org.nakhoda.db.ha.MembershipState;
+import org.nakhoda.db.ha.consensus.EpochFork;
+import org.nakhoda.db.ha.consensus.MembershipChange;
+import org.nakhoda.db.ha.consensus.MembershipState;
 import org.nakhoda.db.membership.Member;
 
 class MembershipCodecTest {

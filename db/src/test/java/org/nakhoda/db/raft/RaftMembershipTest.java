@@ -16,8 +16,8 @@ import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
-import org.nakhoda.db.ha.ConsensusException;
-import org.nakhoda.db.ha.MembershipChange;
+import org.nakhoda.db.ha.consensus.ConsensusException;
+import org.nakhoda.db.ha.consensus.MembershipChange;
 
 /** Who takes part: real Ratis servers over TLS on loopback. */
 @Order(1)

@@ -33,7 +33,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.nakhoda.db.TestMastersCa;
-import org.nakhoda.db.ha.ConsensusException;
+import org.nakhoda.db.ha.consensus.ConsensusException;
 import org.nakhoda.db.identity.CertificateCapturingClient;
 
 /** Who may speak to a master, and to whom a master speaks. */

@@ -29,9 +29,9 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.nakhoda.db.SmallDisk;
-import org.nakhoda.db.ha.ConsensusException;
-import org.nakhoda.db.ha.MembershipChange;
-import org.nakhoda.db.ha.MembershipState;
+import org.nakhoda.db.ha.consensus.ConsensusException;
+import org.nakhoda.db.ha.consensus.MembershipChange;
+import org.nakhoda.db.ha.consensus.MembershipState;
 import org.nakhoda.db.membership.Member;
 
 /** Real Ratis servers over TLS on loopback. */

@@ -22,9 +22,9 @@ import java.util.stream.Stream;
 import org.apache.ratis.util.TimeDuration;
 import org.nakhoda.config.settings.FreePorts;
 import org.nakhoda.db.TestMastersCa;
-import org.nakhoda.db.ha.Consensus;
-import org.nakhoda.db.ha.MembershipChange;
-import org.nakhoda.db.ha.MembershipState;
+import org.nakhoda.db.ha.consensus.Consensus;
+import org.nakhoda.db.ha.consensus.MembershipChange;
+import org.nakhoda.db.ha.consensus.MembershipState;
 import org.nakhoda.db.membership.Member;
 
 /** Masters of one group in this process, each with ports, certificate and directory of its own. */

@@ -229,10 +229,11 @@ class PromotionTest {
     void a_member_whose_own_copy_is_not_complete_does_not_lead_whatever_the_others_have() throws Exception {
         keeper = new StandbyManager(
                 new PostgresReplica(replicas.start("d")), FencingRecord.in(directory), directory, "b");
-        a.isAt(0, 0);
-        c.isAt(0, 1);
+        // the previous primary is ahead: its response is always awaited, and a slow standby's is not
+        a.isAt(0, 1);
+        c.isAt(0, 0);
 
-        assertThat(promotion()).isEqualTo(new Outcome.HandOver("c"));
+        assertThat(promotion()).isEqualTo(new Outcome.HandOver("a"));
 
         isLeftAsItWas();
     }

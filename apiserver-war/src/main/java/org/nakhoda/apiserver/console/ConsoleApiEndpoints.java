@@ -18,7 +18,7 @@ import tools.jackson.databind.node.ObjectNode;
 
 /** The endpoints below {@code /console/api/}. The pipeline knows nobody who has not logged in, so these requests are audited here. */
 final class ConsoleApiEndpoints {
-    private final ConsoleFilter.Server server;
+    private final Console.Server server;
     private final SessionManager sessions;
     private final LoginEndpoints logins;
     private final PortProxy ports;
@@ -27,7 +27,7 @@ final class ConsoleApiEndpoints {
     private final Map<String, Map<String, ApiHandler>> handlers;
 
     ConsoleApiEndpoints(
-            ConsoleFilter.Server server,
+            Console.Server server,
             SessionManager sessions,
             LoginEndpoints logins,
             OidcLogin provider,

@@ -26,13 +26,13 @@ import org.nakhoda.apiserver.bootstrap.BootstrapTokenCleaner;
 import org.nakhoda.apiserver.bootstrap.DefaultObjectsInitializer;
 import org.nakhoda.apiserver.bootstrap.KubernetesEndpointsReconciler;
 import org.nakhoda.apiserver.bootstrap.LoopbackClient;
-import org.nakhoda.apiserver.console.ConsoleFilter;
-import org.nakhoda.apiserver.console.view.ViewsRoute;
-import org.nakhoda.apiserver.discovery.DiscoveryRoutes;
-import org.nakhoda.apiserver.discovery.RootPathsRoute;
+import org.nakhoda.apiserver.console.Console;
+import org.nakhoda.apiserver.console.view.ViewEndpoints;
+import org.nakhoda.apiserver.discovery.DiscoveryEndpoints;
+import org.nakhoda.apiserver.discovery.RootPaths;
 import org.nakhoda.apiserver.discovery.VersionInfo;
-import org.nakhoda.apiserver.discovery.VersionRoute;
-import org.nakhoda.apiserver.discovery.openapi.OpenApiRoutes;
+import org.nakhoda.apiserver.discovery.VersionEndpoint;
+import org.nakhoda.apiserver.discovery.openapi.OpenApiEndpoints;
 import org.nakhoda.apiserver.extension.aggregation.AggregatedApiProxy;
 import org.nakhoda.apiserver.extension.aggregation.ApiServiceController;
 import org.nakhoda.apiserver.extension.client.ExtensionClient;
@@ -45,10 +45,10 @@ import org.nakhoda.apiserver.ha.forwarding.LeaderForwarder;
 import org.nakhoda.apiserver.ha.masters.MasterEventRecorder;
 import org.nakhoda.apiserver.ha.masters.MasterJoinHandler;
 import org.nakhoda.apiserver.monitoring.health.HealthCheck;
-import org.nakhoda.apiserver.monitoring.health.HealthRoutes;
+import org.nakhoda.apiserver.monitoring.health.HealthEndpoints;
 import org.nakhoda.apiserver.monitoring.metrics.AdmissionMetrics;
 import org.nakhoda.apiserver.monitoring.metrics.MasterMetrics;
-import org.nakhoda.apiserver.monitoring.metrics.MetricsRoute;
+import org.nakhoda.apiserver.monitoring.metrics.MetricsEndpoint;
 import org.nakhoda.apiserver.monitoring.metrics.RequestMetrics;
 import org.nakhoda.apiserver.monitoring.metrics.RequestMetricsObserver;
 import org.nakhoda.apiserver.monitoring.metrics.StoreMetrics;
@@ -61,9 +61,9 @@ import org.nakhoda.apiserver.registry.ConnectAdmission;
 import org.nakhoda.apiserver.registry.Registry;
 import org.nakhoda.apiserver.registry.allocation.IpAddressController;
 import org.nakhoda.apiserver.registry.allocation.ServiceAllocators;
-import org.nakhoda.apiserver.registry.backup.BackupRoute;
+import org.nakhoda.apiserver.registry.backup.BackupEndpoint;
 import org.nakhoda.apiserver.registry.history.HistoricalReads;
-import org.nakhoda.apiserver.registry.history.HistoryRoute;
+import org.nakhoda.apiserver.registry.history.HistoryEndpoints;
 import org.nakhoda.apiserver.registry.watch.WatchHandler;
 import org.nakhoda.apiserver.request.ApiRequest;
 import org.nakhoda.apiserver.request.ApiResponse;
@@ -115,7 +115,7 @@ public final class ApiServer implements HttpRequestHandler, AutoCloseable {
     private final List<AdmissionPlugin> admission;
     private final AggregatedApiProxy requests;
     private final RequestPipeline pipeline;
-    private final ConsoleFilter console;
+    private final Console console;
     private final RevocationCheck revocations;
     private final SessionStreamTracker openAnswers;
     private final LocalCertificates localCertificates;
@@ -128,7 +128,7 @@ public final class ApiServer implements HttpRequestHandler, AutoCloseable {
     private final CrdNameConflictController nameConflicts;
     private final LeaderTasks duties;
     private final ReadinessCheck readiness;
-    private final MetricsRoute metrics = new MetricsRoute();
+    private final MetricsEndpoint metrics = new MetricsEndpoint();
 
     private ApiServer(
             Settings settings,
@@ -231,8 +231,8 @@ public final class ApiServer implements HttpRequestHandler, AutoCloseable {
                         requests,
                         List.of(
                                 new IssuerDiscovery(issuer, keys),
-                                new HistoryRoute(store, catalogue, historyAuthorizer),
-                                new ViewsRoute(
+                                new HistoryEndpoints(store, catalogue, historyAuthorizer),
+                                new ViewEndpoints(
                                         store,
                                         catalogue,
                                         callers.authentication(),
@@ -247,7 +247,7 @@ public final class ApiServer implements HttpRequestHandler, AutoCloseable {
                 requests,
                 Representation::refusal);
         this.console = callers.console(
-                new ConsoleFilter.Server(pipeline, this::passedOn, store, authorizer, audit, clock, executor, timer));
+                new Console.Server(pipeline, this::passedOn, store, authorizer, audit, clock, executor, timer));
         this.policyStatuses = new PolicyStatusUpdater(store, catalogue, self, executor);
         this.nameConflicts = new CrdNameConflictController(store, catalogue, self, executor);
         this.timer = timer;
@@ -340,20 +340,20 @@ public final class ApiServer implements HttpRequestHandler, AutoCloseable {
 
     private List<Route> routes(Settings settings, Catalogue catalogue, Route remote, List<Route> further) {
         VersionInfo version = VersionInfo.ofThisBuild();
-        DiscoveryRoutes discovery = new DiscoveryRoutes(
+        DiscoveryEndpoints discovery = new DiscoveryEndpoints(
                 catalogue, aggregation.versions(), settings.nodeAddress() + ":" + settings.apiPort());
-        HealthRoutes health = new HealthRoutes(List.of(HealthCheck.ping()), readiness.checks());
+        HealthEndpoints health = new HealthEndpoints(List.of(HealthCheck.ping()), readiness.checks());
         List<Route> routes = new ArrayList<>(List.of(
                 remote,
                 discovery,
-                new OpenApiRoutes(catalogue, aggregation::openApi, aggregation::swaggers, version),
-                new VersionRoute(version),
+                new OpenApiEndpoints(catalogue, aggregation::openApi, aggregation::swaggers, version),
+                new VersionEndpoint(version),
                 health,
                 metrics,
                 flowControl.dumps(),
-                new BackupRoute(store, version.gitVersion())));
+                new BackupEndpoint(store, version.gitVersion())));
         routes.addAll(further);
-        routes.add(new RootPathsRoute(routes, () -> console.paths()));
+        routes.add(new RootPaths(routes, () -> console.paths()));
         return routes;
     }
 
@@ -383,7 +383,7 @@ public final class ApiServer implements HttpRequestHandler, AutoCloseable {
 
     @Override
     public Optional<ApiResponse> handleAtOnce(ApiRequest request) {
-        return ConsoleFilter.concerns(request) ? Optional.empty() : pipeline.handleAtOnce(request);
+        return Console.concerns(request) ? Optional.empty() : pipeline.handleAtOnce(request);
     }
 
     @Override

@@ -7,7 +7,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Executor;
-import org.nakhoda.apiserver.console.ConsoleFilter;
+import org.nakhoda.apiserver.console.Console;
 import org.nakhoda.apiserver.console.CredentialChecks;
 import org.nakhoda.apiserver.console.session.SessionCipher;
 import org.nakhoda.apiserver.security.authn.Authenticator;
@@ -83,8 +83,8 @@ final class AuthenticationModule {
         return credentials -> idTokens.flatMap(tokens -> tokens.authenticate(credentials));
     }
 
-    ConsoleFilter console(ConsoleFilter.Server server) {
-        return new ConsoleFilter(
+    Console console(Console.Server server) {
+        return new Console(
                 server, settings, seal, new CredentialChecks(authentication, codeFlow, revocations::isRevoked));
     }
 }

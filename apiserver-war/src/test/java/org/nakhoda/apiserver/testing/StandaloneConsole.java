@@ -12,7 +12,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
-import org.nakhoda.apiserver.console.ConsoleFilter;
+import org.nakhoda.apiserver.console.Console;
 import org.nakhoda.apiserver.console.CredentialChecks;
 import org.nakhoda.apiserver.console.session.SessionCipher;
 import org.nakhoda.apiserver.request.ApiHandler;
@@ -31,7 +31,7 @@ import org.nakhoda.config.settings.Settings;
 
 /** A console before the {@link SharedApiServer}, with settings and a clock of its own: as on another master, or after a restart. */
 public final class StandaloneConsole implements ApiHandler, InstantSource, AutoCloseable {
-    public final ConsoleFilter console;
+    public final Console console;
 
     private final ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor();
     private volatile Instant now = Instant.now();
@@ -53,8 +53,8 @@ public final class StandaloneConsole implements ApiHandler, InstantSource, AutoC
             ways.add(tokens);
             flow = Optional.of(new AuthorizationCodeFlow(provider, tokens));
         }
-        console = new ConsoleFilter(
-                new ConsoleFilter.Server(
+        console = new Console(
+                new Console.Server(
                         behind,
                         SharedApiServer.server(),
                         SharedApiServer.server().store(),

@@ -103,12 +103,12 @@ public final class ApiServiceController implements AutoCloseable {
         return remotes;
     }
 
-    /** See {@link org.nakhoda.apiserver.discovery.openapi.OpenApiRoutes}. */
+    /** See {@link org.nakhoda.apiserver.discovery.openapi.OpenApiEndpoints}. */
     public Map<String, String> openApi() {
         return remotes.openApi();
     }
 
-    /** See {@link org.nakhoda.apiserver.discovery.openapi.OpenApiRoutes}. */
+    /** See {@link org.nakhoda.apiserver.discovery.openapi.OpenApiEndpoints}. */
     public List<JsonNode> swaggers() {
         return remotes.swaggers();
     }

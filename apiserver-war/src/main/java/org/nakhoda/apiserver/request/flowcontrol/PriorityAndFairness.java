@@ -93,7 +93,7 @@ public final class PriorityAndFairness implements FlowControl, AutoCloseable {
 
     /** What tells administrators what the levels are doing. */
     public Route dumps() {
-        return new FlowControlDebugRoute(seats, metrics);
+        return new FlowControlDumps(seats, metrics);
     }
 
     /** Makes the default objects and keeps them from then on. Can be called again. */

@@ -26,10 +26,10 @@ import org.junit.jupiter.api.io.TempDir;
 import org.nakhoda.api.builtin.BuiltinCatalogue;
 import org.nakhoda.api.status.ApiException;
 import org.nakhoda.api.status.Reason;
-import org.nakhoda.apiserver.discovery.DiscoveryRoutes;
+import org.nakhoda.apiserver.discovery.DiscoveryEndpoints;
 import org.nakhoda.apiserver.discovery.Requests;
 import org.nakhoda.apiserver.discovery.VersionInfo;
-import org.nakhoda.apiserver.discovery.VersionRoute;
+import org.nakhoda.apiserver.discovery.VersionEndpoint;
 import org.nakhoda.apiserver.request.ApiRequest;
 import org.nakhoda.apiserver.request.ApiResponse;
 import org.nakhoda.apiserver.request.Route;
@@ -48,9 +48,9 @@ class KubectlReadsTheApiTest {
         BuiltinCatalogue catalogue = BuiltinCatalogue.instance();
         VersionInfo version = VersionInfo.ofThisBuild();
         routes = List.of(
-                new DiscoveryRoutes(catalogue, List::of, "localhost"),
-                new VersionRoute(version),
-                new OpenApiRoutes(catalogue, Map::of, List::of, version));
+                new DiscoveryEndpoints(catalogue, List::of, "localhost"),
+                new VersionEndpoint(version),
+                new OpenApiEndpoints(catalogue, Map::of, List::of, version));
         server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
         server.setExecutor(THREADS);
         server.createContext("/", KubectlReadsTheApiTest::answer);

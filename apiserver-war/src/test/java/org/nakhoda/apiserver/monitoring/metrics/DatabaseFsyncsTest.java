@@ -16,7 +16,7 @@ import org.nakhoda.db.store.WalFsyncCount;
 /** The database's own figures at {@code /metrics}: a series that is there is true. */
 class DatabaseFsyncsTest {
     private final MemoryStore store = new MemoryStore();
-    private final MetricsRoute route = new MetricsRoute();
+    private final MetricsEndpoint route = new MetricsEndpoint();
 
     @BeforeEach
     void measureTheStore() {

@@ -249,7 +249,7 @@ class SeatAllocatorTest {
         SeatAllocator seats = new SeatAllocator(1, 10, LONG, InstantSource.system());
         PriorityLevel level = seats.divide(List.of(level("a", 1, 0, 0, 1))).get("a");
         FlowMetrics metrics = new FlowMetrics(new SimpleMeterRegistry());
-        FlowControlDebugRoute dumps = new FlowControlDebugRoute(seats, metrics);
+        FlowControlDumps dumps = new FlowControlDumps(seats, metrics);
         FlowSchemaCounters flow = metrics.of("schema", "a");
         Permit held = seats.enter(level, flow, () -> "schema/first");
         CompletableFuture<Permit> waiting =
@@ -272,7 +272,7 @@ class SeatAllocatorTest {
         assertThat(dump(dumps, "dump_requests").lines()).hasSize(1);
     }
 
-    private static String dump(FlowControlDebugRoute dumps, String name) {
+    private static String dump(FlowControlDumps dumps, String name) {
         ApiRequest request = Requests.get("/debug/api_priority_and_fairness/" + name);
         assertThat(dumps.matches(request)).isTrue();
         return Requests.text(dumps.handle(request));

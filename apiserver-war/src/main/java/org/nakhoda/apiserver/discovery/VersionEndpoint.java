@@ -9,12 +9,12 @@ import org.nakhoda.apiserver.request.Route;
 import tools.jackson.databind.node.ObjectNode;
 
 /** {@code /version}: the fields that Kubernetes' clients read, with Java where Kubernetes says Go. */
-public final class VersionRoute implements Route {
+public final class VersionEndpoint implements Route {
     private static final List<String> PATH = List.of("version");
 
     private final ObjectNode body;
 
-    public VersionRoute(VersionInfo version) {
+    public VersionEndpoint(VersionInfo version) {
         String architecture = System.getProperty("os.arch").equals("aarch64") ? "arm64" : "amd64";
         this.body = Json.object()
                 .put("major", Integer.toString(version.major()))

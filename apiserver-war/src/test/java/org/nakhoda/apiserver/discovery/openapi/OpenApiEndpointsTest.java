@@ -20,11 +20,11 @@ import org.nakhoda.apiserver.discovery.VersionInfo;
 import org.nakhoda.apiserver.request.ApiResponse;
 import tools.jackson.databind.JsonNode;
 
-class OpenApiRoutesTest {
+class OpenApiEndpointsTest {
     private static final String PROTOBUF = "application/com.github.proto-openapi.spec.v2@v1.0+protobuf";
 
-    private final OpenApiRoutes routes =
-            new OpenApiRoutes(BuiltinCatalogue.instance(), Map::of, List::of, VersionInfo.ofThisBuild());
+    private final OpenApiEndpoints routes =
+            new OpenApiEndpoints(BuiltinCatalogue.instance(), Map::of, List::of, VersionInfo.ofThisBuild());
 
     private JsonNode document(String path) {
         return json(routes.handle(get("/openapi/v3/" + path)));

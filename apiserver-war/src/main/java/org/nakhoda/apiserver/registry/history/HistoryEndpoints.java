@@ -12,14 +12,14 @@ import org.nakhoda.db.store.ClusterStore;
 import tools.jackson.databind.node.ObjectNode;
 
 /** {@code /nakhoda/history/changes} and {@code /nakhoda/history/difference}, as JSON or with {@code format=text}. */
-public final class HistoryRoute implements Route {
+public final class HistoryEndpoints implements Route {
     private static final List<String> CHANGES = List.of("nakhoda", "history", "changes");
     private static final List<String> DIFFERENCE = List.of("nakhoda", "history", "difference");
 
     private final ChangeTimeline changes;
     private final ObjectDiff differences;
 
-    public HistoryRoute(ClusterStore store, Catalogue catalogue, Authorizer authorizer) {
+    public HistoryEndpoints(ClusterStore store, Catalogue catalogue, Authorizer authorizer) {
         this.changes = new ChangeTimeline(store, catalogue, authorizer);
         this.differences = new ObjectDiff(store, catalogue, authorizer, InstantSource.system());
     }

@@ -26,7 +26,7 @@ import tools.jackson.databind.node.ObjectNode;
  * {@code /api}, {@code /apis} and what is below them down to a version: which resources there are. The documents are
  * made when they are first asked for and kept until the catalogue changes, or what is known of other servers' APIs.
  */
-public final class DiscoveryRoutes implements Route {
+public final class DiscoveryEndpoints implements Route {
     private static final String YAML = "application/yaml";
     /** In the server's order: a client that takes anything gets JSON. */
     private static final List<String> FORMATS = List.of(ApiResponse.JSON, YAML, ProtobufDecoder.MEDIA_TYPE);
@@ -70,7 +70,7 @@ public final class DiscoveryRoutes implements Route {
      * @param remotes what other servers serve; they themselves are asked for what is below a version
      * @param serverAddress host and port under which clients reach this server, such as {@code 10.0.0.5:6443}
      */
-    public DiscoveryRoutes(Catalogue catalogue, RemoteGroupVersion.Source remotes, String serverAddress) {
+    public DiscoveryEndpoints(Catalogue catalogue, RemoteGroupVersion.Source remotes, String serverAddress) {
         this.catalogue = catalogue;
         this.remotes = remotes;
         this.serverAddress = serverAddress;

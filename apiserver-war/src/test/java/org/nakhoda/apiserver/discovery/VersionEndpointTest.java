@@ -5,10 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import org.junit.jupiter.api.Test;
 import tools.jackson.databind.JsonNode;
 
-class VersionRouteTest {
+class VersionEndpointTest {
     @Test
     void tellsTheApisVersionAndTheBuildHonestly() {
-        JsonNode version = Requests.json(new VersionRoute(VersionInfo.ofThisBuild()).handle(Requests.get("/version")));
+        JsonNode version = Requests.json(new VersionEndpoint(VersionInfo.ofThisBuild()).handle(Requests.get("/version")));
         assertThat(version.path("major").asString()).isEqualTo("1");
         assertThat(version.path("minor").asString()).isEqualTo("36");
         assertThat(version.path("gitVersion").asString()).matches("v1\\.36\\.0\\+nakhoda-\\d+\\.\\d+\\.\\d+");

@@ -33,7 +33,7 @@ import org.nakhoda.db.store.ClusterStore;
  * {@code GET /nakhoda/views/NAME}. Everybody who is authenticated may ask: an answer has only what its caller may list. With
  * {@code watch=true} it comes again whenever it has changed, as lines or as the messages of a WebSocket.
  */
-public final class ViewsRoute implements Route {
+public final class ViewEndpoints implements Route {
     /** What nobody has asked for during one to two of these is let go. */
     private static final Duration KEPT = Duration.ofMinutes(2);
 
@@ -58,7 +58,7 @@ public final class ViewsRoute implements Route {
      * @param api answers for kinds that are not in the store
      * @param forwarding reaches the leading master, which alone has {@code usage}
      */
-    public ViewsRoute(
+    public ViewEndpoints(
             ClusterStore store,
             Catalogue catalogue,
             AuthenticatorChain authentication,

@@ -18,7 +18,7 @@ import org.nakhoda.apiserver.request.ApiResponse;
 import org.nakhoda.apiserver.request.Route;
 
 /** {@code /metrics}. Owns the one registry in which every part of the server registers its figures. */
-public final class MetricsRoute implements Route, AutoCloseable {
+public final class MetricsEndpoint implements Route, AutoCloseable {
     private static final List<String> PATH = List.of("metrics");
     private static final String TEXT = "text/plain; version=0.0.4; charset=utf-8";
 
@@ -27,7 +27,7 @@ public final class MetricsRoute implements Route, AutoCloseable {
     private final List<Runnable> beforehand = new CopyOnWriteArrayList<>();
 
     /** The registry holds the figures of the Java process from the start. */
-    public MetricsRoute() {
+    public MetricsEndpoint() {
         new ClassLoaderMetrics().bindTo(registry);
         new JvmMemoryMetrics().bindTo(registry);
         new JvmThreadMetrics().bindTo(registry);

@@ -12,12 +12,12 @@ import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /** {@code /}: the paths at which somebody who looks around goes on. */
-public final class RootPathsRoute implements Route {
+public final class RootPaths implements Route {
     private final List<Route> routes;
     private final Supplier<Collection<String>> console;
 
     /** @param console the console's paths, which are served in front of the routes */
-    public RootPathsRoute(List<Route> routes, Supplier<Collection<String>> console) {
+    public RootPaths(List<Route> routes, Supplier<Collection<String>> console) {
         this.routes = List.copyOf(routes);
         this.console = console;
     }

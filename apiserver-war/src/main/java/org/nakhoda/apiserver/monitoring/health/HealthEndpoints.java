@@ -21,8 +21,8 @@ import org.slf4j.LoggerFactory;
  * a path for every check. Anybody may ask, and learns which check failed. The reason is told to {@code system:masters} and, as in
  * Kubernetes, on the path of the single check, which needs a permission of its own.
  */
-public final class HealthRoutes implements Route {
-    private static final Logger LOG = LoggerFactory.getLogger(HealthRoutes.class);
+public final class HealthEndpoints implements Route {
+    private static final Logger LOG = LoggerFactory.getLogger(HealthEndpoints.class);
 
     private final Map<String, List<HealthCheck>> endpoints;
     private final Set<String> failing = ConcurrentHashMap.newKeySet();
@@ -31,7 +31,7 @@ public final class HealthRoutes implements Route {
      * @param live what a restart would help; also answers {@code /healthz}
      * @param ready what must hold as well before traffic is sent here
      */
-    public HealthRoutes(List<HealthCheck> live, List<HealthCheck> ready) {
+    public HealthEndpoints(List<HealthCheck> live, List<HealthCheck> ready) {
         List<HealthCheck> all = new ArrayList<>(live);
         all.addAll(ready);
         this.endpoints = Map.of("healthz", List.copyOf(live), "livez", List.copyOf(live), "readyz", List.copyOf(all));

@@ -21,7 +21,7 @@ import org.nakhoda.db.store.ClusterStore;
  * compressed; with {@code download=true} as the compressed file that a browser saves and {@code nakhoda restore} takes. No role but those with every non-resource path, such as cluster-admin, reaches it. Keys and certificates are no
  * part of it: they never leave their machine by the API.
  */
-public final class BackupRoute implements Route {
+public final class BackupEndpoint implements Route {
     public static final String PATH = "/nakhoda/backup";
 
     private static final List<String> SEGMENTS = List.of("nakhoda", "backup");
@@ -34,7 +34,7 @@ public final class BackupRoute implements Route {
     private final String product;
 
     /** @param product the version that a backup says it was written by */
-    public BackupRoute(ClusterStore store, String product) {
+    public BackupEndpoint(ClusterStore store, String product) {
         this.store = store;
         this.product = product;
     }

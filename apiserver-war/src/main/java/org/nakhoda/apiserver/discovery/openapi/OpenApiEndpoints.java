@@ -28,8 +28,8 @@ import tools.jackson.databind.node.ObjectNode;
  * {@code /openapi/v2} and {@code /openapi/v3}. Every document is made when it is first asked for; after the catalogue
  * has changed only the documents of the groups and versions that changed are made again.
  */
-public final class OpenApiRoutes implements Route {
-    private static final Logger LOG = LoggerFactory.getLogger(OpenApiRoutes.class);
+public final class OpenApiEndpoints implements Route {
+    private static final Logger LOG = LoggerFactory.getLogger(OpenApiEndpoints.class);
 
     /** What clients ask for; the '@' is not allowed in a media type, so the answer is named without it. */
     private static final String PROTOBUF_ASKED = "application/com.github.proto-openapi.spec.v2@v1.0+protobuf";
@@ -59,7 +59,7 @@ public final class OpenApiRoutes implements Route {
      *     where the document is found under this server's address
      * @param remoteSwaggers the documents of version 2 that other servers have; the same list as long as they stay as they are
      */
-    public OpenApiRoutes(
+    public OpenApiEndpoints(
             Catalogue catalogue,
             Supplier<Map<String, String>> remotes,
             Supplier<List<JsonNode>> remoteSwaggers,
@@ -68,7 +68,7 @@ public final class OpenApiRoutes implements Route {
         this.remotes = remotes;
         this.remoteSwaggers = remoteSwaggers;
         this.version = version.gitVersion();
-        this.byPath = new CatalogueDerivedCache<>(catalogue, OpenApiRoutes::byPath);
+        this.byPath = new CatalogueDerivedCache<>(catalogue, OpenApiEndpoints::byPath);
     }
 
     /** Such as {@code api/v1} and {@code apis/apps/v1}. */

@@ -8,12 +8,12 @@ import java.time.Duration;
 import org.junit.jupiter.api.Test;
 import org.nakhoda.apiserver.monitoring.metrics.RequestMetrics.Target;
 
-class MetricsRouteTest {
+class MetricsEndpointTest {
     private static final Target LIST_PODS = new Target("LIST", "", "v1", "pods", "", "namespace");
 
     @Test
     void requestsAreCountedUnderTheNamesThatDashboardsKnow() {
-        try (MetricsRoute route = new MetricsRoute()) {
+        try (MetricsEndpoint route = new MetricsEndpoint()) {
             RequestMetrics requests = new RequestMetrics(route.registry());
             requests.started(false);
             requests.finished(LIST_PODS, false, 200, Duration.ofMillis(30));

@@ -16,7 +16,7 @@ import org.nakhoda.apiserver.request.flowcontrol.FlowSchemaCounters.Refused;
  * {@code /debug/api_priority_and_fairness/dump_*}: what the levels are doing, which queues have requests, and which requests
  * wait, as tables for people.
  */
-final class FlowControlDebugRoute implements Route {
+final class FlowControlDumps implements Route {
     private static final List<String> DUMPS = List.of("dump_priority_levels", "dump_queues", "dump_requests");
 
     private static final String TEXT = "text/plain; charset=utf-8";
@@ -24,7 +24,7 @@ final class FlowControlDebugRoute implements Route {
     private final SeatAllocator seats;
     private final FlowMetrics metrics;
 
-    FlowControlDebugRoute(SeatAllocator seats, FlowMetrics metrics) {
+    FlowControlDumps(SeatAllocator seats, FlowMetrics metrics) {
         this.seats = seats;
         this.metrics = metrics;
     }

@@ -14,9 +14,9 @@ import org.nakhoda.api.status.ApiException;
 import org.nakhoda.apiserver.request.ApiRequest;
 import org.nakhoda.apiserver.security.authn.UserInfo;
 
-class HealthRoutesTest {
+class HealthEndpointsTest {
     private String storeFault = "";
-    private final HealthRoutes routes = new HealthRoutes(
+    private final HealthEndpoints routes = new HealthEndpoints(
             List.of(HealthCheck.ping()),
             List.of(
                     new HealthCheck("store", () -> Optional.of(storeFault).filter(fault -> !fault.isEmpty())),
@@ -72,7 +72,7 @@ class HealthRoutesTest {
 
     @Test
     void aCheckThatThrowsFails() {
-        HealthRoutes throwing = new HealthRoutes(
+        HealthEndpoints throwing = new HealthEndpoints(
                 List.of(new HealthCheck("x", () -> {
                     throw new IllegalStateException("closed");
                 })),

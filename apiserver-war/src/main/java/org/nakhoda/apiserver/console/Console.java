@@ -35,8 +35,8 @@ import org.slf4j.LoggerFactory;
  * place of its cookie, and keeps the credentials that a browser shows unasked (the cookie, a client certificate) from other sites. Other
  * clients' requests pass untouched.
  */
-public final class ConsoleFilter implements ApiHandler, ProxiedPathMatcher, AutoCloseable {
-    private static final Logger LOG = LoggerFactory.getLogger(ConsoleFilter.class);
+public final class Console implements ApiHandler, ProxiedPathMatcher, AutoCloseable {
+    private static final Logger LOG = LoggerFactory.getLogger(Console.class);
     private static final String ROOT = "console";
     private static final Duration SWEEP = Duration.ofMinutes(1);
 
@@ -67,7 +67,7 @@ public final class ConsoleFilter implements ApiHandler, ProxiedPathMatcher, Auto
             Executor executor,
             ScheduledExecutorService timer) {}
 
-    public ConsoleFilter(Server server, LoginSettings settings, SessionCipher seal, CredentialChecks proofs) {
+    public Console(Server server, LoginSettings settings, SessionCipher seal, CredentialChecks proofs) {
         this.api = server.api();
         this.passedOn = server.passedOn();
         this.sessions =

@@ -27,7 +27,7 @@ import org.slf4j.LoggerFactory;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * Makes the cluster's default objects through the pipeline, like any client, once it can write. Can be run again at any
+ * Makes the cluster's default objects through the API, like any client, once it can write. Can be run again at any
  * time and changes nothing then. Order matters: namespaces before what lives in them, the API's service before any other
  * can take its address.
  */

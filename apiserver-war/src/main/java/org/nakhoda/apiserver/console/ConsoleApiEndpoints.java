@@ -1,30 +1,27 @@
 package org.nakhoda.apiserver.console;
 
 import java.util.Map;
-import java.util.TreeSet;
-import java.util.stream.Stream;
 import org.nakhoda.api.json.Json;
 import org.nakhoda.api.status.ApiException;
 import org.nakhoda.apiserver.console.session.Session;
 import org.nakhoda.apiserver.console.session.SessionManager;
-import org.nakhoda.apiserver.request.ApiErrors;
 import org.nakhoda.apiserver.request.ApiHandler;
 import org.nakhoda.apiserver.request.ApiRequest;
 import org.nakhoda.apiserver.request.ApiResponse;
 import org.nakhoda.apiserver.request.AuditTrail;
+import org.nakhoda.apiserver.request.ErrorResponses;
 import org.nakhoda.apiserver.request.RequestInfo;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
-/** The endpoints below {@code /console/api/}. The pipeline knows nobody who has not logged in, so these requests are audited here. */
-final class ConsoleApiEndpoints {
+/** The endpoints below {@code /console/api/}. Their callers may not have logged in yet, so they bypass the API's filters and are audited here. */
+public final class ConsoleApiEndpoints {
     private final Console.Server server;
     private final SessionManager sessions;
     private final LoginEndpoints logins;
     private final PortProxy ports;
 
-    /** By path and method. */
-    private final Map<String, Map<String, ApiHandler>> handlers;
+    private final OidcLogin provider;
 
     ConsoleApiEndpoints(
             Console.Server server,
@@ -36,53 +33,63 @@ final class ConsoleApiEndpoints {
         this.sessions = sessions;
         this.logins = logins;
         this.ports = ports;
-        this.handlers = Map.of(
-                "session",
-                        Map.of("GET", logins::show, "POST", audited(logins::logIn), "DELETE", audited(logins::logOut)),
-                "tickets", Map.of("POST", audited(logins::ticket)),
-                "masters", Map.of("GET", audited(this::masters)),
-                "ports", Map.of("POST", audited(this::port)),
-                "oidc", Map.of("GET", provider::leave),
-                "oidc/callback", Map.of("GET", audited(provider::comeBack)));
+        this.provider = provider;
     }
 
-    Stream<String> paths() {
-        return handlers.keySet().stream().map(name -> "/console/api/" + name);
+    public ApiResponse showSession(ApiRequest request) {
+        return uncached(logins.show(request));
     }
 
-    ApiResponse answer(ApiRequest request, String path) {
-        Map<String, ApiHandler> methods = handlers.get(path);
-        if (methods == null) {
-            throw ApiErrors.noSuchPath();
+    public ApiResponse logIn(ApiRequest request) {
+        return audited(request, logins::logIn);
+    }
+
+    public ApiResponse logOut(ApiRequest request) {
+        return audited(request, logins::logOut);
+    }
+
+    public ApiResponse issueTicket(ApiRequest request) {
+        return audited(request, logins::ticket);
+    }
+
+    public ApiResponse listMasters(ApiRequest request) {
+        return audited(request, this::masters);
+    }
+
+    public ApiResponse openPort(ApiRequest request) {
+        return audited(request, this::port);
+    }
+
+    public ApiResponse startOidcLogin(ApiRequest request) {
+        return uncached(provider.leave(request));
+    }
+
+    public ApiResponse finishOidcLogin(ApiRequest request) {
+        return audited(request, provider::comeBack);
+    }
+
+    private static ApiResponse uncached(ApiResponse response) {
+        return response.with(Map.of("Cache-Control", "no-store", "X-Content-Type-Options", "nosniff"));
+    }
+
+    /** The handler reports the caller to the audit trail. The query and the body are left out, because they hold secrets. */
+    private ApiResponse audited(ApiRequest request, ApiHandler handler) {
+        ApiRequest bare = new ApiRequest(
+                request.method(),
+                request.path(),
+                Map.of(),
+                request.headers(),
+                new byte[0],
+                request.credentials(),
+                null);
+        AuditTrail trail = server.audit().begin(bare, RequestInfo.nonResource(bare));
+        ApiResponse response;
+        try {
+            response = handler.handle(request.withAudit(trail));
+        } catch (ApiException e) {
+            response = ErrorResponses.json(e);
         }
-        ApiHandler handler = methods.get(request.method());
-        if (handler == null) {
-            return refusal(ApiErrors.methodNotAllowed())
-                    .with(Map.of("Allow", String.join(", ", new TreeSet<>(methods.keySet()))));
-        }
-        return handler.handle(request).with(Map.of("Cache-Control", "no-store", "X-Content-Type-Options", "nosniff"));
-    }
-
-    /** The trail is told by the handler who calls, and of neither query nor body: they have secrets. */
-    private ApiHandler audited(ApiHandler handler) {
-        return request -> {
-            ApiRequest bare = new ApiRequest(
-                    request.method(),
-                    request.path(),
-                    Map.of(),
-                    request.headers(),
-                    new byte[0],
-                    request.credentials(),
-                    null);
-            AuditTrail trail = server.audit().begin(bare, RequestInfo.of(bare));
-            ApiResponse answer;
-            try {
-                answer = handler.handle(request.withAudit(trail));
-            } catch (ApiException e) {
-                answer = refusal(e);
-            }
-            return trail.answered(answer);
-        };
+        return uncached(trail.answered(response));
     }
 
     private ApiResponse port(ApiRequest request) {
@@ -102,13 +109,5 @@ final class ConsoleApiEndpoints {
         server.store().masters().ifPresent(masters -> masters.status()
                 .forEach(one -> servers.add(one.member().api())));
         return ApiResponse.json(200, answer);
-    }
-
-    static ApiResponse refusal(ApiException e) {
-        return ApiResponse.of(e)
-                .with(
-                        e.retryAfterSeconds() > 0
-                                ? Map.of("Retry-After", Integer.toString(e.retryAfterSeconds()))
-                                : Map.of());
     }
 }

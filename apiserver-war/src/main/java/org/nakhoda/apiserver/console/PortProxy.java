@@ -34,7 +34,7 @@ import tools.jackson.databind.JsonNode;
  * address, and reaches nothing by it but its own server. Each request is the person's own to the API's proxy.
  */
 final class PortProxy {
-    static final String PATH = "/console/port/";
+    private static final String PATH = "/console/port/";
 
     /** Of {@link #PATH} and the secret. */
     static final int SEGMENTS = 3;

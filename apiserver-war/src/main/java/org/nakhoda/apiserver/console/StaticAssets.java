@@ -9,7 +9,6 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.Matcher;
@@ -61,9 +60,8 @@ final class StaticAssets {
     @SuppressWarnings("ArrayRecordComponent") // sent, never compared
     private record Page(byte[] plain, byte[] packed, String tag) {}
 
-    /** @param below the segments after {@code console} */
-    ApiResponse answer(ApiRequest request, List<String> below) {
-        String name = below.isEmpty() ? "index.html" : String.join("/", below);
+    /** @param name the path below {@code /console/} */
+    ApiResponse answer(ApiRequest request, String name) {
         Matcher parts = NAME.matcher(name);
         String type = parts.matches() ? TYPES.get(parts.group(2)) : null;
         String folder = System.getProperty(FOLDER_PROPERTY);

@@ -16,9 +16,9 @@ import org.nakhoda.api.protobuf.ProtobufDecoder;
 import org.nakhoda.api.protobuf.ProtobufEncoder;
 import org.nakhoda.api.status.ApiException;
 import org.nakhoda.api.status.Reason;
+import org.nakhoda.apiserver.request.ApiErrors;
 import org.nakhoda.apiserver.request.ApiRequest;
 import org.nakhoda.apiserver.request.ApiResponse;
-import org.nakhoda.apiserver.request.Route;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -26,7 +26,7 @@ import tools.jackson.databind.node.ObjectNode;
  * {@code /api}, {@code /apis} and what is below them down to a version: which resources there are. The documents are
  * made when they are first asked for and kept until the catalogue changes, or what is known of other servers' APIs.
  */
-public final class DiscoveryEndpoints implements Route {
+public final class DiscoveryEndpoints {
     private static final String YAML = "application/yaml";
     /** In the server's order: a client that takes anything gets JSON. */
     private static final List<String> FORMATS = List.of(ApiResponse.JSON, YAML, ProtobufDecoder.MEDIA_TYPE);
@@ -127,7 +127,6 @@ public final class DiscoveryEndpoints implements Route {
     }
 
     /** The paths of everything that is discovered now. */
-    @Override
     public List<String> paths() {
         return made().documents().keySet().stream()
                 .filter(path -> AGGREGATED_VERSIONS.stream()
@@ -135,18 +134,18 @@ public final class DiscoveryEndpoints implements Route {
                 .toList();
     }
 
-    /** GET of a path that exists; anything else is answered by whoever knows resources. */
-    @Override
-    public boolean matches(ApiRequest request) {
-        return request.method().equals("GET")
-                && !request.path().isEmpty()
-                && request.path().size() <= 3
-                && request.path().get(0).startsWith("api")
-                && made().documents().containsKey(request.pathText());
+    /** Whether the path is below {@code /api} or {@code /apis} and names a group or a version that is not served. */
+    public boolean isMissing(ApiRequest request) {
+        String path = request.pathText();
+        return (path.startsWith("/api/") || path.startsWith("/apis/"))
+                && !made().documents().containsKey(path);
     }
 
-    @Override
-    public ApiResponse handle(ApiRequest request) {
+    /** The discovery document at the request's path. */
+    public ApiResponse document(ApiRequest request) {
+        if (isMissing(request)) {
+            throw ApiErrors.noSuchPath();
+        }
         String path = request.pathText();
         Form form = FORMS.get(DocumentNegotiation.choose(request, request.path().size() == 1 ? ALL_FORMS : FORMATS)
                 .orElseThrow(() -> ApiException.of(
@@ -155,7 +154,7 @@ public final class DiscoveryEndpoints implements Route {
         Made known = made();
         CachedDocument document = known.documents().get(path + form.aggregated());
         if (document == null) {
-            throw ApiException.of(Reason.NOT_FOUND, "the server could not find the requested resource");
+            throw ApiErrors.noSuchPath();
         }
         if (!form.format().equals(ApiResponse.JSON)) {
             document = known.others().computeIfAbsent(path + " " + form, p -> written(known, path, form));

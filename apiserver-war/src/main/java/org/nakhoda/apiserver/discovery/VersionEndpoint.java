@@ -1,16 +1,12 @@
 package org.nakhoda.apiserver.discovery;
 
-import java.util.List;
 import java.util.Locale;
 import org.nakhoda.api.json.Json;
-import org.nakhoda.apiserver.request.ApiRequest;
 import org.nakhoda.apiserver.request.ApiResponse;
-import org.nakhoda.apiserver.request.Route;
 import tools.jackson.databind.node.ObjectNode;
 
 /** {@code /version}: the fields that Kubernetes' clients read, with Java where Kubernetes says Go. */
-public final class VersionEndpoint implements Route {
-    private static final List<String> PATH = List.of("version");
+public final class VersionEndpoint {
 
     private final ObjectNode body;
 
@@ -32,18 +28,7 @@ public final class VersionEndpoint implements Route {
                 .put("platform", System.getProperty("os.name").toLowerCase(Locale.ROOT) + "/" + architecture);
     }
 
-    @Override
-    public List<String> paths() {
-        return List.of("/version");
-    }
-
-    @Override
-    public boolean matches(ApiRequest request) {
-        return request.method().equals("GET") && request.path().equals(PATH);
-    }
-
-    @Override
-    public ApiResponse handle(ApiRequest request) {
+    public ApiResponse document() {
         return ApiResponse.json(200, body);
     }
 }

@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import org.nakhoda.api.catalogue.Catalogue;
 import org.nakhoda.api.catalogue.ResourceExposure;
 import org.nakhoda.api.catalogue.ResourceType;
@@ -28,15 +29,17 @@ import org.nakhoda.apiserver.request.ApiRequest;
 import org.nakhoda.apiserver.request.ApiResponse;
 import org.nakhoda.apiserver.request.RequestInfo;
 import org.nakhoda.apiserver.request.ResourcePath;
-import org.nakhoda.apiserver.request.ResourceRequestHandler;
 import org.nakhoda.apiserver.request.SubresourceHandler;
 import org.nakhoda.apiserver.request.representation.StoredShape;
 import org.nakhoda.apiserver.security.authz.Authorizer;
 import org.nakhoda.db.store.ClusterStore;
 import org.nakhoda.db.store.StoredObject;
 
-/** Finds the kind that a request is about and hands over to the verb. */
-public final class Registry implements ResourceRequestHandler {
+/**
+ * Kubernetes' verbs for every kind in the catalogue. Each method looks up the kind, and rejects a request that was authorized for another
+ * verb or that the kind does not support, by throwing an {@link ApiException}.
+ */
+public final class Registry {
     private static final GroupResource NAMESPACES = GroupResource.core("namespaces");
     private static final Set<String> WRITES = Set.of("create", "update", "patch", "delete", "deletecollection");
 
@@ -108,28 +111,87 @@ public final class Registry implements ResourceRequestHandler {
         this.handlers = List.copyOf(all);
     }
 
-    @Override
-    public ApiResponse handle(ApiRequest request, RequestInfo target) {
-        ResourceType type = catalogue
-                .byResource(target.group(), target.version(), target.resource())
-                .filter(found -> found.exposure() != ResourceExposure.SUBRESOURCE)
-                .orElseThrow(ApiErrors::noSuchPath);
-        requireRoute(request, target, type);
-        Optional<SubresourceHandler> handler = handler(type, target.subresource());
-        // what is passed on has parameters of its own
-        if (HistoricalReads.asked(request) && !target.subresource().equals("proxy")) {
-            requirePast(target, handler.isPresent());
-            past.requireAccess(request, target);
+    public ApiResponse list(ApiRequest request, RequestInfo info) {
+        return run("list", request, info, call -> read(call, guard -> list.handle(call)));
+    }
+
+    public ApiResponse watch(ApiRequest request, RequestInfo info) {
+        return run(
+                "watch",
+                request,
+                info,
+                call -> read(
+                        call,
+                        guard -> ObjectResponses.warned(
+                                call, watches.handle(call.request(), call.target(), call.type(), guard))));
+    }
+
+    public ApiResponse create(ApiRequest request, RequestInfo info) {
+        return run(
+                "create",
+                request,
+                info,
+                call -> call.type().exposure() == ResourceExposure.REQUEST ? request(call) : create.handle(call));
+    }
+
+    public ApiResponse deleteCollection(ApiRequest request, RequestInfo info) {
+        return run("deletecollection", request, info, deleteCollection::handle);
+    }
+
+    public ApiResponse get(ApiRequest request, RequestInfo info) {
+        return run("get", request, info, call -> read(call, guard -> get.handle(call)));
+    }
+
+    public ApiResponse update(ApiRequest request, RequestInfo info) {
+        return run("update", request, info, call -> replace.handle(call, Part.MAIN));
+    }
+
+    public ApiResponse patch(ApiRequest request, RequestInfo info) {
+        return run("patch", request, info, call -> patch.handle(call, Part.MAIN));
+    }
+
+    public ApiResponse delete(ApiRequest request, RequestInfo info) {
+        return run("delete", request, info, delete::handle);
+    }
+
+    /** Any verb on a subresource, by its {@link SubresourceHandler}. */
+    public ApiResponse subresource(ApiRequest request, RequestInfo info) {
+        return run(info.verb(), request, info, call -> {
+            throw ApiErrors.noSuchPath();
+        });
+    }
+
+    /** The error for a request that has no route: 404 unless the kind has the path, and 405 if it does. */
+    public ApiException unrouted(RequestInfo info) {
+        return routedType(info).isPresent() ? ApiErrors.methodNotAllowed() : ApiErrors.noSuchPath();
+    }
+
+    /** @param stored performs the verb, unless the kind or the subresource has a handler of its own */
+    private ApiResponse run(
+            String verb, ApiRequest request, RequestInfo info, Function<RequestContext, ApiResponse> stored) {
+        ResourceType type = routedType(info).orElseThrow(ApiErrors::noSuchPath);
+        requireAuthorizedVerb(verb, info, type);
+        Optional<SubresourceHandler> handler = handler(type, info.subresource());
+        // a proxied request's parameters are the other server's
+        if (HistoricalReads.asked(request) && !info.subresource().equals("proxy")) {
+            requirePast(info, handler.isPresent());
+            past.requireAccess(request, info);
         }
-        if (!type.namespaced() && !target.namespace().isEmpty()) {
-            target = target.object("", target.name());
+        RequestInfo target = type.namespaced() || info.namespace().isEmpty() ? info : info.object("", info.name());
+        Supplier<ApiResponse> operation = () -> {
+            if (handler.isPresent()) {
+                return handler.get().handle(request, target, type);
+            }
+            RequestContext call = RequestContext.of(request, target, type, clock.instant(), catalogue);
+            if (target.subresource().isEmpty()) {
+                requireSupportedVerb(target, type);
+            }
+            return stored.apply(call);
+        };
+        if (!WRITES.contains(verb) || STREAMS.contains(target.subresource())) {
+            return operation.get();
         }
-        RequestInfo resolved = target;
-        if (!WRITES.contains(target.verb()) || STREAMS.contains(target.subresource())) {
-            return dispatch(request, resolved, type, handler);
-        }
-        return budget.run(
-                request.body(), largestAffected(target, type), () -> dispatch(request, resolved, type, handler));
+        return budget.run(request.body(), largestAffected(target, type), operation);
     }
 
     /** Empty if the write reads no stored object. */
@@ -141,37 +203,37 @@ public final class Registry implements ResourceRequestHandler {
         return object.map(StoredObject::json).orElse(new byte[0]);
     }
 
-    private ApiResponse dispatch(
-            ApiRequest request, RequestInfo target, ResourceType type, Optional<SubresourceHandler> handler) {
-        if (handler.isPresent()) {
-            return handler.get().handle(request, target, type);
-        }
-        if (!target.subresource().isEmpty()) {
-            throw ApiErrors.noSuchPath();
-        }
-        return main(RequestContext.of(request, target, type, clock.instant(), catalogue));
+    /** The kind, if it has the path's scope and subresource. */
+    private Optional<ResourceType> routedType(RequestInfo info) {
+        String subresource = info.subresource();
+        return catalogue
+                .byResource(info.group(), info.version(), info.resource())
+                .filter(type -> info.form() != ResourcePath.Form.UNROUTED
+                        && type.exposure() != ResourceExposure.SUBRESOURCE
+                        && (subresource.isEmpty() || type.subresources().contains(subresource))
+                        && (type.namespaced()
+                                ? subresource.isEmpty() || !info.namespace().isEmpty()
+                                : info.namespace().isEmpty() || type.resource().equals(NAMESPACES)));
     }
 
-    /** Rejects what is not declared before any handler sees it: a handler must do only what the request was authorized for. */
-    private static void requireRoute(ApiRequest request, RequestInfo target, ResourceType type) {
-        String subresource = target.subresource();
-        boolean scoped = type.namespaced()
-                ? subresource.isEmpty() || !target.namespace().isEmpty()
-                : target.namespace().isEmpty() || type.resource().equals(NAMESPACES);
-        if (target.form() == ResourcePath.Form.UNROUTED
-                || !scoped
-                || (!subresource.isEmpty() && !type.subresources().contains(subresource))) {
-            throw ApiErrors.noSuchPath();
-        }
-        boolean allowed = subresource.isEmpty()
-                ? !(target.verb().equals("create") && !target.name().isEmpty())
-                : subresource.equals("proxy")
-                        || Subresource.of(type, subresource).verbs().contains(target.verb());
-        if (!allowed
-                || (target.watch()
-                        && !request.method().equals("GET")
-                        && !request.method().equals("HEAD"))) {
+    /** A handler must do only what the request was authorized for. Below {@code /watch/}, for one, every method is authorized as a watch. */
+    private static void requireAuthorizedVerb(String verb, RequestInfo info, ResourceType type) {
+        String subresource = info.subresource();
+        boolean declared = subresource.isEmpty()
+                || subresource.equals("proxy")
+                || Subresource.of(type, subresource).verbs().contains(verb);
+        if (!declared || !info.verb().equals(verb)) {
             throw ApiErrors.methodNotAllowed();
+        }
+    }
+
+    private static void requireSupportedVerb(RequestInfo info, ResourceType type) {
+        String verb = info.verb();
+        if (!type.verbs().contains(verb)) {
+            throw ApiErrors.methodNotAllowed();
+        }
+        if (type.namespaced() && info.namespace().isEmpty() && !verb.equals("list") && !verb.equals("watch")) {
+            throw info.name().isEmpty() ? ApiErrors.methodNotAllowed() : ApiErrors.noSuchPath();
         }
     }
 
@@ -199,7 +261,7 @@ public final class Registry implements ResourceRequestHandler {
         return Optional.empty();
     }
 
-    @Override
+    /** Whether this is a read of one small object whose newest state is in memory now. Never blocks. */
     public boolean isAtHand(RequestInfo target) {
         if (!target.resourceRequest()
                 || !target.verb().equals("get")
@@ -215,41 +277,12 @@ public final class Registry implements ResourceRequestHandler {
                 .isPresent();
     }
 
-    @Override
+    /** The HTTP methods that the path serves, for the Allow header; empty if the kind is unknown. */
     public List<String> methods(RequestInfo target) {
         return catalogue
                 .byResource(target.group(), target.version(), target.resource())
                 .map(type -> AllowedMethods.of(type, target))
                 .orElse(List.of());
-    }
-
-    private ApiResponse main(RequestContext call) {
-        RequestInfo target = call.target();
-        String verb = target.verb();
-        boolean collectionVerb =
-                verb.equals("create") || verb.equals("list") || verb.equals("watch") || verb.equals("deletecollection");
-        if (!call.type().verbs().contains(verb)
-                || !collectionVerb && target.name().isEmpty()) {
-            throw ApiErrors.methodNotAllowed();
-        }
-        if (call.type().namespaced() && target.namespace().isEmpty() && !verb.equals("list") && !verb.equals("watch")) {
-            throw collectionVerb ? ApiErrors.methodNotAllowed() : ApiErrors.noSuchPath();
-        }
-        return switch (verb) {
-            case "get" -> read(call, guard -> get.handle(call));
-            case "list" -> read(call, guard -> list.handle(call));
-            case "watch" ->
-                read(
-                        call,
-                        guard -> ObjectResponses.warned(
-                                call, watches.handle(call.request(), target, call.type(), guard)));
-            case "create" -> call.type().exposure() == ResourceExposure.REQUEST ? request(call) : create.handle(call);
-            case "update" -> replace.handle(call, Part.MAIN);
-            case "patch" -> patch.handle(call, Part.MAIN);
-            case "delete" -> delete.handle(call);
-            case "deletecollection" -> deleteCollection.handle(call);
-            default -> throw ApiErrors.methodNotAllowed();
-        };
     }
 
     /** A follower authorizes a read and then catches up with the leader. By then the namespace may be another team's. */

@@ -16,11 +16,11 @@ import org.nakhoda.apiserver.security.authn.UserInfo;
  * @param query decoded parameters in the order given
  * @param headers by lower-case name; several values of one header are joined by commas
  * @param body empty if there is none
- * @param caller the authenticated caller, set by the pipeline; the in-VM client sets it from the start
+ * @param caller the authenticated caller, set by the authentication filter; the in-VM client sets it from the start
  * @param upload the body of a request that is passed on, unread; null for any other
  * @param uri path and query as the client wrote them, still encoded, for whoever passes the request on; made of the decoded
  *     ones if nobody wrote one
- * @param audit takes what is noted on the way; set by the pipeline, unless it is the trail of a master that sent the request on
+ * @param audit takes what is noted on the way; set by the audit filter, unless it is the trail of a master that sent the request on
  */
 @SuppressWarnings("ArrayRecordComponent") // the body is read once; requests are never compared
 public record ApiRequest(
@@ -108,7 +108,7 @@ public record ApiRequest(
     }
 
     /** The same read, of whatever state is in memory. Its URI stays what the client wrote. */
-    ApiRequest ofAnyRevision() {
+    public ApiRequest ofAnyRevision() {
         Map<String, List<String>> any = new HashMap<>(query);
         any.put("resourceVersion", List.of("0"));
         return new ApiRequest(method, path, any, headers, body, credentials, caller, uri(), upload, audit);

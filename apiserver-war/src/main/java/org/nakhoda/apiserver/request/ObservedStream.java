@@ -6,7 +6,7 @@ import org.nakhoda.apiserver.request.ApiResponse.Body;
 import org.nakhoda.apiserver.request.ApiResponse.FrameSource;
 
 /** Reports when a streaming response ends. */
-final class ObservedStream implements FrameSource {
+public final class ObservedStream implements FrameSource {
     private final FrameSource source;
     private final Runnable onEnd;
     private final AtomicBoolean closed = new AtomicBoolean();
@@ -17,7 +17,7 @@ final class ObservedStream implements FrameSource {
     }
 
     /** The same body, but that it tells when it ends; empty if it is none over time. */
-    static Optional<Body> of(Body body, Runnable onEnd) {
+    public static Optional<Body> of(Body body, Runnable onEnd) {
         if (body instanceof Body.Frames frames) {
             return Optional.of(new Body.Frames(frames.contentType(), new ObservedStream(frames.source(), onEnd)));
         }

@@ -2,6 +2,7 @@ package org.nakhoda.apiserver.request;
 
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import org.nakhoda.api.selector.FieldSelector;
 import org.nakhoda.api.selector.InvalidSelectorException;
 import org.nakhoda.apiserver.security.authn.UserInfo;
@@ -71,8 +72,11 @@ public record RequestInfo(
                 user, verb, group, version, resource, subresource, namespace, name, resourceRequest(), path);
     }
 
-    /** What is asked of an authorizer for a request about a resource. */
-    Attributes attributes(ApiRequest request) {
+    /** What an authorizer is asked about the request, in the name of its caller. */
+    public Attributes attributes(ApiRequest request) {
+        if (!resourceRequest()) {
+            return attributes(request.caller(), request.pathText());
+        }
         boolean collection =
                 switch (verb) {
                     case "list", "watch", "deletecollection" -> true;
@@ -103,14 +107,16 @@ public record RequestInfo(
         return new RequestInfo(verb, group, version, resource, subresource, objectNamespace, objectName, rest, form);
     }
 
-    public static RequestInfo of(ApiRequest request) {
-        return ResourcePath.parse(request.path())
-                .map(path -> of(request, path))
-                .orElseGet(() ->
-                        new RequestInfo(request.method().toLowerCase(Locale.ROOT), "", "", "", "", "", "", List.of()));
+    /** @param matched empty if the request's path is not about a resource */
+    public static RequestInfo of(ApiRequest request, Optional<ResourcePath> matched) {
+        return matched.map(path -> ofResource(request, path)).orElseGet(() -> nonResource(request));
     }
 
-    private static RequestInfo of(ApiRequest request, ResourcePath path) {
+    public static RequestInfo nonResource(ApiRequest request) {
+        return new RequestInfo(request.method().toLowerCase(Locale.ROOT), "", "", "", "", "", "", List.of());
+    }
+
+    private static RequestInfo ofResource(ApiRequest request, ResourcePath path) {
         String verb = path.watchPrefix() ? "watch" : verb(request, path.name());
         boolean selects = !path.watchPrefix() && (verb.equals("list") || verb.equals("watch"));
         return new RequestInfo(

@@ -3,10 +3,10 @@ package org.nakhoda.apiserver.request;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.UnaryOperator;
 
 /**
- * A path below {@code /api/VERSION} or {@code /apis/GROUP/VERSION}, divided as Kubernetes divides it. This is the only parser of such
- * paths: the transports, authorization and the handlers all use its result.
+ * A path below {@code /api/VERSION} or {@code /apis/GROUP/VERSION}, divided by the JAX-RS templates that it matched.
  *
  * <pre>
  *   [watch/] [namespaces/NAMESPACE/] RESOURCE [/NAME [/SUBRESOURCE [/REST...]]]
@@ -31,7 +31,6 @@ public record ResourcePath(
         int length) {
     private static final String NAMESPACES = "namespaces";
     private static final String PROXY = "proxy";
-    private static final Set<String> NAMESPACE_SUBRESOURCES = Set.of("status", "finalize");
     private static final Set<String> PROXIED = Set.of("nodes", "pods", "services");
     private static final Set<String> POD_STREAMS = Set.of("log", "exec", "attach", "portforward");
 
@@ -44,47 +43,55 @@ public record ResourcePath(
         UNROUTED
     }
 
-    /** Empty if the path is not about a resource. */
-    public static Optional<ResourcePath> parse(List<String> path) {
-        int size = path.size();
-        boolean core = size >= 3 && path.get(0).equals("api");
-        if (!core && !(size >= 4 && path.get(0).equals("apis"))) {
+    /**
+     * @param parameters the value of a template variable, or null if none of that name matched
+     * @param path all segments of the path
+     * @return empty if the path is not about a resource
+     */
+    public static Optional<ResourcePath> of(UnaryOperator<String> parameters, List<String> path) {
+        String resource = parameters.apply("resource");
+        if (resource == null) {
             return Optional.empty();
         }
-        int at = core ? 2 : 3;
-        String version = path.get(at - 1);
-        boolean watch = path.get(at).equals("watch") && size > at + 1;
-        if (watch) {
-            at++;
-        }
-        String namespace = path.get(at).equals(NAMESPACES) ? segment(path, at + 1) : "";
-        boolean belowNamespace =
-                path.get(at).equals(NAMESPACES) && size > at + 2 && !NAMESPACE_SUBRESOURCES.contains(path.get(at + 2));
-        if (belowNamespace) {
-            at += 2;
-        }
-        String resource = path.get(at);
-        String subresource = segment(path, at + 2);
-        int length = Math.min(size, at + 3);
-        boolean routed = !(core && belowNamespace && resource.equals(NAMESPACES))
-                && (length == size || subresource.equals(PROXY))
-                && (!watch || subresource.isEmpty());
-        Form form = !routed ? Form.UNROUTED : watch ? Form.WATCH : Form.PLAIN;
+        String group = parameters.apply("group");
+        boolean watch = parameters.apply("watch") != null;
+        String namespace = parameters.apply("namespace");
+        String name = parameters.apply("name");
+        String subresource = parameters.apply("subresource");
+        int length = (group == null ? 3 : 4)
+                + (watch ? 1 : 0)
+                + (namespace == null ? 0 : 2)
+                + (name == null ? 0 : 1)
+                + (subresource == null ? 0 : 1);
+        boolean namespaces = resource.equals(NAMESPACES);
+        boolean routed = !(group == null && namespace != null && namespaces)
+                && (length == path.size() || PROXY.equals(subresource))
+                && (!watch || orEmpty(subresource).isEmpty());
         return Optional.of(new ResourcePath(
-                form,
+                !routed ? Form.UNROUTED : watch ? Form.WATCH : Form.PLAIN,
                 watch,
-                core ? "" : path.get(1),
-                version,
-                namespace,
+                orEmpty(group),
+                parameters.apply("version"),
+                orEmpty(namespace == null && namespaces ? name : namespace),
                 resource,
-                segment(path, at + 1),
-                subresource,
-                path.subList(length, size),
+                orEmpty(name),
+                orEmpty(subresource),
+                path.subList(length, path.size()),
                 length));
     }
 
-    private static String segment(List<String> path, int index) {
-        return index < path.size() ? path.get(index) : "";
+    private static String orEmpty(String part) {
+        return part == null ? "" : part;
+    }
+
+    /** A cheap test before routing: unless it holds, the path is neither {@link #isProxy} nor {@link #isPodStream}. */
+    public static boolean mayLeadToNode(List<String> path) {
+        for (int i = 4; i < path.size(); i++) {
+            if (path.get(i).equals(PROXY) || POD_STREAMS.contains(path.get(i))) {
+                return true;
+            }
+        }
+        return false;
     }
 
     /** Whether the path leads through the proxy of a node, a pod or a service. */

@@ -3,7 +3,7 @@ package org.nakhoda.apiserver.request;
 import org.nakhoda.api.catalogue.ResourceType;
 
 /**
- * Answers a subresource (a status, a token, a log, a stream) or a kind that is not stored. The pipeline has
+ * Answers a subresource (a status, a token, a log, a stream) or a kind that is not stored. The filters have
  * authenticated and authorized the caller before it asks.
  */
 public interface SubresourceHandler {

@@ -16,8 +16,9 @@ import java.util.function.LongConsumer;
 import java.util.function.Supplier;
 import org.nakhoda.apiserver.request.ApiRequest;
 import org.nakhoda.apiserver.request.ApiResponse;
+import org.nakhoda.apiserver.request.ResourcePath;
+import org.nakhoda.apiserver.routing.JaxRsRuntime;
 import org.nakhoda.apiserver.transport.http.HttpRequestHandler;
-import org.nakhoda.apiserver.transport.http.JaxRsDispatcher;
 import org.nakhoda.apiserver.transport.invm.InVmControlPlane;
 import org.nakhoda.client.ControlPlane;
 import org.nakhoda.config.datadir.DataDirectoryLayout;
@@ -31,7 +32,7 @@ import org.slf4j.LoggerFactory;
  * The API server in its container. It starts beside the container's own start, so that neither waits for the other.
  *
  * <pre>
- *   starting --store open, pipeline built--> serving --leads and works, or follows--> ready --> stopped
+ *   starting --store open, routes deployed--> serving --leads and works, or follows--> ready --> stopped
  *     |  ^                                     |  ^
  *     v  |  again after a pause                v  |
  *    fault (503 for everything)               fault (503 for its readiness)
@@ -51,7 +52,7 @@ public final class Master implements HttpRequestHandler {
     private final ScheduledThreadPoolExecutor timer = new ScheduledThreadPoolExecutor(1, new Named("timer"));
     private volatile Settings settings;
     private volatile Optional<PooledPostgres> pool;
-    private volatile Supplier<JaxRsDispatcher> jaxRs;
+    private volatile LazyJaxRsRuntime jaxRs;
     private volatile ApiServer server;
     private volatile HttpFrontend entrance;
     private volatile boolean stopped;
@@ -62,21 +63,22 @@ public final class Master implements HttpRequestHandler {
      *
      * @param pool the application server's data source, if the settings name one
      */
-    public void start(Settings settings, Optional<PooledPostgres> pool, Supplier<JaxRsDispatcher> jaxRs) {
-        this.jaxRs = jaxRs;
+    public void start(Settings settings, Optional<PooledPostgres> pool, Supplier<JaxRsRuntime> jaxRs) {
+        this.jaxRs = new LazyJaxRsRuntime(jaxRs);
         this.settings = settings;
         this.pool = pool;
         timer.setRemoveOnCancelPolicy(true);
         executor.execute(() -> listen(FIRST_PAUSE_MILLIS));
+        executor.execute(this.jaxRs::preload);
         executor.execute(() -> attempt(FIRST_PAUSE_MILLIS));
     }
 
     /** The port is open before the store is, so that clients learn what the master waits for. */
     private void listen(long pauseMillis) {
         try {
-            HttpFrontend opened = HttpFrontend.open(settings, this, jaxRs);
+            HttpFrontend opened = HttpFrontend.open(settings, this);
             entrance = opened;
-            LOG.info("listening on port {}", opened.door().port());
+            LOG.info("listening on port {}", opened.netty().port());
             if (stopped) {
                 opened.close();
             }
@@ -116,7 +118,8 @@ public final class Master implements HttpRequestHandler {
         long begin = System.nanoTime();
         ApiServer current = server;
         if (current == null) {
-            current = ApiServer.open(settings, indexer -> ClusterStores.open(settings, pool, indexer), timer, executor);
+            current = ApiServer.open(
+                    settings, indexer -> ClusterStores.open(settings, pool, indexer), jaxRs, timer, executor);
             server = current;
         }
         if (stopped) {
@@ -165,6 +168,12 @@ public final class Master implements HttpRequestHandler {
     public int segments(List<String> path) {
         ApiServer current = server;
         return current == null ? 0 : current.segments(path);
+    }
+
+    @Override
+    public Optional<ResourcePath> remoteResource(List<String> path) {
+        ApiServer current = server;
+        return current == null ? Optional.empty() : current.remoteResource(path);
     }
 
     /** Empty until the API's port is open. */
@@ -217,7 +226,7 @@ public final class Master implements HttpRequestHandler {
             Thread.currentThread().interrupt();
         }
         // of a start that was under way
-        ShutdownSequence.all(server);
+        ShutdownSequence.all(server, jaxRs);
         server = null;
     }
 

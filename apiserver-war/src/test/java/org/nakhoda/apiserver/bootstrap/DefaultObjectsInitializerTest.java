@@ -238,7 +238,7 @@ class DefaultObjectsInitializerTest {
         return Settings.of(Map.of("data-dir", data.toString(), "node-name", "n", "node-address", address));
     }
 
-    /** Validates like the pipeline and puts the object into the store. */
+    /** Validates like the API server and puts the object into the store. */
     private ApiResponse write(ApiRequest request) {
         writes.add(request.method() + " " + request.pathText());
         ObjectNode object = (ObjectNode) Json.parse(new String(request.body(), StandardCharsets.UTF_8));

@@ -27,7 +27,8 @@ class DiscoveryEndpointsTest {
     private static final String V2 = "application/json;g=apidiscovery.k8s.io;v=v2;as=APIGroupDiscoveryList";
     private static final String V2BETA1 = "application/json;g=apidiscovery.k8s.io;v=v2beta1;as=APIGroupDiscoveryList";
 
-    private final DiscoveryEndpoints routes = new DiscoveryEndpoints(BuiltinCatalogue.instance(), List::of, "10.0.0.5:6443");
+    private final DiscoveryEndpoints routes =
+            new DiscoveryEndpoints(BuiltinCatalogue.instance(), List::of, "10.0.0.5:6443");
 
     private static JsonNode named(JsonNode list, String field, String value) {
         return list.valueStream()
@@ -38,7 +39,7 @@ class DiscoveryEndpointsTest {
 
     @Test
     void theCoreGroupHasOneVersion() {
-        JsonNode versions = json(routes.handle(get("/api")));
+        JsonNode versions = json(routes.document(get("/api")));
         assertThat(versions.path("kind").asString()).isEqualTo("APIVersions");
         assertThat(versions.path("versions").toString()).isEqualTo("[\"v1\"]");
         assertThat(versions.path("serverAddressByClientCIDRs")
@@ -50,7 +51,7 @@ class DiscoveryEndpointsTest {
 
     @Test
     void theOtherGroupsAreListedWithTheirPreferredVersion() {
-        JsonNode groups = json(routes.handle(get("/apis")));
+        JsonNode groups = json(routes.document(get("/apis")));
         assertThat(groups.path("kind").asString()).isEqualTo("APIGroupList");
         JsonNode apps = named(groups.path("groups"), "name", "apps");
         assertThat(apps.path("preferredVersion").path("groupVersion").asString())
@@ -58,13 +59,13 @@ class DiscoveryEndpointsTest {
         assertThat(groups.path("groups").valueStream().map(g -> g.path("name").asString()))
                 .doesNotContain("")
                 .contains("rbac.authorization.k8s.io", "coordination.k8s.io");
-        assertThat(json(routes.handle(get("/apis/apps"))).path("kind").asString())
+        assertThat(json(routes.document(get("/apis/apps"))).path("kind").asString())
                 .isEqualTo("APIGroup");
     }
 
     @Test
     void aVersionListsItsResourcesAndTheirSubresources() {
-        JsonNode core = json(routes.handle(get("/api/v1")));
+        JsonNode core = json(routes.document(get("/api/v1")));
         assertThat(core.path("kind").asString()).isEqualTo("APIResourceList");
         assertThat(core.path("groupVersion").asString()).isEqualTo("v1");
         JsonNode pods = named(core.path("resources"), "name", "pods");
@@ -86,7 +87,7 @@ class DiscoveryEndpointsTest {
                         .path("namespaced")
                         .asBoolean())
                 .isFalse();
-        JsonNode apps = json(routes.handle(get("/apis/apps/v1")));
+        JsonNode apps = json(routes.document(get("/apis/apps/v1")));
         assertThat(named(apps.path("resources"), "name", "deployments/scale")
                         .path("group")
                         .asString())
@@ -97,7 +98,7 @@ class DiscoveryEndpointsTest {
     void theVersionInWhichObjectsAreStoredIsTheSameWhereverAKindIsServed() {
         Function<String, String> hash = path -> {
             String resource = path.contains("autoscaling") ? "horizontalpodautoscalers" : "events";
-            return named(json(routes.handle(get(path))).path("resources"), "name", resource)
+            return named(json(routes.document(get(path))).path("resources"), "name", resource)
                     .path("storageVersionHash")
                     .asString();
         };
@@ -112,7 +113,7 @@ class DiscoveryEndpointsTest {
     @ParameterizedTest
     @ValueSource(strings = {V2, V2BETA1})
     void oneDocumentDescribesAllGroupsToWhoeverAsksForIt(String mediaType) {
-        ApiResponse response = routes.handle(get("/apis", "accept", mediaType + ",application/json"));
+        ApiResponse response = routes.document(get("/apis", "accept", mediaType + ",application/json"));
         assertThat(response.body().contentType()).isEqualTo(mediaType);
         JsonNode list = json(response);
         assertThat(list.path("kind").asString()).isEqualTo("APIGroupDiscoveryList");
@@ -129,23 +130,23 @@ class DiscoveryEndpointsTest {
                         .path("group")
                         .asString())
                 .isEqualTo("autoscaling");
-        assertThat(json(routes.handle(get("/api", "accept", mediaType))).path("items"))
+        assertThat(json(routes.document(get("/api", "accept", mediaType))).path("items"))
                 .hasSize(1);
     }
 
     @Test
     void theFirstFormThatTheClientNamesIsTaken() {
-        assertThat(routes.handle(get("/apis", "accept", V2BETA1 + "," + V2))
+        assertThat(routes.document(get("/apis", "accept", V2BETA1 + "," + V2))
                         .body()
                         .contentType())
                 .isEqualTo(V2BETA1);
-        assertThat(routes.handle(get("/apis", "accept", "application/json, " + V2))
+        assertThat(routes.document(get("/apis", "accept", "application/json, " + V2))
                         .body()
                         .contentType())
                 .isEqualTo("application/json");
-        assertThat(routes.handle(get("/apis", "accept", "*/*")).body().contentType())
+        assertThat(routes.document(get("/apis", "accept", "*/*")).body().contentType())
                 .isEqualTo("application/json");
-        assertThat(routes.handle(get("/apis/apps/v1", "accept", V2 + ", application/json;q=0.9"))
+        assertThat(routes.document(get("/apis/apps/v1", "accept", V2 + ", application/json;q=0.9"))
                         .body()
                         .contentType())
                 .isEqualTo("application/json");
@@ -153,46 +154,45 @@ class DiscoveryEndpointsTest {
 
     @Test
     void aFormThatIsNotServedIsRefused() {
-        assertThatThrownBy(() -> routes.handle(get("/apis", "accept", "application/cbor")))
+        assertThatThrownBy(() -> routes.document(get("/apis", "accept", "application/cbor")))
                 .isInstanceOfSatisfying(
                         ApiException.class, e -> assertThat(e.reason()).isEqualTo(Reason.NOT_ACCEPTABLE));
     }
 
     @Test
     void whoHasTheDocumentIsToldSo() {
-        ApiResponse first = routes.handle(get("/apis"));
+        ApiResponse first = routes.document(get("/apis"));
         String tag = first.headers().get("ETag");
         assertThat(first.headers()).containsEntry("Vary", "Accept");
-        ApiResponse again = routes.handle(get("/apis", "if-none-match", "\"old\", W/" + tag));
+        ApiResponse again = routes.document(get("/apis", "if-none-match", "\"old\", W/" + tag));
         assertThat(again.status()).isEqualTo(304);
         assertThat(Requests.bytes(again)).isEmpty();
-        assertThat(routes.handle(get("/apis", "accept", V2, "if-none-match", tag))
+        assertThat(routes.document(get("/apis", "accept", V2, "if-none-match", tag))
                         .status())
                 .isEqualTo(200);
     }
 
     @Test
-    void onlyPathsThatExistAreMatched() {
-        assertThat(routes.matches(get("/api"))).isTrue();
-        assertThat(routes.matches(get("/apis/apps/v1"))).isTrue();
-        assertThat(routes.matches(get("/apis/apps/v7"))).isFalse();
-        assertThat(routes.matches(get("/apis/nothing"))).isFalse();
-        assertThat(routes.matches(get("/api/v1/pods"))).isFalse();
-        assertThat(routes.matches(get("/"))).isFalse();
+    void groupsAndVersionsThatAreNotServedAreMissing() {
+        assertThat(routes.isMissing(get("/api"))).isFalse();
+        assertThat(routes.isMissing(get("/apis/apps/v1"))).isFalse();
+        assertThat(routes.isMissing(get("/apis/apps/v7"))).isTrue();
+        assertThat(routes.isMissing(get("/apis/nothing"))).isTrue();
+        assertThat(routes.isMissing(get("/"))).isFalse();
     }
 
     @Test
     void aKindThatComesLaterIsFoundAndItsVersionsAreInOrderOfPreference() {
         GrowingCatalogue catalogue = new GrowingCatalogue();
         DiscoveryEndpoints growing = new DiscoveryEndpoints(catalogue, List::of, "x");
-        assertThat(growing.matches(get("/apis/example.com"))).isFalse();
+        assertThat(growing.isMissing(get("/apis/example.com"))).isTrue();
         for (String version : List.of("v1alpha1", "v2", "v10", "v1beta2", "odd", "v1beta1")) {
             catalogue.types.add(ResourceType.of("example.com", version, "Ship")
                     .plural("ships")
                     .schema(BuiltinSchemas.of("io.k8s.api.core.v1.ConfigMap"))
                     .build());
         }
-        JsonNode group = json(growing.handle(get("/apis/example.com")));
+        JsonNode group = json(growing.document(get("/apis/example.com")));
         assertThat(group.path("versions").valueStream().map(v -> v.path("version")
                         .asString()))
                 .containsExactly("v10", "v2", "v1beta2", "v1beta1", "v1alpha1", "odd");

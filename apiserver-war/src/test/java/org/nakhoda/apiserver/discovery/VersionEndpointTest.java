@@ -8,7 +8,7 @@ import tools.jackson.databind.JsonNode;
 class VersionEndpointTest {
     @Test
     void tellsTheApisVersionAndTheBuildHonestly() {
-        JsonNode version = Requests.json(new VersionEndpoint(VersionInfo.ofThisBuild()).handle(Requests.get("/version")));
+        JsonNode version = Requests.json(new VersionEndpoint(VersionInfo.ofThisBuild()).document());
         assertThat(version.path("major").asString()).isEqualTo("1");
         assertThat(version.path("minor").asString()).isEqualTo("36");
         assertThat(version.path("gitVersion").asString()).matches("v1\\.36\\.0\\+nakhoda-\\d+\\.\\d+\\.\\d+");

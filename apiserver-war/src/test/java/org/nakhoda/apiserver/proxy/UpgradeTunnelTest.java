@@ -14,7 +14,7 @@ import org.nakhoda.apiserver.testing.ProxiedNodes;
 import org.nakhoda.apiserver.testing.RawHttp1Client;
 import org.nakhoda.apiserver.testing.SharedApiServer;
 
-/** Upgrades through the API's port and the pipeline to an agent, byte for byte. */
+/** Upgrades through the API's port to an agent, byte for byte. */
 @Timeout(120)
 class UpgradeTunnelTest {
     private static final String EXEC =

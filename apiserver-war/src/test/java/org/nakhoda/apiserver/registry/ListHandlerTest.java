@@ -21,8 +21,8 @@ import org.nakhoda.apiserver.registry.ListHandler.Selected;
 import org.nakhoda.apiserver.registry.history.HistoricalReads;
 import org.nakhoda.apiserver.registry.watch.ReadBarrier;
 import org.nakhoda.apiserver.request.ApiRequest;
-import org.nakhoda.apiserver.request.RequestInfo;
 import org.nakhoda.apiserver.security.authz.Authorizer;
+import org.nakhoda.apiserver.testing.SharedApiServer;
 import org.nakhoda.db.store.ClusterStore;
 import org.nakhoda.db.store.ListResult;
 
@@ -51,7 +51,7 @@ class ListHandlerTest {
                 "GET", List.of("api", "v1", "namespaces", "n", "configmaps"), query, Map.of(), new byte[0], null, null);
         return list.select(RequestContext.of(
                 request,
-                RequestInfo.of(request),
+                SharedApiServer.server().router().describe(request),
                 BuiltinCatalogue.instance().byKind("", "v1", "ConfigMap").orElseThrow(),
                 time,
                 BuiltinCatalogue.instance()));

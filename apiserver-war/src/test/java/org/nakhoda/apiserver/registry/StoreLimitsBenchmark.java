@@ -53,7 +53,8 @@ final class StoreLimitsBenchmark {
         Path data = TestDataDirectory.make();
         ExecutorService executor = Executors.newCachedThreadPool();
         ScheduledExecutorService timer = Executors.newScheduledThreadPool(1);
-        try (ApiServer server = ApiServer.open(Settings.of(TestDataDirectory.settings(data)), timer, executor)) {
+        try (ApiServer server =
+                TestDataDirectory.openServer(Settings.of(TestDataDirectory.settings(data)), timer, executor)) {
             server.bootstrap();
             new StoreLimitsBenchmark(server, data).run(Integer.parseInt(arguments[0]));
         } finally {

@@ -7,12 +7,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.nakhoda.apiserver.testing.SharedApiServer;
 
 class ResourcePathTest {
-    private static final ProxiedPathMatcher PROXIES = path -> ResourcePath.parse(path)
-            .filter(ResourcePath::isProxy)
-            .map(ResourcePath::length)
-            .orElse(0);
+    private static final ProxiedPathMatcher PROXIES = SharedApiServer.server();
 
     @ParameterizedTest
     @CsvSource({

@@ -9,7 +9,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import org.nakhoda.apiserver.jaxrs.JerseyDispatcher;
+import org.nakhoda.apiserver.jaxrs.JerseyRuntime;
 import org.nakhoda.apiserver.testing.TestClient;
 import org.nakhoda.apiserver.testing.TestDataDirectory;
 import org.nakhoda.config.settings.Settings;
@@ -37,7 +37,7 @@ class DatabaseWaitTest {
         Path inTheWay = Files.createFile(data.resolve("postgres"));
         TestClient client = new TestClient(master::handle);
 
-        master.start(Settings.of(TestDataDirectory.settings(data)), Optional.empty(), JerseyDispatcher::new);
+        master.start(Settings.of(TestDataDirectory.settings(data)), Optional.empty(), JerseyRuntime::new);
 
         awaitMessage(client, data.resolve("postgres").toString());
 

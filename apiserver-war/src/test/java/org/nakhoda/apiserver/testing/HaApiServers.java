@@ -85,7 +85,7 @@ public final class HaApiServers implements AutoCloseable {
             settings.put("node-name", name);
             settings.put("api-port", Integer.toString(apiPort));
             settings.putAll(further);
-            server = ApiServer.open(Settings.of(settings), indexer -> store, timer, executor);
+            server = ApiServer.open(Settings.of(settings), indexer -> store, TestRouters.JAX_RS, timer, executor);
             port = new PeerServer(tls, ADDRESS, peerPort, new Work());
         }
 

@@ -28,7 +28,7 @@ public final class SharedApiServer {
     private SharedApiServer() {
         try {
             data = TestDataDirectory.make();
-            server = ApiServer.open(Settings.of(TestDataDirectory.settings(data)), timer, executor);
+            server = TestDataDirectory.openServer(Settings.of(TestDataDirectory.settings(data)), timer, executor);
             server.bootstrap();
             Runtime.getRuntime().addShutdownHook(new Thread(() -> {
                 server.close();

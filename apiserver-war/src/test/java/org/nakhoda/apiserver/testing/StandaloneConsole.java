@@ -18,6 +18,7 @@ import org.nakhoda.apiserver.console.session.SessionCipher;
 import org.nakhoda.apiserver.request.ApiHandler;
 import org.nakhoda.apiserver.request.ApiRequest;
 import org.nakhoda.apiserver.request.ApiResponse;
+import org.nakhoda.apiserver.request.ApiRouter;
 import org.nakhoda.apiserver.security.audit.AuditLog;
 import org.nakhoda.apiserver.security.authn.Authenticator;
 import org.nakhoda.apiserver.security.authn.AuthenticatorChain;
@@ -34,6 +35,7 @@ public final class StandaloneConsole implements ApiHandler, InstantSource, AutoC
     public final Console console;
 
     private final ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor();
+    private final ApiRouter router;
     private volatile Instant now = Instant.now();
 
     public StandaloneConsole(Map<String, String> further) throws IOException {
@@ -67,6 +69,7 @@ public final class StandaloneConsole implements ApiHandler, InstantSource, AutoC
                 settings,
                 new SessionCipher(SharedApiServer.pki().resolve("sa.key")),
                 new CredentialChecks(new AuthenticatorChain(ways), flow, certificate -> false));
+        router = TestRouters.with(console);
     }
 
     public void pass(Duration time) {
@@ -80,7 +83,7 @@ public final class StandaloneConsole implements ApiHandler, InstantSource, AutoC
 
     @Override
     public ApiResponse handle(ApiRequest request) {
-        return console.handle(request);
+        return router.handle(request);
     }
 
     @Override

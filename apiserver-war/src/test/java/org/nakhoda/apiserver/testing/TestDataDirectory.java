@@ -9,7 +9,13 @@ import java.security.KeyPair;
 import java.security.KeyPairGenerator;
 import java.util.Base64;
 import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.ScheduledExecutorService;
 import org.nakhoda.apiserver.proxy.TestPki;
+import org.nakhoda.apiserver.server.ApiServer;
+import org.nakhoda.config.settings.Settings;
+import org.nakhoda.db.ClusterStores;
 
 /** What the launcher prepares for a server. */
 public final class TestDataDirectory {
@@ -55,5 +61,15 @@ public final class TestDataDirectory {
         } catch (IOException e) {
             // a temporary directory that stays behind hurts nobody
         }
+    }
+
+    /** An API server on the database that the settings name. */
+    public static ApiServer openServer(Settings settings, ScheduledExecutorService timer, ExecutorService executor) {
+        return ApiServer.open(
+                settings,
+                indexer -> ClusterStores.open(settings, Optional.empty(), indexer),
+                TestRouters.JAX_RS,
+                timer,
+                executor);
     }
 }

@@ -10,7 +10,6 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import javax.net.ssl.SSLContext;
-import org.nakhoda.apiserver.jaxrs.JerseyDispatcher;
 import org.nakhoda.apiserver.proxy.TestPki;
 import org.nakhoda.apiserver.transport.http.HttpApi;
 import org.nakhoda.apiserver.transport.netty.NettyHttpServer;
@@ -19,7 +18,7 @@ import org.nakhoda.apiserver.transport.netty.TransportLimits;
 
 /** A port of the {@link SharedApiServer}, and the clients that reach it. */
 public final class TestHttpServer implements AutoCloseable {
-    private static final HttpApi API = new HttpApi(SharedApiServer.server(), new JerseyDispatcher());
+    private static final HttpApi API = new HttpApi(SharedApiServer.server());
 
     /** Of an account that may do everything. */
     public static final String TOKEN = token();

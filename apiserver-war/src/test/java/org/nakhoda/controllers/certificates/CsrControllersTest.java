@@ -220,7 +220,7 @@ class CsrControllersTest {
                 .place(new Asking(requester), Duration.ofMinutes(1));
     }
 
-    /** Asks over the real pipeline, and remembers the name of the first request. */
+    /** Asks over the real API, and remembers the name of the first request. */
     private static final class Asking implements CertificateRequestWithKey.Requests {
         private final TestClient client;
         private String first = "";

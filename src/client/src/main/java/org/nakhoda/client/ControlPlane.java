@@ -4,7 +4,7 @@ import io.fabric8.kubernetes.client.KubernetesClient;
 
 /**
  * How the scheduler and the controllers reach the cluster. Inside a master its clients talk to
- * the request pipeline without sockets; anywhere else it is {@link HttpsControlPlane}. Both pass authentication,
+ * the JAX-RS application without sockets; anywhere else it is {@link HttpsControlPlane}. Both pass authentication,
  * authorization, admission and validation like anyone else.
  */
 public interface ControlPlane {

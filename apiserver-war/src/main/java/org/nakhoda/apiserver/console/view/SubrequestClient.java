@@ -12,10 +12,10 @@ import org.nakhoda.api.json.Json;
 import org.nakhoda.api.metrics.MetricsKinds;
 import org.nakhoda.api.status.ApiException;
 import org.nakhoda.api.status.Reason;
-import org.nakhoda.apiserver.request.ApiHandler;
 import org.nakhoda.apiserver.request.ApiRequest;
 import org.nakhoda.apiserver.request.ApiResponse;
 import org.nakhoda.apiserver.request.ApiResponse.Body;
+import org.nakhoda.apiserver.request.ApiRouter;
 import org.nakhoda.apiserver.request.LeaderForwarding;
 import org.nakhoda.apiserver.request.RequestInfo;
 import org.nakhoda.apiserver.security.authn.Authenticator.Credentials;
@@ -30,10 +30,10 @@ final class SubrequestClient {
     private static final RequestInfo MEASUREMENTS =
             new RequestInfo("list", MetricsKinds.GROUP, "", "pods", "", "", "", List.of());
 
-    private final ApiHandler api;
+    private final ApiRouter api;
     private final LeaderForwarding forwarding;
 
-    SubrequestClient(ApiHandler api, LeaderForwarding forwarding) {
+    SubrequestClient(ApiRouter api, LeaderForwarding forwarding) {
         this.api = api;
         this.forwarding = forwarding;
     }
@@ -46,7 +46,7 @@ final class SubrequestClient {
     JsonNode get(ApiRequest view, List<String> path, Map<String, List<String>> query, String accept) {
         // whom the caller impersonates is the caller by now
         ApiRequest request = request(view, path, query, accept, new Credentials(null, null));
-        return read(forwarding.instead(request, RequestInfo.of(request)).orElseGet(() -> api.handle(request)));
+        return read(forwarding.instead(request, api.describe(request)).orElseGet(() -> api.handle(request)));
     }
 
     /**

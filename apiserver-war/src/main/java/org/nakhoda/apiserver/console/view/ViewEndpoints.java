@@ -14,14 +14,11 @@ import org.nakhoda.api.status.Reason;
 import org.nakhoda.apiserver.monitoring.resourcemetrics.ResourceMetricsScraper;
 import org.nakhoda.apiserver.registry.watch.ReadBarrier;
 import org.nakhoda.apiserver.registry.watch.WatchHandler;
-import org.nakhoda.apiserver.request.ApiHandler;
 import org.nakhoda.apiserver.request.ApiRequest;
 import org.nakhoda.apiserver.request.ApiResponse;
+import org.nakhoda.apiserver.request.ApiRouter;
 import org.nakhoda.apiserver.request.FlowControl;
 import org.nakhoda.apiserver.request.LeaderForwarding;
-import org.nakhoda.apiserver.request.RequestInfo;
-import org.nakhoda.apiserver.request.ResourceRequestHandler;
-import org.nakhoda.apiserver.request.Route;
 import org.nakhoda.apiserver.security.authn.Authenticator.Credentials;
 import org.nakhoda.apiserver.security.authn.AuthenticatorChain;
 import org.nakhoda.apiserver.security.authz.Authorizer;
@@ -33,7 +30,7 @@ import org.nakhoda.db.store.ClusterStore;
  * {@code GET /nakhoda/views/NAME}. Everybody who is authenticated may ask: an answer has only what its caller may list. With
  * {@code watch=true} it comes again whenever it has changed, as lines or as the messages of a WebSocket.
  */
-public final class ViewEndpoints implements Route {
+public final class ViewEndpoints {
     /** What nobody has asked for during one to two of these is let go. */
     private static final Duration KEPT = Duration.ofMinutes(2);
 
@@ -52,7 +49,6 @@ public final class ViewEndpoints implements Route {
     private final ObjectSummaryCache<ObjectSummary> facts;
     private final Map<String, View> views = new TreeMap<>();
     private final Map<String, Integer> liveByUser = new ConcurrentHashMap<>();
-    private final WebSocketResponses live = new WebSocketResponses(new Lines());
 
     /**
      * @param api answers for kinds that are not in the store
@@ -63,7 +59,7 @@ public final class ViewEndpoints implements Route {
             Catalogue catalogue,
             AuthenticatorChain authentication,
             Authorizer authorizer,
-            ApiHandler api,
+            ApiRouter api,
             Clock clock,
             ScheduledExecutorService timer,
             ExecutorService executor,
@@ -90,38 +86,22 @@ public final class ViewEndpoints implements Route {
         views.put("masters", new MastersView(store, settings));
     }
 
-    @Override
     public List<String> paths() {
         return views.keySet().stream().map(name -> "/nakhoda/views/" + name).toList();
     }
 
-    @Override
-    public boolean matches(ApiRequest request) {
-        List<String> path = request.path();
-        return path.size() == 3
-                && path.get(0).equals("nakhoda")
-                && path.get(1).equals("views")
-                && request.method().equals("GET");
-    }
-
-    @Override
-    public ApiResponse handle(ApiRequest request) {
-        View view = view(request);
-        new ReadBarrier(store).awaitNewest();
-        if (request.flag("watch")) {
-            return live.handle(request, RequestInfo.of(request).withVerb("watch"));
-        }
-        return ApiResponse.json(200, view.of(new ViewParameters(request), look(request)))
-                .with(Map.of("Cache-Control", "no-store"));
-    }
-
-    private View view(ApiRequest request) {
-        View view = views.get(request.path().get(2));
+    public ApiResponse view(ApiRequest request, String name) {
+        View view = views.get(name);
         if (view == null) {
             throw ApiException.of(
                     Reason.NOT_FOUND, "there is no such view; there are " + String.join(", ", views.keySet()));
         }
-        return view;
+        new ReadBarrier(store).awaitNewest();
+        if (request.flag("watch")) {
+            return WebSocketResponses.ofWatch(request, () -> live(request, view));
+        }
+        return ApiResponse.json(200, view.of(new ViewParameters(request), look(request)))
+                .with(Map.of("Cache-Control", "no-store"));
     }
 
     private AuthorizedStoreView look(ApiRequest request) {
@@ -137,46 +117,31 @@ public final class ViewEndpoints implements Route {
         return look(request);
     }
 
-    /** Live views in the form of watches, of which {@link WebSocketResponses} knows how to make messages. */
-    private final class Lines implements ResourceRequestHandler {
-        @Override
-        public ApiResponse handle(ApiRequest request, RequestInfo target) {
-            String user = request.caller().name();
-            Runnable release = () -> liveByUser.computeIfPresent(user, (name, open) -> open == 1 ? null : open - 1);
-            int open = liveByUser.merge(user, 1, Integer::sum);
-            try {
-                if (open > LIVE_OF_A_USER) {
-                    throw ApiException.tryAgain(
-                            Reason.TOO_MANY_REQUESTS,
-                            "a user may have " + LIVE_OF_A_USER
-                                    + " live views at a time; close some of the console's tabs",
-                            FlowControl.RETRY_AFTER_SECONDS,
-                            "");
-                }
-                View view = view(request);
-                ViewParameters asked = new ViewParameters(request);
-                LiveView source = new LiveView(
-                        () -> lookIfStillAuthenticated(request),
-                        look -> view.of(asked, look),
-                        WatchHandler.timeout(request),
-                        timer,
-                        executor,
-                        release);
-                return new ApiResponse(200, Map.of(), new ApiResponse.Body.Frames(ApiResponse.JSON, source));
-            } catch (RuntimeException e) {
-                release.run();
-                throw e;
+    /** The view as a stream, in the form of a watch. */
+    private ApiResponse live(ApiRequest request, View view) {
+        String user = request.caller().name();
+        Runnable release = () -> liveByUser.computeIfPresent(user, (name, open) -> open == 1 ? null : open - 1);
+        int open = liveByUser.merge(user, 1, Integer::sum);
+        try {
+            if (open > LIVE_OF_A_USER) {
+                throw ApiException.tryAgain(
+                        Reason.TOO_MANY_REQUESTS,
+                        "a user may have " + LIVE_OF_A_USER + " live views at a time; close some of the console's tabs",
+                        FlowControl.RETRY_AFTER_SECONDS,
+                        "");
             }
-        }
-
-        @Override
-        public boolean isAtHand(RequestInfo target) {
-            return false;
-        }
-
-        @Override
-        public List<String> methods(RequestInfo target) {
-            return List.of("GET");
+            ViewParameters asked = new ViewParameters(request);
+            LiveView source = new LiveView(
+                    () -> lookIfStillAuthenticated(request),
+                    look -> view.of(asked, look),
+                    WatchHandler.timeout(request),
+                    timer,
+                    executor,
+                    release);
+            return new ApiResponse(200, Map.of(), new ApiResponse.Body.Frames(ApiResponse.JSON, source));
+        } catch (RuntimeException e) {
+            release.run();
+            throw e;
         }
     }
 }

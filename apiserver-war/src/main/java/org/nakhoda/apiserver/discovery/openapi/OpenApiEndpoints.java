@@ -18,7 +18,6 @@ import org.nakhoda.apiserver.discovery.GroupVersions;
 import org.nakhoda.apiserver.discovery.VersionInfo;
 import org.nakhoda.apiserver.request.ApiRequest;
 import org.nakhoda.apiserver.request.ApiResponse;
-import org.nakhoda.apiserver.request.Route;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import tools.jackson.databind.JsonNode;
@@ -28,7 +27,7 @@ import tools.jackson.databind.node.ObjectNode;
  * {@code /openapi/v2} and {@code /openapi/v3}. Every document is made when it is first asked for; after the catalogue
  * has changed only the documents of the groups and versions that changed are made again.
  */
-public final class OpenApiEndpoints implements Route {
+public final class OpenApiEndpoints {
     private static final Logger LOG = LoggerFactory.getLogger(OpenApiEndpoints.class);
 
     /** What clients ask for; the '@' is not allowed in a media type, so the answer is named without it. */
@@ -114,32 +113,10 @@ public final class OpenApiEndpoints implements Route {
         return new V2(CachedDocument.json(tree), new CachedDocument(PROTOBUF, GnosticEncoder.encode(tree)));
     }
 
-    @Override
-    public List<String> paths() {
-        return List.of("/openapi/v2", "/openapi/v3");
-    }
-
-    @Override
-    public boolean matches(ApiRequest request) {
-        List<String> path = request.path();
-        return request.method().equals("GET")
-                && path.size() >= 2
-                && path.get(0).equals("openapi")
-                && (path.get(1).equals("v3") || path.get(1).equals("v2") && path.size() == 2);
-    }
-
-    @Override
-    public ApiResponse handle(ApiRequest request) {
-        List<String> path = request.path();
-        if (path.get(1).equals("v2")) {
-            return form(request, V2_FORMS).equals(ApiResponse.JSON)
-                    ? v2().json().answer(request)
-                    : v2().protobuf().answer(request);
-        }
-        form(request, V3_FORMS);
-        return path.size() == 2
-                ? index(request)
-                : groupVersion(request, String.join("/", path.subList(2, path.size())));
+    public ApiResponse v2Document(ApiRequest request) {
+        return form(request, V2_FORMS).equals(ApiResponse.JSON)
+                ? v2().json().answer(request)
+                : v2().protobuf().answer(request);
     }
 
     private static String form(ApiRequest request, List<String> forms) {
@@ -149,7 +126,8 @@ public final class OpenApiEndpoints implements Route {
                         "only the following media types are accepted: " + String.join(", ", forms)));
     }
 
-    private ApiResponse index(ApiRequest request) {
+    public ApiResponse v3Index(ApiRequest request) {
+        form(request, V3_FORMS);
         ObjectNode root = Json.object();
         ObjectNode paths = root.putObject("paths");
         byPath.get().forEach((path, types) -> paths.putObject(path)
@@ -162,8 +140,13 @@ public final class OpenApiEndpoints implements Route {
         return "/openapi/v3/" + path + "?hash=" + document.hash();
     }
 
-    /** With the right hash the answer never changes; with an outdated one the client is sent to the right one. */
-    private ApiResponse groupVersion(ApiRequest request, String path) {
+    /**
+     * With the current hash in the query, the response is immutable; an outdated hash is redirected.
+     *
+     * @param path such as {@code api/v1} or {@code apis/apps/v1}
+     */
+    public ApiResponse v3Document(ApiRequest request, String path) {
+        form(request, V3_FORMS);
         List<ResourceType> types = byPath.get().get(path);
         if (types == null) {
             throw ApiException.of(Reason.NOT_FOUND, "there is no API " + path);

@@ -22,7 +22,6 @@ import org.nakhoda.apiserver.bootstrap.InternalApi;
 import org.nakhoda.apiserver.bootstrap.LoopbackClient;
 import org.nakhoda.apiserver.discovery.RemoteGroupVersion;
 import org.nakhoda.apiserver.extension.aggregation.LocalApiServices.Change;
-import org.nakhoda.apiserver.request.ResourceRequestHandler;
 import org.nakhoda.db.identity.RenewedIdentity;
 import org.nakhoda.db.store.ClusterStore;
 import org.slf4j.Logger;
@@ -95,8 +94,8 @@ public final class ApiServiceController implements AutoCloseable {
     }
 
     /** Stands before the registry, and among the routes. */
-    public AggregatedApiProxy requests(ResourceRequestHandler here) {
-        return new AggregatedApiProxy(services, servers, here);
+    public AggregatedApiProxy proxy() {
+        return new AggregatedApiProxy(services, servers);
     }
 
     public RemoteGroupVersion.Source versions() {

@@ -11,7 +11,6 @@ import org.nakhoda.api.status.ApiException;
 import org.nakhoda.api.status.Reason;
 import org.nakhoda.apiserver.request.ApiRequest;
 import org.nakhoda.apiserver.request.ApiResponse;
-import org.nakhoda.apiserver.request.Route;
 import org.nakhoda.apiserver.security.authn.UserInfo;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -21,7 +20,7 @@ import org.slf4j.LoggerFactory;
  * a path for every check. Anybody may ask, and learns which check failed. The reason is told to {@code system:masters} and, as in
  * Kubernetes, on the path of the single check, which needs a permission of its own.
  */
-public final class HealthEndpoints implements Route {
+public final class HealthEndpoints {
     private static final Logger LOG = LoggerFactory.getLogger(HealthEndpoints.class);
 
     private final Map<String, List<HealthCheck>> endpoints;
@@ -38,7 +37,6 @@ public final class HealthEndpoints implements Route {
     }
 
     /** The paths of all checks, each alone and together. */
-    @Override
     public List<String> paths() {
         List<String> paths = new ArrayList<>();
         endpoints.forEach((endpoint, checks) -> {
@@ -48,29 +46,14 @@ public final class HealthEndpoints implements Route {
         return paths;
     }
 
-    @Override
-    public boolean matches(ApiRequest request) {
-        return request.method().equals("GET")
-                && !request.path().isEmpty()
-                && endpoints.containsKey(request.path().get(0));
-    }
-
-    @Override
-    public ApiResponse handle(ApiRequest request) {
-        String endpoint = request.path().get(0);
-        List<HealthCheck> checks = endpoints.get(endpoint);
-        return request.path().size() == 1
-                ? all(request, endpoint, checks)
-                : one(String.join("/", request.path().subList(1, request.path().size())), checks);
-    }
-
-    private ApiResponse all(ApiRequest request, String endpoint, List<HealthCheck> checks) {
+    /** @param endpoint {@code healthz}, {@code livez} or {@code readyz} */
+    public ApiResponse all(ApiRequest request, String endpoint) {
         Set<String> excluded = new HashSet<>(request.query().getOrDefault("exclude", List.of()));
         StringBuilder report = new StringBuilder();
         boolean seesReasons =
                 request.caller() != null && request.caller().groups().contains(UserInfo.GROUP_MASTERS);
         boolean passed = true;
-        for (HealthCheck check : checks) {
+        for (HealthCheck check : endpoints.get(endpoint)) {
             if (excluded.remove(check.name())) {
                 report.append("[+]").append(check.name()).append(" excluded: ok\n");
                 continue;
@@ -99,8 +82,8 @@ public final class HealthEndpoints implements Route {
         return ApiResponse.text(200, request.query().containsKey("verbose") ? report.toString() : "ok");
     }
 
-    private ApiResponse one(String name, List<HealthCheck> checks) {
-        for (HealthCheck check : checks) {
+    public ApiResponse one(String endpoint, String name) {
+        for (HealthCheck check : endpoints.get(endpoint)) {
             if (check.name().equals(name)) {
                 return failure(check)
                         .map(reason -> ApiResponse.text(500, "internal server error: " + reason + "\n"))

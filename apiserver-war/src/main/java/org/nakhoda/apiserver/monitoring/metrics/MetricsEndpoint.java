@@ -13,13 +13,10 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
-import org.nakhoda.apiserver.request.ApiRequest;
 import org.nakhoda.apiserver.request.ApiResponse;
-import org.nakhoda.apiserver.request.Route;
 
 /** {@code /metrics}. Owns the one registry in which every part of the server registers its figures. */
-public final class MetricsEndpoint implements Route, AutoCloseable {
-    private static final List<String> PATH = List.of("metrics");
+public final class MetricsEndpoint implements AutoCloseable {
     private static final String TEXT = "text/plain; version=0.0.4; charset=utf-8";
 
     private final PrometheusMeterRegistry registry = new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
@@ -45,18 +42,7 @@ public final class MetricsEndpoint implements Route, AutoCloseable {
         return registry;
     }
 
-    @Override
-    public List<String> paths() {
-        return List.of("/metrics");
-    }
-
-    @Override
-    public boolean matches(ApiRequest request) {
-        return request.method().equals("GET") && request.path().equals(PATH);
-    }
-
-    @Override
-    public ApiResponse handle(ApiRequest request) {
+    public ApiResponse scrape() {
         beforehand.forEach(Runnable::run);
         byte[] text = registry.scrape(TEXT).getBytes(StandardCharsets.UTF_8);
         return new ApiResponse(200, Map.of(), new ApiResponse.Body.Whole(TEXT, text));

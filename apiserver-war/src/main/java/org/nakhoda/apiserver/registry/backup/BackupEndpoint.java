@@ -5,7 +5,6 @@ import java.io.OutputStream;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
-import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.zip.GZIPOutputStream;
@@ -13,7 +12,6 @@ import org.nakhoda.api.status.ApiException;
 import org.nakhoda.api.status.Reason;
 import org.nakhoda.apiserver.request.ApiRequest;
 import org.nakhoda.apiserver.request.ApiResponse;
-import org.nakhoda.apiserver.request.Route;
 import org.nakhoda.db.store.ClusterStore;
 
 /**
@@ -21,10 +19,7 @@ import org.nakhoda.db.store.ClusterStore;
  * compressed; with {@code download=true} as the compressed file that a browser saves and {@code nakhoda restore} takes. No role but those with every non-resource path, such as cluster-admin, reaches it. Keys and certificates are no
  * part of it: they never leave their machine by the API.
  */
-public final class BackupEndpoint implements Route {
-    public static final String PATH = "/nakhoda/backup";
-
-    private static final List<String> SEGMENTS = List.of("nakhoda", "backup");
+public final class BackupEndpoint {
     private static final String LINES = "application/x-ndjson";
     private static final int BUFFER = 64 * 1024;
     private static final DateTimeFormatter STAMP =
@@ -39,18 +34,7 @@ public final class BackupEndpoint implements Route {
         this.product = product;
     }
 
-    @Override
-    public List<String> paths() {
-        return List.of(PATH);
-    }
-
-    @Override
-    public boolean matches(ApiRequest request) {
-        return request.method().equals("GET") && request.path().equals(SEGMENTS);
-    }
-
-    @Override
-    public ApiResponse handle(ApiRequest request) {
+    public ApiResponse backup(ApiRequest request) {
         store.awaitCurrent();
         store.keyStatus().lack().ifPresent(lack -> {
             throw ApiException.of(Reason.SERVICE_UNAVAILABLE, lack);

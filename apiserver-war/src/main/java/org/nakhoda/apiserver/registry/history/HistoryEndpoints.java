@@ -1,20 +1,16 @@
 package org.nakhoda.apiserver.registry.history;
 
 import java.time.InstantSource;
-import java.util.List;
 import org.nakhoda.api.catalogue.Catalogue;
 import org.nakhoda.api.status.ApiException;
 import org.nakhoda.apiserver.request.ApiRequest;
 import org.nakhoda.apiserver.request.ApiResponse;
-import org.nakhoda.apiserver.request.Route;
 import org.nakhoda.apiserver.security.authz.Authorizer;
 import org.nakhoda.db.store.ClusterStore;
 import tools.jackson.databind.node.ObjectNode;
 
 /** {@code /nakhoda/history/changes} and {@code /nakhoda/history/difference}, as JSON or with {@code format=text}. */
-public final class HistoryEndpoints implements Route {
-    private static final List<String> CHANGES = List.of("nakhoda", "history", "changes");
-    private static final List<String> DIFFERENCE = List.of("nakhoda", "history", "difference");
+public final class HistoryEndpoints {
 
     private final ChangeTimeline changes;
     private final ObjectDiff differences;
@@ -24,24 +20,14 @@ public final class HistoryEndpoints implements Route {
         this.differences = new ObjectDiff(store, catalogue, authorizer, InstantSource.system());
     }
 
-    @Override
-    public List<String> paths() {
-        return List.of("/" + String.join("/", CHANGES), "/" + String.join("/", DIFFERENCE));
-    }
-
-    @Override
-    public boolean matches(ApiRequest request) {
-        return request.method().equals("GET")
-                && (request.path().equals(CHANGES) || request.path().equals(DIFFERENCE));
-    }
-
-    @Override
-    public ApiResponse handle(ApiRequest request) {
+    public ApiResponse difference(ApiRequest request) {
         boolean text = asText(request);
-        if (request.path().equals(DIFFERENCE)) {
-            ObjectNode answer = differences.answer(request);
-            return text ? ApiResponse.text(200, HistoryTextFormat.difference(answer)) : ApiResponse.json(200, answer);
-        }
+        ObjectNode answer = differences.answer(request);
+        return text ? ApiResponse.text(200, HistoryTextFormat.difference(answer)) : ApiResponse.json(200, answer);
+    }
+
+    public ApiResponse changes(ApiRequest request) {
+        boolean text = asText(request);
         ObjectNode answer = changes.answer(request);
         boolean everywhere = request.parameter("namespace").orElse("").isEmpty();
         return text

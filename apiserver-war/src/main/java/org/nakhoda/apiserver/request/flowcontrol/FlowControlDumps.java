@@ -7,17 +7,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.ToLongFunction;
-import org.nakhoda.apiserver.request.ApiRequest;
 import org.nakhoda.apiserver.request.ApiResponse;
-import org.nakhoda.apiserver.request.Route;
 import org.nakhoda.apiserver.request.flowcontrol.FlowSchemaCounters.Refused;
 
 /**
  * {@code /debug/api_priority_and_fairness/dump_*}: what the levels are doing, which queues have requests, and which requests
  * wait, as tables for people.
  */
-final class FlowControlDumps implements Route {
-    private static final List<String> DUMPS = List.of("dump_priority_levels", "dump_queues", "dump_requests");
+public final class FlowControlDumps {
 
     private static final String TEXT = "text/plain; charset=utf-8";
 
@@ -29,32 +26,19 @@ final class FlowControlDumps implements Route {
         this.metrics = metrics;
     }
 
-    @Override
-    public List<String> paths() {
-        return DUMPS.stream()
-                .map(name -> "/debug/api_priority_and_fairness/" + name)
-                .toList();
+    public ApiResponse priorityLevels() {
+        return response(levels(new TreeMap<>(seats.levels())));
     }
 
-    @Override
-    public boolean matches(ApiRequest request) {
-        List<String> path = request.path();
-        return request.method().equals("GET")
-                && path.size() == 3
-                && path.get(0).equals("debug")
-                && path.get(1).equals("api_priority_and_fairness")
-                && DUMPS.contains(path.get(2));
+    public ApiResponse queues() {
+        return response(queueLengths(new TreeMap<>(seats.levels())));
     }
 
-    @Override
-    public ApiResponse handle(ApiRequest request) {
-        Map<String, PriorityLevel> levels = new TreeMap<>(seats.levels());
-        List<List<String>> table =
-                switch (request.path().get(2)) {
-                    case "dump_priority_levels" -> levels(levels);
-                    case "dump_queues" -> queues(levels);
-                    default -> requests(levels);
-                };
+    public ApiResponse requests() {
+        return response(waitingRequests(new TreeMap<>(seats.levels())));
+    }
+
+    private static ApiResponse response(List<List<String>> table) {
         return new ApiResponse(
                 200, Map.of(), new ApiResponse.Body.Whole(TEXT, text(table).getBytes(StandardCharsets.UTF_8)));
     }
@@ -91,7 +75,7 @@ final class FlowControlDumps implements Route {
         return table;
     }
 
-    private List<List<String>> queues(Map<String, PriorityLevel> levels) {
+    private List<List<String>> queueLengths(Map<String, PriorityLevel> levels) {
         List<List<String>> table = new ArrayList<>();
         table.add(List.of("PriorityLevelName", "Index", "PendingRequests"));
         levels.forEach((name, level) -> {
@@ -103,7 +87,7 @@ final class FlowControlDumps implements Route {
         return table;
     }
 
-    private List<List<String>> requests(Map<String, PriorityLevel> levels) {
+    private List<List<String>> waitingRequests(Map<String, PriorityLevel> levels) {
         List<List<String>> table = new ArrayList<>();
         table.add(List.of(
                 "PriorityLevelName",

@@ -17,7 +17,6 @@ import org.nakhoda.apiserver.bootstrap.LoopbackClient;
 import org.nakhoda.apiserver.request.ApiRequest;
 import org.nakhoda.apiserver.request.FlowControl;
 import org.nakhoda.apiserver.request.RequestInfo;
-import org.nakhoda.apiserver.request.Route;
 import org.nakhoda.apiserver.security.authn.UserInfo;
 import org.nakhoda.db.store.ClusterStore;
 import org.nakhoda.db.store.StoredObject;
@@ -92,7 +91,7 @@ public final class PriorityAndFairness implements FlowControl, AutoCloseable {
     }
 
     /** What tells administrators what the levels are doing. */
-    public Route dumps() {
+    public FlowControlDumps dumps() {
         return new FlowControlDumps(seats, metrics);
     }
 

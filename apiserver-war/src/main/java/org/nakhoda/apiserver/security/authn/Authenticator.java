@@ -22,7 +22,7 @@ public interface Authenticator {
      *
      * @param impersonated whom the caller wants to act as; see {@code Impersonation}
      * @param forwardedCaller for whom a master says that it sends the request on; see {@link ForwardedCaller}
-     * @param known whom this server has recognized before the pipeline, by a session; nothing that a client sends sets it
+     * @param known whom this server has recognized before authentication, by a session; nothing that a client sends sets it
      */
     record Credentials(
             X509Certificate clientCertificate,

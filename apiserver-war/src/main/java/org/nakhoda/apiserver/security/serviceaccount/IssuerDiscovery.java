@@ -2,20 +2,15 @@ package org.nakhoda.apiserver.security.serviceaccount;
 
 import java.math.BigInteger;
 import java.util.Base64;
-import java.util.List;
 import java.util.Map;
 import org.nakhoda.api.json.Json;
-import org.nakhoda.apiserver.request.ApiRequest;
 import org.nakhoda.apiserver.request.ApiResponse;
-import org.nakhoda.apiserver.request.Route;
 import org.nakhoda.apiserver.security.authn.VerificationKeys;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /** OpenID Connect discovery: how anybody outside verifies this cluster's service-account tokens. */
-public final class IssuerDiscovery implements Route {
-    private static final List<String> CONFIGURATION = List.of(".well-known", "openid-configuration");
-    private static final List<String> KEYS = List.of("openid", "v1", "jwks");
+public final class IssuerDiscovery {
 
     private final String issuer;
     private final VerificationKeys keys;
@@ -25,25 +20,15 @@ public final class IssuerDiscovery implements Route {
         this.keys = keys;
     }
 
-    @Override
-    public List<String> paths() {
-        return List.of("/" + String.join("/", CONFIGURATION), "/" + String.join("/", KEYS));
+    public ApiResponse configurationDocument() {
+        return response(ApiResponse.JSON, configuration());
     }
 
-    @Override
-    public boolean matches(ApiRequest request) {
-        return request.method().equals("GET")
-                && (request.path().equals(CONFIGURATION) || request.path().equals(KEYS));
+    public ApiResponse keySetDocument() {
+        return response("application/jwk-set+json", keySet());
     }
 
-    @Override
-    public ApiResponse handle(ApiRequest request) {
-        return request.path().equals(KEYS)
-                ? answer("application/jwk-set+json", keySet())
-                : answer(ApiResponse.JSON, configuration());
-    }
-
-    private static ApiResponse answer(String type, ObjectNode body) {
+    private static ApiResponse response(String type, ObjectNode body) {
         return new ApiResponse(
                 200,
                 Map.of("Cache-Control", "public, max-age=3600"),

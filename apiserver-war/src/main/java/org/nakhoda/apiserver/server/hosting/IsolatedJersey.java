@@ -5,9 +5,12 @@ import java.io.InputStream;
 import java.net.URL;
 import java.net.URLClassLoader;
 import java.util.List;
+import java.util.function.Supplier;
+import org.nakhoda.apiserver.request.ApiRouter;
+import org.nakhoda.apiserver.routing.Endpoints;
+import org.nakhoda.apiserver.routing.FilterServices;
+import org.nakhoda.apiserver.routing.JaxRsRuntime;
 import org.nakhoda.apiserver.server.ShutdownSequence;
-import org.nakhoda.apiserver.transport.http.JaxRsDispatcher;
-import org.nakhoda.apiserver.transport.http.RequestInvocation;
 
 /**
  * The WAR's own Jersey with the JAX-RS application, in a class loader that the server does not see. Among the WAR's libraries it would be
@@ -26,8 +29,8 @@ public final class IsolatedJersey extends URLClassLoader {
     }
 
     /** @param libraries those of {@link #FOLDER}, as files */
-    public static JaxRsDispatcher dispatcher(List<URL> libraries) {
-        return new Apart(new IsolatedJersey(libraries));
+    public static JaxRsRuntime runtime(List<URL> libraries) {
+        return new IsolatedRuntime(new IsolatedJersey(libraries));
     }
 
     @Override
@@ -46,39 +49,38 @@ public final class IsolatedJersey extends URLClassLoader {
         }
     }
 
-    /** Jersey finds its parts by the thread's class loader, and some only when it first needs them. */
-    private static final class Apart implements JaxRsDispatcher {
+    /** Jersey finds its components through the context class loader while it starts. Requests run with the WAR's. */
+    private static final class IsolatedRuntime implements JaxRsRuntime {
         private final IsolatedJersey loader;
-        private final JaxRsDispatcher jersey;
+        private final JaxRsRuntime jersey;
 
-        Apart(IsolatedJersey loader) {
+        IsolatedRuntime(IsolatedJersey loader) {
             this.loader = loader;
-            ClassLoader before = enter(loader);
-            try {
-                this.jersey = (JaxRsDispatcher) loader.loadClass(APPLICATION + "JerseyDispatcher")
-                        .getConstructor()
-                        .newInstance();
-            } catch (ReflectiveOperationException e) {
-                throw new IllegalStateException("the Jersey in " + FOLDER + " cannot be started", e);
-            } finally {
-                enter(before);
-            }
+            this.jersey = isolated(() -> {
+                try {
+                    return (JaxRsRuntime) loader.loadClass(APPLICATION + "JerseyRuntime")
+                            .getConstructor()
+                            .newInstance();
+                } catch (ReflectiveOperationException e) {
+                    throw new IllegalStateException("cannot start the Jersey in " + FOLDER, e);
+                }
+            });
         }
 
         @Override
-        public void dispatch(RequestInvocation visit) {
-            ClassLoader before = enter(loader);
-            try {
-                jersey.dispatch(visit);
-            } finally {
-                enter(before);
-            }
+        public ApiRouter deploy(Endpoints endpoints, FilterServices services) {
+            return isolated(() -> jersey.deploy(endpoints, services));
         }
 
-        private static ClassLoader enter(ClassLoader next) {
-            ClassLoader before = Thread.currentThread().getContextClassLoader();
-            Thread.currentThread().setContextClassLoader(next);
-            return before;
+        private <T> T isolated(Supplier<T> work) {
+            Thread thread = Thread.currentThread();
+            ClassLoader before = thread.getContextClassLoader();
+            thread.setContextClassLoader(loader);
+            try {
+                return work.get();
+            } finally {
+                thread.setContextClassLoader(before);
+            }
         }
 
         @Override

@@ -14,10 +14,10 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.nakhoda.apiserver.extension.client.ExtensionClient;
-import org.nakhoda.apiserver.jaxrs.JerseyDispatcher;
+import org.nakhoda.apiserver.jaxrs.JerseyRuntime;
+import org.nakhoda.apiserver.routing.JaxRsRuntime;
 import org.nakhoda.apiserver.server.Master;
 import org.nakhoda.apiserver.server.ShutdownSequence;
-import org.nakhoda.apiserver.transport.http.JaxRsDispatcher;
 import org.nakhoda.client.ControlPlane;
 import org.nakhoda.client.component.ComponentHost;
 import org.nakhoda.client.component.ControlPlaneComponent;
@@ -58,7 +58,7 @@ public final class WarLifecycle implements ComponentHost {
         ExtensionClient.allowNames();
         try {
             if (ProcessSettings.launched(system)) { // the launcher's server has Jersey among its archived classes
-                begin(ProcessSettings.load(system).orElseThrow(), Optional.empty(), JerseyDispatcher::new);
+                begin(ProcessSettings.load(system).orElseThrow(), Optional.empty(), JerseyRuntime::new);
                 return;
             }
             SettingsResolver resolver = new SettingsResolver(environment, HostDefaults.current());
@@ -73,10 +73,7 @@ public final class WarLifecycle implements ComponentHost {
             Optional<PooledPostgres> pool = ClusterStores.pool(asked);
             folder = aside(() -> prepare(asked, pool));
             // a cluster that was joined may have named another
-            begin(
-                    folder.settings(),
-                    ClusterStores.pool(folder.settings()),
-                    () -> IsolatedJersey.dispatcher(jersey.get()));
+            begin(folder.settings(), ClusterStores.pool(folder.settings()), () -> IsolatedJersey.runtime(jersey.get()));
         } catch (InvalidSettingsException e) {
             throw refusal(e);
         } catch (CompletionException e) {
@@ -101,7 +98,7 @@ public final class WarLifecycle implements ComponentHost {
         return HostedDataDirectory.open(asked);
     }
 
-    private void begin(Settings agreed, Optional<PooledPostgres> pool, Supplier<JaxRsDispatcher> jaxRs) {
+    private void begin(Settings agreed, Optional<PooledPostgres> pool, Supplier<JaxRsRuntime> jaxRs) {
         master.start(agreed, pool, jaxRs);
         settings = agreed;
     }

@@ -2,39 +2,40 @@ package org.nakhoda.apiserver.transport.http;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import org.nakhoda.api.status.ApiException;
+import org.nakhoda.apiserver.request.ApiErrors;
+import org.nakhoda.apiserver.request.ApiRequest;
 import org.nakhoda.apiserver.request.ApiResponse;
-import org.nakhoda.apiserver.request.RequestUri;
 import org.nakhoda.apiserver.request.ResourcePath;
 import org.nakhoda.apiserver.request.StreamedRequestBody;
 import org.nakhoda.apiserver.request.UriDecoder;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
-/** The JAX-RS application behind Jersey's own handler, as HTTP engines call it. Answers are {@link HttpResponsePreparer}'s; nothing is thrown. */
-public final class HttpApi implements AutoCloseable {
-
+/** Translates between HTTP engines and the API. Responses are ready to be written (see {@link HttpResponsePreparer}); nothing is thrown. */
+public final class HttpApi {
+    private static final Logger LOG = LoggerFactory.getLogger(HttpApi.class);
     private static final byte[] NO_BODY = {};
 
-    private final HttpRequestHandler api;
-    private final JaxRsDispatcher dispatcher;
+    /** Any other is rejected before it can reach a proxied server or become a metric's label. */
+    private static final Set<String> METHODS = Set.of("GET", "HEAD", "POST", "PUT", "PATCH", "DELETE", "OPTIONS");
 
-    /** @param dispatcher is closed with this */
-    public HttpApi(HttpRequestHandler api, JaxRsDispatcher dispatcher) {
+    private final HttpRequestHandler api;
+
+    public HttpApi(HttpRequestHandler api) {
         this.api = api;
-        this.dispatcher = dispatcher;
-        // a handler that cannot work says so here, where it is made again, and not to every client
-        answerAtOnce(new RequestHead("GET", RequestUri.of("/"), List.of(), null, ""));
     }
 
-    /** Whether the body is another server's matter, and is to be given as an {@link StreamedRequestBody}. */
+    /** Whether the body is for another server, and is to be given as a {@link StreamedRequestBody}. */
     public boolean isPassedOn(RequestHead head) {
         return api.segments(path(head)) > 0;
     }
 
-    /** Whether it is up to another server how long the answer takes. Nothing is written to the store for such a request. */
+    /** Whether another server decides how long the response takes. Nothing is written to the store for such a request. */
     public boolean waitsForOthers(RequestHead head) {
         List<String> path = path(head);
-        return api.segments(path) > 0
-                || ResourcePath.parse(path).filter(ResourcePath::isPodStream).isPresent();
+        return api.remoteResource(path).isPresent() || api.segments(path) > 0;
     }
 
     /**
@@ -45,7 +46,7 @@ public final class HttpApi implements AutoCloseable {
         List<String> path = path(head);
         return !path.isEmpty() && path.get(0).equals("console")
                 ? Optional.of("/console")
-                : ResourcePath.parse(path).map(ResourcePath::namespace).filter(namespace -> !namespace.isEmpty());
+                : api.remoteResource(path).map(ResourcePath::namespace).filter(namespace -> !namespace.isEmpty());
     }
 
     /** Empty if the path is invalid, which {@link #answer} reports. */
@@ -57,25 +58,47 @@ public final class HttpApi implements AutoCloseable {
         }
     }
 
-    /** For a request without a body, on a thread that must not wait. Empty if it has to go to {@link #answer}. */
+    /** For a request without a body, on a thread that must not block. Empty if it has to go to {@link #answer}. */
     public Optional<ApiResponse> answerAtOnce(RequestHead head) {
-        return head.method().equals("GET")
-                ? visit(new RequestInvocation(api, head, NO_BODY, null, false))
-                : Optional.empty();
+        if (!head.method().equals("GET")) {
+            return Optional.empty();
+        }
+        try {
+            ApiRequest request = ApiRequestReader.read(head, NO_BODY, null, api);
+            return api.handleAtOnce(request)
+                    .map(response -> HttpResponsePreparer.of(head, response, auditId(request), false));
+        } catch (ApiException invalid) {
+            return Optional.of(reject(head, invalid));
+        } catch (RuntimeException e) {
+            return Optional.of(failed(head, e));
+        }
     }
 
-    /** @param upload null unless the request is passed on and has a body */
+    /** @param upload null unless the request is proxied and has a body */
     public ApiResponse answer(RequestHead head, byte[] body, StreamedRequestBody upload) {
-        return visit(new RequestInvocation(api, head, body, upload, true)).orElseThrow();
+        if (!METHODS.contains(head.method())) {
+            return reject(head, ApiErrors.methodNotAllowed());
+        }
+        try {
+            ApiRequest request = ApiRequestReader.read(head, body, upload, api);
+            return HttpResponsePreparer.of(head, api.handle(request), auditId(request), true);
+        } catch (ApiException invalid) {
+            return reject(head, invalid);
+        } catch (RuntimeException e) {
+            return failed(head, e);
+        }
     }
 
-    private Optional<ApiResponse> visit(RequestInvocation visit) {
-        dispatcher.dispatch(visit);
-        return visit.answer();
+    private static String auditId(ApiRequest request) {
+        return request.headers().get(ApiRequestReader.AUDIT_ID);
     }
 
-    @Override
-    public void close() {
-        dispatcher.close();
+    private static ApiResponse failed(RequestHead head, RuntimeException failure) {
+        LOG.error("{} {} failed in the HTTP layer", head.method(), head.uri().pathForLog(), failure);
+        return reject(head, ApiErrors.internal());
+    }
+
+    private static ApiResponse reject(RequestHead head, ApiException error) {
+        return HttpResponsePreparer.of(head, ApiResponse.of(error));
     }
 }

@@ -1,13 +1,19 @@
 package org.nakhoda.apiserver.transport.http;
 
+import java.util.List;
 import java.util.Optional;
 import org.nakhoda.apiserver.request.ApiHandler;
 import org.nakhoda.apiserver.request.ApiRequest;
 import org.nakhoda.apiserver.request.ApiResponse;
+import org.nakhoda.apiserver.request.ApiRouter;
 import org.nakhoda.apiserver.request.ProxiedPathMatcher;
+import org.nakhoda.apiserver.request.ResourcePath;
 
-/** Handles the requests that an HTTP engine has read. */
+/** Handles the requests that an HTTP engine has read, and tells the engine beforehand which of them another server serves. */
 public interface HttpRequestHandler extends ApiHandler, ProxiedPathMatcher {
-    /** The answer, if it is small and there without any waiting; else empty, and nothing was done. */
+    /** See {@link ApiRouter#handleAtOnce}. */
     Optional<ApiResponse> handleAtOnce(ApiRequest request);
+
+    /** The path's parts, if a node, a pod, a service or an extension API server serves it. */
+    Optional<ResourcePath> remoteResource(List<String> path);
 }

@@ -13,7 +13,7 @@ import org.nakhoda.apiserver.security.authn.UserInfo;
 import org.nakhoda.client.ControlPlane;
 import org.nakhoda.client.connect.ClientSerialization;
 
-/** Gives the components of this process clients that talk to the pipeline directly. */
+/** Gives the components of this process clients that call the JAX-RS application directly. */
 public final class InVmControlPlane implements ControlPlane {
     private static final String SERVICE_ACCOUNT = "system:serviceaccount:";
 
@@ -28,7 +28,7 @@ public final class InVmControlPlane implements ControlPlane {
     }
 
     /**
-     * @param api the pipeline
+     * @param api the JAX-RS application
      * @param leading whether components may work now
      * @param serving whether they may look
      * @param executor carries watches and informers; must not be bounded

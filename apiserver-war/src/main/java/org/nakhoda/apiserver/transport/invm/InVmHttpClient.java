@@ -105,6 +105,6 @@ final class InVmHttpClient extends StandardHttpClient<InVmHttpClient, InVmHttpCl
 
     @Override
     protected void doClose() {
-        // there is nothing but the pipeline, which is not ours
+        // there is nothing but the API server, which is not ours
     }
 }

@@ -7,7 +7,7 @@ import org.nakhoda.apiserver.request.ApiRequest;
 import org.nakhoda.apiserver.request.ApiResponse;
 import org.nakhoda.apiserver.security.authn.UserInfo;
 
-/** Makes HTTP clients whose requests are one user's and go straight to the pipeline. */
+/** Makes HTTP clients whose requests are one user's and go straight to the JAX-RS application. */
 final class InVmHttpClientFactory implements HttpClient.Factory {
     private final ApiHandler api;
     private final UserInfo user;

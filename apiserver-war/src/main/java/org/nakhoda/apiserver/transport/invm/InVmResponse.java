@@ -10,7 +10,7 @@ import java.util.Map;
 import java.util.Optional;
 import org.nakhoda.apiserver.request.ApiResponse;
 
-/** The pipeline's answer in the client library's terms. */
+/** The API's response in the client library's terms. */
 final class InVmResponse extends StandardHttpHeaders implements HttpResponse<AsyncBody> {
     private final HttpRequest request;
     private final int code;

@@ -67,7 +67,7 @@ public class ApiServlet extends HttpServlet {
                     ApiResponse.of(ApiException.of(
                             Reason.TOO_MANY_REQUESTS,
                             "too many WebSockets and streams are open at the application server's port: use the API's own, "
-                                    + entrance.orElseThrow().door().port())));
+                                    + entrance.orElseThrow().netty().port())));
         }
         response.setStatus(answer.status());
         answer.eachHeader(response::addHeader);

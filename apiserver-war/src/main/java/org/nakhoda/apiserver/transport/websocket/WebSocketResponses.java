@@ -10,17 +10,16 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Supplier;
 import org.nakhoda.api.status.ApiException;
 import org.nakhoda.api.status.Reason;
 import org.nakhoda.apiserver.request.ApiRequest;
 import org.nakhoda.apiserver.request.ApiResponse;
 import org.nakhoda.apiserver.request.ApiResponse.Body;
-import org.nakhoda.apiserver.request.RequestInfo;
-import org.nakhoda.apiserver.request.ResourceRequestHandler;
 import org.nakhoda.apiserver.request.UpgradeHeaders;
 
-/** Answers a request for a watch or a log that is a WebSocket's handshake with that WebSocket. Everything else passes by. */
-public final class WebSocketResponses implements ResourceRequestHandler {
+/** Sends a watch or a log as WebSocket messages, if the request is a WebSocket handshake. Other requests get the plain stream. */
+public final class WebSocketResponses {
     /** RFC 6455, section 1.3. */
     private static final String ACCEPT_SUFFIX = "258EAFA5-E914-47DA-95CA-C5AB0DC85B11";
 
@@ -28,19 +27,19 @@ public final class WebSocketResponses implements ResourceRequestHandler {
     private static final String BINARY_LOG = "binary.k8s.io";
     private static final String BASE64_LOG = "base64.binary.k8s.io";
 
-    private final ResourceRequestHandler plain;
+    private WebSocketResponses() {}
 
-    public WebSocketResponses(ResourceRequestHandler plain) {
-        this.plain = plain;
+    public static ApiResponse ofWatch(ApiRequest request, Supplier<ApiResponse> plain) {
+        return upgrade(request, false, plain);
     }
 
-    @Override
-    public ApiResponse handle(ApiRequest request, RequestInfo target) {
-        boolean log = target.subresource().equals("log");
-        if (!(log || target.watch())
-                || !request.method().equals("GET")
-                || !UpgradeHeaders.asked(request).equals(UpgradeHeaders.WEBSOCKET)) {
-            return plain.handle(request, target);
+    public static ApiResponse ofLog(ApiRequest request, Supplier<ApiResponse> plain) {
+        return upgrade(request, true, plain);
+    }
+
+    private static ApiResponse upgrade(ApiRequest request, boolean log, Supplier<ApiResponse> plain) {
+        if (!request.method().equals("GET") || !UpgradeHeaders.asked(request).equals(UpgradeHeaders.WEBSOCKET)) {
+            return plain.get();
         }
         request.header("origin").ifPresent(WebSocketResponses::requireSite);
         Optional<String> key = request.header("sec-websocket-key");
@@ -51,8 +50,9 @@ public final class WebSocketResponses implements ResourceRequestHandler {
         }
         List<String> offered = UpgradeHeaders.protocols(request);
         // a watch's messages are the same in all
-        Optional<String> protocol = log ? ofLog(offered) : offered.stream().findFirst();
-        ApiResponse answer = plain.handle(request, target);
+        Optional<String> protocol =
+                log ? logProtocol(offered) : offered.stream().findFirst();
+        ApiResponse answer = plain.get();
         if (!(answer.body() instanceof Body.Frames frames)) {
             return answer;
         }
@@ -69,7 +69,7 @@ public final class WebSocketResponses implements ResourceRequestHandler {
                         : WebSocketMessageSource.ofWatch(frames));
     }
 
-    private static Optional<String> ofLog(List<String> offered) {
+    private static Optional<String> logProtocol(List<String> offered) {
         return offered.stream()
                 .filter(protocol -> protocol.equals(BINARY_LOG) || protocol.equals(BASE64_LOG))
                 .findFirst();
@@ -99,15 +99,5 @@ public final class WebSocketResponses implements ResourceRequestHandler {
         } catch (NoSuchAlgorithmException e) {
             throw new IllegalStateException("SHA-1 is not available", e);
         }
-    }
-
-    @Override
-    public boolean isAtHand(RequestInfo target) {
-        return plain.isAtHand(target);
-    }
-
-    @Override
-    public List<String> methods(RequestInfo target) {
-        return plain.methods(target);
     }
 }

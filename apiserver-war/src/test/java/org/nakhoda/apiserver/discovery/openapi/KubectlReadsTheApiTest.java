@@ -24,21 +24,20 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.nakhoda.api.builtin.BuiltinCatalogue;
-import org.nakhoda.api.status.ApiException;
-import org.nakhoda.api.status.Reason;
 import org.nakhoda.apiserver.discovery.DiscoveryEndpoints;
 import org.nakhoda.apiserver.discovery.Requests;
-import org.nakhoda.apiserver.discovery.VersionInfo;
 import org.nakhoda.apiserver.discovery.VersionEndpoint;
+import org.nakhoda.apiserver.discovery.VersionInfo;
+import org.nakhoda.apiserver.request.ApiHandler;
 import org.nakhoda.apiserver.request.ApiRequest;
 import org.nakhoda.apiserver.request.ApiResponse;
-import org.nakhoda.apiserver.request.Route;
+import org.nakhoda.apiserver.testing.TestRouters;
 
 /** What kubectl makes of discovery and OpenAPI; every kubectl on the PATH is asked. */
 class KubectlReadsTheApiTest {
     private static final ExecutorService THREADS = Executors.newFixedThreadPool(4);
     private static HttpServer server;
-    private static List<Route> routes;
+    private static ApiHandler routes;
 
     @TempDir
     private Path directory;
@@ -47,7 +46,7 @@ class KubectlReadsTheApiTest {
     static void serve() throws IOException {
         BuiltinCatalogue catalogue = BuiltinCatalogue.instance();
         VersionInfo version = VersionInfo.ofThisBuild();
-        routes = List.of(
+        routes = TestRouters.unguarded(
                 new DiscoveryEndpoints(catalogue, List::of, "localhost"),
                 new VersionEndpoint(version),
                 new OpenApiEndpoints(catalogue, Map::of, List::of, version));
@@ -71,16 +70,7 @@ class KubectlReadsTheApiTest {
             headers.add(String.join(",", header.getValue()));
         }
         ApiRequest request = Requests.get(exchange.getRequestURI().toString(), headers.toArray(String[]::new));
-        ApiResponse response;
-        try {
-            response = routes.stream()
-                    .filter(route -> route.matches(request))
-                    .findFirst()
-                    .orElseThrow(() -> ApiException.of(Reason.NOT_FOUND, "the server could not find the resource"))
-                    .handle(request);
-        } catch (ApiException e) {
-            response = ApiResponse.of(e);
-        }
+        ApiResponse response = routes.handle(request);
         byte[] bytes = Requests.bytes(response);
         response.headers().forEach(exchange.getResponseHeaders()::set);
         exchange.getResponseHeaders().set("Content-Type", response.body().contentType());

@@ -1,7 +1,6 @@
 package org.nakhoda.apiserver.discovery.openapi;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.nakhoda.apiserver.discovery.Requests.get;
 import static org.nakhoda.apiserver.discovery.Requests.json;
 
@@ -14,20 +13,21 @@ import java.util.Map;
 import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
 import org.nakhoda.api.builtin.BuiltinCatalogue;
-import org.nakhoda.api.status.ApiException;
 import org.nakhoda.apiserver.discovery.Requests;
 import org.nakhoda.apiserver.discovery.VersionInfo;
+import org.nakhoda.apiserver.request.ApiHandler;
 import org.nakhoda.apiserver.request.ApiResponse;
+import org.nakhoda.apiserver.testing.TestRouters;
 import tools.jackson.databind.JsonNode;
 
 class OpenApiEndpointsTest {
     private static final String PROTOBUF = "application/com.github.proto-openapi.spec.v2@v1.0+protobuf";
 
-    private final OpenApiEndpoints routes =
-            new OpenApiEndpoints(BuiltinCatalogue.instance(), Map::of, List::of, VersionInfo.ofThisBuild());
+    private static final ApiHandler ROUTES = TestRouters.unguarded(
+            new OpenApiEndpoints(BuiltinCatalogue.instance(), Map::of, List::of, VersionInfo.ofThisBuild()));
 
     private JsonNode document(String path) {
-        return json(routes.handle(get("/openapi/v3/" + path)));
+        return json(ROUTES.handle(get("/openapi/v3/" + path)));
     }
 
     private static JsonNode schema(JsonNode document, String name) {
@@ -36,11 +36,11 @@ class OpenApiEndpointsTest {
 
     @Test
     void theIndexLeadsToADocumentForEveryGroupAndVersion() {
-        JsonNode paths = json(routes.handle(get("/openapi/v3"))).path("paths");
+        JsonNode paths = json(ROUTES.handle(get("/openapi/v3"))).path("paths");
         assertThat(paths.propertyNames()).contains("api/v1", "apis/apps/v1", "apis/rbac.authorization.k8s.io/v1");
         paths.forEach(path -> {
             String url = path.path("serverRelativeURL").asString();
-            ApiResponse response = routes.handle(get(url));
+            ApiResponse response = ROUTES.handle(get(url));
             assertThat(response.status()).as(url).isEqualTo(200);
             assertThat(response.headers().get("Cache-Control")).contains("immutable");
         });
@@ -48,15 +48,15 @@ class OpenApiEndpointsTest {
 
     @Test
     void anOutdatedHashLeadsToTheRightOneAndAnUnknownVersionToNothing() {
-        ApiResponse moved = routes.handle(get("/openapi/v3/apis/apps/v1?hash=0"));
+        ApiResponse moved = ROUTES.handle(get("/openapi/v3/apis/apps/v1?hash=0"));
         assertThat(moved.status()).isEqualTo(301);
-        assertThat(routes.handle(get(moved.headers().get("Location"))).status()).isEqualTo(200);
-        assertThatThrownBy(() -> routes.handle(get("/openapi/v3/apis/apps/v9"))).isInstanceOf(ApiException.class);
+        assertThat(ROUTES.handle(get(moved.headers().get("Location"))).status()).isEqualTo(200);
+        assertThat(ROUTES.handle(get("/openapi/v3/apis/apps/v9")).status()).isEqualTo(404);
     }
 
     @Test
     void everyReferenceHasItsDefinition() {
-        JsonNode paths = json(routes.handle(get("/openapi/v3"))).path("paths");
+        JsonNode paths = json(ROUTES.handle(get("/openapi/v3"))).path("paths");
         for (String path : paths.propertyNames()) {
             JsonNode document = document(path);
             for (String reference : references(document)) {
@@ -66,7 +66,7 @@ class OpenApiEndpointsTest {
                         .isTrue();
             }
         }
-        JsonNode v2 = json(routes.handle(get("/openapi/v2")));
+        JsonNode v2 = json(ROUTES.handle(get("/openapi/v2")));
         for (String reference : references(v2)) {
             assertThat(v2.path("definitions")
                             .path(reference.substring("#/definitions/".length()))
@@ -168,8 +168,8 @@ class OpenApiEndpointsTest {
 
     @Test
     void theProtobufFormHasTheSamePathsAndDefinitions() throws IOException {
-        JsonNode v2 = json(routes.handle(get("/openapi/v2")));
-        ApiResponse protobuf = routes.handle(get("/openapi/v2", "accept", PROTOBUF));
+        JsonNode v2 = json(ROUTES.handle(get("/openapi/v2")));
+        ApiResponse protobuf = ROUTES.handle(get("/openapi/v2", "accept", PROTOBUF));
         assertThat(protobuf.body().contentType()).contains("protobuf").doesNotContain("@");
         List<String> paths = new ArrayList<>();
         List<String> definitions = new ArrayList<>();
@@ -204,8 +204,8 @@ class OpenApiEndpointsTest {
     @Test
     void whoHasADocumentIsToldSo() {
         String tag =
-                routes.handle(get("/openapi/v2", "accept", PROTOBUF)).headers().get("ETag");
-        assertThat(routes.handle(get("/openapi/v2", "accept", PROTOBUF, "if-none-match", tag))
+                ROUTES.handle(get("/openapi/v2", "accept", PROTOBUF)).headers().get("ETag");
+        assertThat(ROUTES.handle(get("/openapi/v2", "accept", PROTOBUF, "if-none-match", tag))
                         .status())
                 .isEqualTo(304);
     }

@@ -1,7 +1,6 @@
 package org.nakhoda.apiserver.monitoring.health;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.nakhoda.apiserver.discovery.Requests.get;
 import static org.nakhoda.apiserver.discovery.Requests.text;
 
@@ -10,23 +9,23 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
-import org.nakhoda.api.status.ApiException;
+import org.nakhoda.apiserver.request.ApiHandler;
 import org.nakhoda.apiserver.request.ApiRequest;
 import org.nakhoda.apiserver.security.authn.UserInfo;
+import org.nakhoda.apiserver.testing.TestRouters;
 
 class HealthEndpointsTest {
     private String storeFault = "";
-    private final HealthEndpoints routes = new HealthEndpoints(
+    private final ApiHandler routes = TestRouters.unguarded(new HealthEndpoints(
             List.of(HealthCheck.ping()),
             List.of(
                     new HealthCheck("store", () -> Optional.of(storeFault).filter(fault -> !fault.isEmpty())),
-                    new HealthCheck("poststarthook/bootstrap", Optional::empty)));
+                    new HealthCheck("poststarthook/bootstrap", Optional::empty))));
 
     @Test
     void aHealthyServerSaysOk() {
         for (String path :
                 List.of("/healthz", "/livez", "/readyz", "/readyz/store", "/readyz/poststarthook/bootstrap")) {
-            assertThat(routes.matches(get(path))).isTrue();
             assertThat(routes.handle(get(path)).status()).isEqualTo(200);
             assertThat(text(routes.handle(get(path)))).isEqualTo("ok");
         }
@@ -77,7 +76,7 @@ class HealthEndpointsTest {
                     throw new IllegalStateException("closed");
                 })),
                 List.of());
-        assertThat(throwing.handle(get("/livez")).status()).isEqualTo(500);
+        assertThat(throwing.all(get("/livez"), "livez").status()).isEqualTo(500);
     }
 
     @Test
@@ -90,6 +89,6 @@ class HealthEndpointsTest {
 
     @Test
     void aCheckThatDoesNotExistIsNotFound() {
-        assertThatThrownBy(() -> routes.handle(get("/livez/store"))).isInstanceOf(ApiException.class);
+        assertThat(routes.handle(get("/livez/store")).status()).isEqualTo(404);
     }
 }

@@ -1,7 +1,6 @@
 package org.nakhoda.apiserver.monitoring.metrics;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.nakhoda.apiserver.discovery.Requests.get;
 import static org.nakhoda.apiserver.discovery.Requests.text;
 
 import java.time.Duration;
@@ -29,7 +28,7 @@ class DatabaseFsyncsTest {
     }
 
     private List<String> series() {
-        return text(route.handle(get("/metrics")))
+        return text(route.scrape())
                 .lines()
                 .filter(line -> line.contains("nakhoda_database_") && !line.startsWith("# HELP"))
                 .toList();

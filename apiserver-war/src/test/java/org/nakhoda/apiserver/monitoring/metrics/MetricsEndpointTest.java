@@ -1,7 +1,6 @@
 package org.nakhoda.apiserver.monitoring.metrics;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.nakhoda.apiserver.discovery.Requests.get;
 import static org.nakhoda.apiserver.discovery.Requests.text;
 
 import java.time.Duration;
@@ -19,7 +18,7 @@ class MetricsEndpointTest {
             requests.finished(LIST_PODS, false, 200, Duration.ofMillis(30));
             requests.started(true);
             requests.longRunningStarted(LIST_PODS);
-            String scraped = text(route.handle(get("/metrics")));
+            String scraped = text(route.scrape());
             assertThat(scraped)
                     .contains(
                             "# TYPE apiserver_request_total counter",

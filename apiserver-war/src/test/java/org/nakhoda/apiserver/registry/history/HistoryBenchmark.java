@@ -104,7 +104,7 @@ final class HistoryBenchmark {
         }
         Map<String, String> settings = new HashMap<>(TestDataDirectory.settings(data));
         settings.putAll(more);
-        server = ApiServer.open(Settings.of(settings), timer, executor);
+        server = TestDataDirectory.openServer(Settings.of(settings), timer, executor);
     }
 
     private void fill(int writes) {

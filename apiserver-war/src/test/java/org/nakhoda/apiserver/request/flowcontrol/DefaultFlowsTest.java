@@ -15,9 +15,9 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.nakhoda.api.json.Json;
 import org.nakhoda.apiserver.memory.MemoryStore;
 import org.nakhoda.apiserver.request.ApiRequest;
-import org.nakhoda.apiserver.request.RequestInfo;
 import org.nakhoda.apiserver.security.authn.Authenticator.Credentials;
 import org.nakhoda.apiserver.security.authn.UserInfo;
+import org.nakhoda.apiserver.testing.SharedApiServer;
 import tools.jackson.databind.node.ObjectNode;
 
 class DefaultFlowsTest {
@@ -49,7 +49,7 @@ class DefaultFlowsTest {
         ApiRequest request = new ApiRequest(
                 method, segments, Map.of(), new HashMap<>(), new byte[0], new Credentials(null, null), null);
         UserInfo caller = new UserInfo(user, "", Set.of(groups), Map.of());
-        return control.flow(request, RequestInfo.of(request), caller)
+        return control.flow(request, SharedApiServer.server().router().describe(request), caller)
                 .headers()
                 .getOrDefault("X-Kubernetes-PF-FlowSchema-UID", "none");
     }
@@ -113,10 +113,11 @@ class DefaultFlowsTest {
                 new Credentials(null, null),
                 null);
 
-        var flow = control().flow(request, RequestInfo.of(request), stranger);
+        var flow = control().flow(request, SharedApiServer.server().router().describe(request), stranger);
 
         assertThat(flow.headers()).isEmpty();
-        flow.enter(RequestInfo.of(request), stranger).close();
+        flow.enter(SharedApiServer.server().router().describe(request), stranger)
+                .close();
     }
 
     @Test

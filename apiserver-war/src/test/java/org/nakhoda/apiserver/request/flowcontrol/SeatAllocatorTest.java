@@ -20,7 +20,6 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.nakhoda.api.status.ApiException;
 import org.nakhoda.apiserver.discovery.Requests;
-import org.nakhoda.apiserver.request.ApiRequest;
 import org.nakhoda.apiserver.request.FlowControl.Permit;
 
 class SeatAllocatorTest {
@@ -258,9 +257,9 @@ class SeatAllocatorTest {
             Thread.onSpinWait();
         }
 
-        String levels = dump(dumps, "dump_priority_levels");
-        String queues = dump(dumps, "dump_queues");
-        String requests = dump(dumps, "dump_requests");
+        String levels = Requests.text(dumps.priorityLevels());
+        String queues = Requests.text(dumps.queues());
+        String requests = Requests.text(dumps.requests());
         held.close();
         waiting.get().close();
 
@@ -269,12 +268,6 @@ class SeatAllocatorTest {
                 .isEqualTo("a,1,false,false,1,1,1,0,0,0");
         assertThat(queues.replace(" ", "")).contains("\na,0,1\n");
         assertThat(requests.replace(" ", "")).contains("\na,schema,0,0,user/x,");
-        assertThat(dump(dumps, "dump_requests").lines()).hasSize(1);
-    }
-
-    private static String dump(FlowControlDumps dumps, String name) {
-        ApiRequest request = Requests.get("/debug/api_priority_and_fairness/" + name);
-        assertThat(dumps.matches(request)).isTrue();
-        return Requests.text(dumps.handle(request));
+        assertThat(Requests.text(dumps.requests()).lines()).hasSize(1);
     }
 }

@@ -13,8 +13,8 @@ import java.util.Set;
 import java.util.concurrent.Executor;
 import org.nakhoda.apiserver.request.ApiRequest;
 import org.nakhoda.apiserver.request.AuditTrail;
-import org.nakhoda.apiserver.request.RequestInfo;
 import org.nakhoda.apiserver.security.authn.UserInfo;
+import org.nakhoda.apiserver.testing.SharedApiServer;
 import org.nakhoda.config.settings.AuditSettings;
 import org.nakhoda.config.settings.Settings;
 
@@ -50,7 +50,8 @@ final class AuditFixtures {
 
     /** Of a GET by Jane, who has been authenticated. */
     static AuditTrail arrive(AuditLog audit, String path) {
-        AuditTrail trail = audit.begin(get(path), RequestInfo.of(get(path)));
+        AuditTrail trail =
+                audit.begin(get(path), SharedApiServer.server().router().describe(get(path)));
         trail.authenticated(JANE);
         return trail;
     }

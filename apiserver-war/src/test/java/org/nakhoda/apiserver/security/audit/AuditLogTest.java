@@ -19,7 +19,7 @@ import org.nakhoda.api.status.ApiException;
 import org.nakhoda.apiserver.request.ApiResponse;
 import org.nakhoda.apiserver.request.ApiResponse.Body;
 import org.nakhoda.apiserver.request.AuditTrail;
-import org.nakhoda.apiserver.request.RequestInfo;
+import org.nakhoda.apiserver.testing.SharedApiServer;
 
 class AuditLogTest {
     private static final String ALL = "omitStages: [RequestReceived]\nrules: [{level: RequestResponse}]";
@@ -119,7 +119,9 @@ class AuditLogTest {
     void only_what_may_be_written_at_once_may_block(String mode, String path, boolean blocks) throws IOException {
         String policy = "rules: [{level: None, users: [joe]}, {level: None, nonResourceURLs: ['*']}, {level: Request}]";
         try (AuditLog audit = AuditFixtures.open(folder, policy, "audit-log-mode", mode)) {
-            assertThat(audit.mayBlock(AuditFixtures.get(path), RequestInfo.of(AuditFixtures.get(path))))
+            assertThat(audit.mayBlock(
+                            AuditFixtures.get(path),
+                            SharedApiServer.server().router().describe(AuditFixtures.get(path))))
                     .isEqualTo(blocks);
         }
     }

@@ -21,7 +21,6 @@ import org.nakhoda.api.revocation.IssuedCertificateKind;
 import org.nakhoda.api.revocation.Revocation;
 import org.nakhoda.api.revocation.RevocationKind;
 import org.nakhoda.api.x509.Pem;
-import org.nakhoda.apiserver.jaxrs.JerseyDispatcher;
 import org.nakhoda.apiserver.proxy.TestPki;
 import org.nakhoda.apiserver.request.ApiResponse;
 import org.nakhoda.apiserver.security.authn.Authenticator.Credentials;
@@ -68,7 +67,7 @@ class CertificateRevocationTest {
         return NettyHttpServer.open(
                 new InetSocketAddress("127.0.0.1", 0),
                 ServerTlsContext.in(directory),
-                new HttpApi(node.server, new JerseyDispatcher()),
+                new HttpApi(node.server),
                 TransportLimits.DEFAULT);
     }
 

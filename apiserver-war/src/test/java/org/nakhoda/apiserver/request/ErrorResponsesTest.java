@@ -1,4 +1,4 @@
-package org.nakhoda.apiserver.transport.http;
+package org.nakhoda.apiserver.request;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -6,19 +6,18 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.logging.Logger;
 import org.junit.jupiter.api.Test;
-import org.nakhoda.apiserver.request.RequestUri;
+import org.nakhoda.apiserver.discovery.Requests;
 
-class RequestInvocationTest {
+class ErrorResponsesTest {
     @Test
     void an_internal_error_does_not_log_the_secret_of_a_console_port() {
         List<String> logged = new ArrayList<>();
-        Logger logger = Logger.getLogger(RequestInvocation.class.getName());
+        Logger logger = Logger.getLogger(ErrorResponses.class.getName());
         logger.setFilter(record -> !logged.add(record.getMessage()));
         try {
             for (String uri : List.of(
                     "/console/port/SECRET/a", "/console/port/SECRET", "/console/api", "/api/v1/pods?a=SECRET")) {
-                RequestHead head = new RequestHead("GET", RequestUri.of(uri), List.of(), null, "127.0.0.1");
-                new RequestInvocation(null, head, new byte[0], null, false).failed(new IllegalStateException());
+                ErrorResponses.translate(new IllegalStateException(), Requests.get(uri));
             }
         } finally {
             logger.setFilter(null);

@@ -1,0 +1,20 @@
+package org.nakhoda.apiserver.jaxrs.filter;
+
+import jakarta.ws.rs.core.Response;
+import java.util.Optional;
+import org.nakhoda.apiserver.request.LeaderForwarding;
+
+/** On a follower, forwards writes to the leading master. An in-process client's request is handled here or not at all. */
+final class LeaderForwardingFilter implements RequestFilter {
+    private final LeaderForwarding forwarding;
+
+    LeaderForwardingFilter(LeaderForwarding forwarding) {
+        this.forwarding = forwarding;
+    }
+
+    @Override
+    public Optional<Response> onRequest(RequestState state) {
+        state.forwardable = state.received.caller() == null && state.mode != RequestState.Mode.NON_BLOCKING;
+        return state.forwardable ? RequestFilter.respond(forwarding.instead(state.request, state.info)) : CONTINUE;
+    }
+}

@@ -1,0 +1,44 @@
+package org.nakhoda.apiserver.jaxrs.filter;
+
+import jakarta.ws.rs.core.Response;
+import java.util.Optional;
+import org.nakhoda.apiserver.request.ApiResponse;
+import org.nakhoda.apiserver.request.ObservedStream;
+import org.nakhoda.apiserver.request.RequestInfo;
+import org.nakhoda.apiserver.request.RequestObserver;
+
+/** Counts and times requests, and long-running ones until their streams end. */
+final class MetricsFilter implements RequestFilter, ResponseFilter {
+    private final RequestObserver observer;
+
+    MetricsFilter(RequestObserver observer) {
+        this.observer = observer;
+    }
+
+    @Override
+    public Optional<Response> onRequest(RequestState state) {
+        state.enteredApi = true;
+        state.startNanos = System.nanoTime();
+        observer.started(state.info);
+        return CONTINUE;
+    }
+
+    @Override
+    public ApiResponse onResponse(RequestState state, ApiResponse response) {
+        if (!state.enteredApi) {
+            return response;
+        }
+        RequestInfo info = state.info;
+        int status = response.status();
+        observer.answered(state.request, info, state.request.caller(), status, System.nanoTime() - state.startNanos);
+        if (!info.longRunning()) {
+            return response;
+        }
+        Optional<ApiResponse.Body> stream = ObservedStream.of(response.body(), () -> observer.ended(info, status));
+        if (stream.isEmpty()) {
+            observer.ended(info, status);
+            return response;
+        }
+        return new ApiResponse(status, response.headers(), stream.get());
+    }
+}

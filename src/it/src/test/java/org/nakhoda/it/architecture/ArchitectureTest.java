@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.tngtech.archunit.base.DescribedPredicate;
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
+import com.tngtech.archunit.core.domain.JavaModifier;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -104,6 +105,29 @@ class ArchitectureTest {
                 .onlyDependOnClassesThat()
                 .resideInAnyPackage("java..", "jakarta.ws.rs..", "jakarta.inject..", "org.glassfish..", "org.nakhoda..")
                 .check(ALL);
+    }
+
+    /** The launcher's {@code WebApplication} gives them another class loader than the other classes of their packages. */
+    @Test
+    void beans_and_servlets_use_only_public_members_of_plain_classes() {
+        Set<JavaClass> managed = ALL.stream()
+                .filter(type -> type.getDirectDependenciesFromSelf().stream()
+                        .anyMatch(use ->
+                                use.getTargetClass().getName().matches("jakarta\\.(ejb|enterprise|servlet)\\..*")))
+                .collect(Collectors.toSet());
+
+        assertThat(managed.stream()
+                        // The launcher does not open the server's own HTTP port, so it never uses this class.
+                        .filter(type -> !type.getSimpleName().equals("ServletTunnel"))
+                        .flatMap(type -> type.getAccessesFromSelf().stream()))
+                .filteredOn(access ->
+                        ALL.contain(access.getTargetOwner().getName()) && !managed.contains(access.getTargetOwner()))
+                .isNotEmpty()
+                .filteredOn(access -> !access.getTargetOwner().getModifiers().contains(JavaModifier.PUBLIC)
+                        || access.getTarget().resolveMember().stream()
+                                .anyMatch(member -> !member.getModifiers().contains(JavaModifier.PUBLIC)))
+                .extracting(access -> access.getTarget().getFullName())
+                .isEmpty();
     }
 
     @Test

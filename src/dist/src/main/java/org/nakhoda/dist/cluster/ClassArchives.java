@@ -28,7 +28,7 @@ import org.nakhoda.host.pki.ClusterPki;
  * each has loaded. Without an archive everything works, only slower, so that a run that fails is said and no more.
  */
 final class ClassArchives {
-    private static final Duration PATIENCE = Duration.ofMinutes(4);
+    private static final Duration TIMEOUT = Duration.ofMinutes(4);
 
     private final Distribution distribution;
     private final Path log;
@@ -89,7 +89,7 @@ final class ClassArchives {
         }
         Files.writeString(madeFor, conditions());
         return missing().isEmpty()
-                ? "made"
+                ? "created"
                 : "not created for " + String.join(", ", missing()) + ": startup will be slower; see " + log;
     }
 
@@ -130,7 +130,7 @@ final class ClassArchives {
 
     /** An archive is whole when its process has ended. */
     private void keep(String process) throws IOException, InterruptedException {
-        if (started.get(process).waitFor(PATIENCE.toSeconds(), TimeUnit.SECONDS) && Files.exists(incoming(process))) {
+        if (started.get(process).waitFor(TIMEOUT.toSeconds(), TimeUnit.SECONDS) && Files.exists(incoming(process))) {
             Files.move(incoming(process), distribution.classArchive(process));
         }
     }
@@ -170,7 +170,7 @@ final class ClassArchives {
     }
 
     private static boolean awaitReady(Process master, LauncherApiClient api) throws InterruptedException {
-        long deadline = System.nanoTime() + PATIENCE.toNanos();
+        long deadline = System.nanoTime() + TIMEOUT.toNanos();
         while (System.nanoTime() < deadline && master.isAlive()) {
             if (api.ready()) {
                 return true;

@@ -21,7 +21,7 @@ final class PrepareCommand implements Callable<Integer> {
     @Option(
             names = "--warm-up",
             hidden = true,
-            description = "only do once what every command does, with the master of this data folder")
+            description = "Only run the warm-up requests against the master in this data directory.")
     private Path warmUp;
 
     @Option(
